@@ -2,7 +2,21 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { signal } from '@preact/signals';
 import type { Arrival } from 'model';
-import { closeAll, dialog, nodes, person, rowOf, texts, until } from './people';
+import {
+  addressOf,
+  afterLongAbsence,
+  closeAll,
+  closeTabs,
+  dialog,
+  nodes,
+  openGroup,
+  person,
+  previewIn,
+  rowOf,
+  say,
+  texts,
+  until,
+} from './people';
 
 after(closeAll);
 
@@ -67,6 +81,24 @@ describe('a blocked user', { skip: nodes.length === 0 }, () => {
     await ada.people.unblock(ben.me.value!.address);
     assert.deepEqual([ada.hidden.value.length, ada.blocked.value.length], [0, 0]);
     assert.ok(texts(ada.opened.value!).includes('buy now'));
+  });
+
+  test('has no preview and no unread messages in the list, also after a long absence', async () => {
+    const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
+    const group = await ada.groups.create('group', 'Harbour crew', [addressOf(ben), addressOf(cem)]);
+    const [atBen, atCem] = [await openGroup(ben, group), await openGroup(cem, group)];
+    await say(atCem, 'good morning');
+    await say(atBen, 'buy now');
+    await until(() => previewIn(ada, group) === 'buy now', 'the message');
+
+    await ada.people.block(addressOf(ben));
+    assert.deepEqual([previewIn(ada, group), rowOf(ada, group)!.unread], ['good morning', 1]);
+
+    await closeTabs(ada);
+    await say(atCem, 'good night');
+    await say(atBen, 'written offline');
+    const again = await afterLongAbsence(ada);
+    assert.deepEqual([previewIn(again, group), rowOf(again, group)!.unread], ['good night', 2]);
   });
 
   test('has no name in a group, and no line for a new title', async () => {

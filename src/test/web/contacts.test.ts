@@ -127,6 +127,61 @@ describe('fellow members', { skip: nodes.length === 0 }, () => {
     assert.deepEqual([rowOf(again, group)!.role, again.contacts.value], [undefined, []]);
   });
 
+  test('are strangers if a blocked person adds the user again, until the user accepts again', async () => {
+    const { ada, ben, eve, group } = await crew();
+    await say(await openGroup(ben, group), 'Hello');
+    await ben.people.accept(group);
+    ben.close();
+    await ben.groups.leave(group);
+    await ben.people.block(addressOf(ada));
+    await ben.chats.delete(group).commit();
+
+    await ada.groups.add(group, [addressOf(ben), addressOf(eve)]);
+    const atEve = await dialog(eve, ben);
+    await say(atEve, 'Hello');
+
+    await until(() => rowOf(ben, atEve.id)?.last, 'the dialog');
+    const stateAt = (one: Parley) => [isListed(one, group), isRequest(one, atEve.id), names(one)];
+    assert.deepEqual([ben.hidden.value.length, ...stateAt(ben)], [1, false, true, '']);
+    const device = await restored(ben);
+    await until(() => rowOf(device, atEve.id)?.last, 'the list on a new device');
+    assert.deepEqual(stateAt(device), [false, true, '']);
+    await closeTabs(ben);
+    const again = await afterLongAbsence(ben);
+    assert.deepEqual(stateAt(again), [false, true, '']);
+
+    await again.people.accept(group);
+    await until(() => isListed(device, group) && isListed(device, atEve.id), 'that both devices have accepted');
+  });
+
+  test('can add the user again without a request, whoever changes the role then', async () => {
+    const { ada, ben, eve, group } = await crew();
+    await ada.groups.add(group, [addressOf(eve)], 'admin');
+    await dialog(ben, ada);
+    await openGroup(ben, group);
+    ben.close();
+    await ben.groups.leave(group);
+
+    await ada.groups.add(group, [addressOf(ben)]);
+    await openGroup(eve, group);
+    await eve.groups.setRole(group, addressOf(ben), 'admin');
+
+    await until(() => rowOf(ben, group)?.role === 'admin', 'the new role');
+    assert.ok(isListed(ben, group));
+    await ben.open(group);
+    const device = await restored(ben);
+    await until(() => isListed(device, group), 'the group on a new device');
+  });
+
+  test('see in the list who has added them', async () => {
+    const { ada, ben, group } = await crew();
+    await until(() => rowOf(ben, group)?.last?.author.name === 'Ada', 'the name');
+
+    const { content } = rowOf(ben, group)!.last!;
+    assert.deepEqual(content.type === 'member' && [content.change, content.whom?.address], ['added', addressOf(ben)]);
+    assert.deepEqual(rowOf(ada, group)!.last!.content, { type: 'member', change: 'created' });
+  });
+
   test('are not computed again for a new message', async () => {
     const { ada, ben, eve, group } = await crew();
     await until(() => names(ada) === 'Ben', 'the name');
@@ -135,7 +190,7 @@ describe('fellow members', { skip: nodes.length === 0 }, () => {
     await say(await openGroup(ben, group), 'Hello');
     await say(await dialog(eve, ada), 'Hello');
 
-    await until(() => previewIn(ada, group) && ada.requests.value[0]?.last, 'the messages');
+    await until(() => previewIn(ada, group) === 'Hello' && ada.requests.value[0]?.last, 'the messages');
     assert.equal(ada.contacts.value, before);
   });
 });

@@ -183,7 +183,7 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     const id = await ben.groups.create('group', 'Harbour crew', [addressOf(ada)]);
     const atBen = await openGroup(ben, id);
     await say(atBen, 'old, with the key');
-    await until(() => previewIn(ada, id), 'the message');
+    await until(() => previewIn(ada, id) === 'old, with the key', 'the message');
     await ada.chats.delete(id).commit();
     await closeTabs(ada);
     const again = await afterLongAbsence(ada);

@@ -212,6 +212,6 @@ test('a key is found behind a full page of later messages', async () => {
 
   const preview = () =>
     [...device.conversations.value, ...device.requests.value].find(chat => chat.id === id)?.last?.content;
-  await until(preview, 'the preview');
+  await until(() => preview()?.type === 'text', 'the preview');
   assert.deepEqual(preview(), { type: 'text', text: 'last' });
 });

@@ -35,7 +35,7 @@ describe('messages from before the user joined', { skip: nodes.length === 0 }, (
     await closeTabs(cleo);
     await join();
     const again = await afterLongAbsence(cleo);
-    assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.last], [0, undefined]);
+    assert.deepEqual([rowOf(again, id)!.unread, rowOf(again, id)!.last?.content.type], [0, 'member']);
 
     await say(atAda, 'welcome');
 

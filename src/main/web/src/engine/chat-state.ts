@@ -42,6 +42,9 @@ export const isHeld = (chat: Chat | undefined, { id }: Outgoing): boolean =>
 export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
   compareHlc(hlc, joined) < 0;
 
+/** Whether a message, an op or a read position of the user with this hlc accepts a chat. */
+export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compareHlc(hlc, rejoined) >= 0;
+
 /** Whether a message cannot be decrypted because it was written for the members before the user joined. */
 export const isClosedToNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
   (message.closed === 'no_key' || message.closed === 'waiting') && isBeforeJoining(chat, message);

@@ -1,13 +1,13 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId } from '../model';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
-import { backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from './chat-state';
-import { type GroupState, membershipsOf, memberSince, membersOf, roleOf } from './group';
+import { accepts, backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from './chat-state';
+import { type GroupState, inviterOf, memberSince, membersOf, removedAt, roleOf } from './group';
 import { attachmentIn } from './content';
 import type { Groups } from './groups';
 import { requestsAfter } from './e2ee/key-requests';
 import { clean } from './names';
-import { compareHlc, dialogId, pathOf, readContent, timeOf } from './records';
+import { compareHlc, dialogId, laterHlc, pathOf, readContent, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
 import type { Chat, Message, Preview } from './store/documents';
@@ -61,12 +61,30 @@ export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireRead
 export const makesContacts = ({ kind, accepted, role }: Chat): boolean =>
   kind === 'group' && accepted && role !== undefined;
 
-/** The user's role, who gave it, and when the user joined. A former member keeps what was known. */
-function membershipOf(state: GroupState, self: Address): Pick<Chat, 'role' | 'addedBy' | 'joined'> {
+/**
+ * Updates the user's role, and when and by whom the user was added. A former member keeps what was known. A user who is
+ * added again has to accept the group again.
+ */
+function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
   const role = roleOf(state, self);
-  if (!role) return { role };
-  const current = membershipsOf(state, self).filter(one => one.until === undefined && one.role === role);
-  return { role, joined: String(memberSince(state, self)), addedBy: current.at(-1)!.addedBy };
+  if (!role) return { ...chat, role };
+  const joined = String(memberSince(state, self));
+  const addedBy = inviterOf(state, self);
+  const removed = String(removedAt(state, self));
+  const earliest = laterHlc(joined, removed);
+  // An undo can take an earlier membership out of the ops, so it also counts if this device has seen it end.
+  const isAgain =
+    (chat.joined !== undefined && !chat.role) || (removed !== '0' && compareHlc(earliest, chat.rejoined ?? '0') > 0);
+  const isNew = isAgain || !chat.role || (chat.joined !== undefined && chat.joined !== joined);
+  return {
+    ...(chat.unlisted && isNew ? backInList(chat) : chat),
+    role,
+    joined,
+    addedBy,
+    accepted: (chat.accepted && !isAgain) || addedBy === self,
+    // The old read position can be in the future, if a sender's stamp was.
+    ...(isAgain && { rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)), untold: false }),
+  };
 }
 
 export class Chats {
@@ -92,12 +110,10 @@ export class Chats {
     const state = await this.groups.state(id);
     if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
     const { self } = this.session;
-    const about = { title: clean(state.title), ...membershipOf(state, self) };
+    const title = clean(state.title);
     const changed = await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind: state.create.kind });
-      const next = { ...chat, ...about, accepted: chat.accepted || about.addedBy === self };
-      const hasRejoined = next.role && (!chat.role || (chat.joined && chat.joined !== next.joined));
-      if (chat.unlisted && hasRejoined) return backInList(next);
+      const next = withMembership({ ...chat, title }, state, self);
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
     await this.storeMembers(changed!, state);
@@ -143,7 +159,7 @@ export class Chats {
         // The user may have archived the chat while a message was in the outbox.
         ...(isNews && !newest.local ? backInList(old) : old),
         ...(isNews && { unlisted: false }),
-        accepted: old.accepted || messages.some(({ author }) => author === self),
+        accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
         asking: requestsAfter(messages, old, self),
         ...(order >= 0 && { last: previewOf(newest), time: timeOf(newest.hlc) }),
@@ -153,18 +169,45 @@ export class Chats {
     });
   }
 
+  /** Takes the messages of somebody who was just blocked out of the previews and the unread counts of groups. */
+  async hideMessagesOf(blocked: Address): Promise<void> {
+    const { store, self } = this.session;
+    for (const id of this.table.ids.peek()) {
+      const chat = this.table.at(id).peek()!;
+      const isLast = chat.last?.author === blocked;
+      if (chat.peer || (!isLast && chat.unread === 0)) continue;
+      const unread = await this.storedUnread(chat);
+      const theirs = unread.filter(({ author }) => author === blocked).length;
+      const hidden = Math.max(theirs, Number(isLast && isUnread(chat, chat.last!, self)));
+      const others = unread.filter(({ author }) => !this.isBlocked(author)).length;
+      const earlier = isLast
+        ? await store.db.messagesBefore(this.table.numberOf(id)!, orderAfter(chat.last!.hlc), MAX_UNREAD)
+        : [];
+      const shown = earlier.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(chat, one)).at(-1);
+      await this.table.change(id, old => {
+        if (!old) return old;
+        const counted = { ...old, unread: Math.max(old.unread - hidden, Math.min(old.unread, others)) };
+        if (old.last?.author !== blocked) return counted;
+        return { ...counted, last: shown && previewOf(shown), time: shown ? timeOf(shown.hlc) : old.time };
+      });
+    }
+  }
+
   /** Applies a read position of another person, or of the user on another device. */
   async read({ chat_id: id, author, position, hlc }: WireRead): Promise<void> {
     require(isHash(id) && isHlc(position) && isHlc(hlc), 'fields');
     if (author !== this.session.self) return this.readBy(id, new Map([[author, { position, ts: timeOf(hlc) }]]));
-    await this.accept(id);
+    await this.accept(id, position);
     await this.moveTo(id, position, false);
   }
 
-  /** Marks a chat as accepted on this device. */
-  async accept(id: ChatId): Promise<void> {
+  /**
+   * Marks a chat as accepted on this device.
+   * @param hlc of the user's op or read position that accepts it; absent if the user accepts it here and now
+   */
+  async accept(id: ChatId, hlc?: string): Promise<void> {
     if (this.table.at(id).peek()?.accepted === false)
-      await this.table.change(id, old => old && { ...old, accepted: true });
+      await this.table.change(id, old => (old && (!hlc || accepts(old, hlc)) ? { ...old, accepted: true } : old));
   }
 
   private async readBy(id: ChatId, readings: ReadonlyMap<Address, WireReading>): Promise<void> {
@@ -186,21 +229,23 @@ export class Chats {
   async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
     const chat = this.table.at(id).peek();
     if (!chat || compareHlc(chat.position, position) >= 0) return;
-    const unread = await this.countUnread({ ...chat, position });
+    const stored = await this.storedUnread({ ...chat, position });
+    const unread = stored.filter(({ author }) => !this.isBlocked(author)).length;
     await this.table.change(id, old => {
       if (!old || compareHlc(old.position, position) >= 0) return old;
       return { ...old, position, unread, unreadCapped: unread >= MAX_UNREAD, untold: untold || old.untold };
     });
   }
 
-  private async countUnread(chat: Chat): Promise<number> {
+  /** The unread messages on this device, also those of blocked people. */
+  private async storedUnread(chat: Chat): Promise<Message[]> {
     const { store, self } = this.session;
     const after = await store.db.messagesAfter(
       this.table.numberOf(chat.id)!,
       orderAfter(unreadAfter(chat)),
       MAX_UNREAD,
     );
-    return after.filter(message => isUnread(chat, message, self) && !this.isBlocked(message.author)).length;
+    return after.filter(message => isUnread(chat, message, self));
   }
 
   /** Whether the user sends read receipts. */

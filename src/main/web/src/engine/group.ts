@@ -299,3 +299,22 @@ export function memberSince(state: GroupState, user: Address): bigint {
   }
   return since;
 }
+
+/**
+ * When a user last left or was removed; 0 if never. That can be after `memberSince`: an add with an early stamp leaves
+ * no gap between two memberships.
+ */
+export function removedAt(state: GroupState, user: Address): bigint {
+  const own = membershipsOf(state, user);
+  const asMember = new Set(own.filter(({ role }) => role === 'member').map(({ from }) => from));
+  const isDemotion = ({ role, until }: Membership): boolean => role === 'admin' && asMember.has(until!);
+  return own.filter(one => !isDemotion(one)).reduce((latest, { until = 0n }) => (until > latest ? until : latest), 0n);
+}
+
+/** Who added a current member after the last removal, whoever has changed the role since. */
+export function inviterOf(state: GroupState, user: Address): Address {
+  const removed = removedAt(state, user);
+  return membershipsOf(state, user)
+    .filter(({ until }) => until === undefined || until > removed)
+    .reduce((first, one) => (one.from < first.from ? one : first)).addedBy;
+}

@@ -230,10 +230,10 @@ export class User {
   }
 
   /** Opening a chat from a contact accepts it. The node learns that from a read position, even in an empty group. */
-  private async acceptOpened({ id, joined, unread }: Chat): Promise<void> {
+  private async acceptOpened({ id, joined, rejoined, unread }: Chat): Promise<void> {
     const { chats, session } = this;
     await chats.accept(id);
-    if (joined && unread === 0) await chats.moveTo(id, joined, chats.tellsReads);
+    if (joined && unread === 0) await chats.moveTo(id, rejoined ?? joined, chats.tellsReads);
     session.background(chats.sendReadReceipts());
   }
 

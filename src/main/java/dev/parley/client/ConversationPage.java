@@ -25,7 +25,8 @@ public record ConversationPage(List<Conversation> conversations, String next) {
    *
    * @param peer the other user of a dialog, null otherwise
    * @param title of a group or channel, empty for a dialog
-   * @param accepted whether the user has done something in it; otherwise it is a request
+   * @param accepted whether the user has done something in it, or has read in a group after being
+   *     added again; otherwise it is a request
    * @param lastHlc the hlc of the newest message as the node reports it, 0 if there is none
    * @param last the newest message; null if there is none, or if it was too long for the list
    * @param unreadCapped whether there are more unread messages than {@code unread}

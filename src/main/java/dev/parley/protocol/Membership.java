@@ -1,9 +1,12 @@
 package dev.parley.protocol;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * One user's membership of a group over time: a grant for each op that counts and made the user a
@@ -56,6 +59,36 @@ public record Membership(List<Grant> grants) {
         .filter(grant -> grant.isOpen() && grant.role() == role)
         .findFirst()
         .orElse(null);
+  }
+
+  /**
+   * Who added the user after the last removal, whoever has changed the role since. Null for a
+   * non-member.
+   */
+  public Address inviter() {
+    long removed = removedAt();
+    return grants.stream()
+        .filter(grant -> grant.until() > removed)
+        .min(Comparator.comparingLong(Grant::from))
+        .map(Grant::by)
+        .orElse(null);
+  }
+
+  /**
+   * When the user last left or was removed, 0 if never. That can be after {@link #since}: an Add
+   * with an early stamp leaves no gap between two memberships.
+   */
+  public long removedAt() {
+    Set<Long> asMember =
+        grants.stream()
+            .filter(grant -> !grant.isAdmin())
+            .map(Grant::from)
+            .collect(Collectors.toSet());
+    return grants.stream()
+        .filter(grant -> !grant.isOpen() && !(grant.isAdmin() && asMember.contains(grant.until())))
+        .mapToLong(Grant::until)
+        .max()
+        .orElse(0);
   }
 
   /** The time at which the unbroken membership began, 0 for a non-member. */

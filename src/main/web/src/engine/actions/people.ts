@@ -5,7 +5,7 @@ import { nameOf } from '../identity';
 import { isMisleading } from '../names';
 import { identityOf } from '../people';
 import { addressIn } from '../browser/location';
-import { hlcAt } from '../records';
+import { hlcAt, laterHlc } from '../records';
 import { keySigner, newPrivateKey } from '../signing';
 import type { User } from '../user';
 import { checkIdentity, type WireIdentity } from '../wire';
@@ -56,7 +56,7 @@ export class PeopleActions implements People {
     const { chats, session } = this.present;
     await this.change(id);
     const chat = session.store.tables.chat.at(id).peek();
-    await chats.moveTo(id, chat?.last?.hlc ?? hlcAt(Date.now()), true);
+    await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(Date.now()), chat?.rejoined ?? '0'), true);
     await chats.sendReadReceipts().catch(() => undefined);
   }
 
@@ -66,6 +66,7 @@ export class PeopleActions implements People {
 
   async block(address: Address): Promise<void> {
     await this.present.people.change(address, old => ({ ...old, blocked: true }));
+    await this.present.chats.hideMessagesOf(address);
   }
 
   async unblock(address: Address): Promise<void> {

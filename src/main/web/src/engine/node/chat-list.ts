@@ -2,7 +2,7 @@
  * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
  */
 import type { ChatId } from '../../model';
-import { backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from '../chat-state';
+import { accepts, backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from '../chat-state';
 import { type Chats, isShown, newChat, previewOf, withReadings } from '../chats';
 import { ApiError } from './api';
 import { isSealed } from '../e2ee/sealed';
@@ -21,7 +21,7 @@ import { controlOf, isAddress, isHlc, require, type WireConversation, type WireM
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
 const PREFETCHED_CHATS = 10;
 const PREFETCHED_MESSAGES = 20;
-/** The most messages that are fetched to count the unread ones of a chat. */
+/** The most messages that are fetched to count the unread ones of a chat, or to find one that is not hidden. */
 const MAX_COUNTED = 100;
 
 interface ConversationsPage {
@@ -47,7 +47,7 @@ function withListed(chat: Chat, listed: WireConversation, count: Count | undefin
   const hasNewer = compareHlc(chat.last?.hlc ?? '0', listed.last_hlc ?? '0') > 0;
   const changed = {
     ...chat,
-    accepted: chat.accepted || listed.accepted,
+    accepted: chat.accepted || (listed.accepted && accepts(chat, listed.read_position)),
     position: laterHlc(chat.position, listed.read_position),
     ...(count && { ...count, unread: Math.max(count.unread, hasNewer ? chat.unread : 0) }),
     ...(count?.unread && { unlisted: false }),
@@ -93,7 +93,7 @@ export class ChatList {
       // Events of identities may have been missed, so none counts as fresh.
       await this.people
         .askAll(
-          stored.flatMap(({ peer, last }) => peer ?? last?.author ?? []),
+          stored.flatMap(({ peer, last, addedBy }) => peer ?? [last?.author ?? [], addedBy ?? []].flat()),
           0,
         )
         .catch(e => skip(e) ?? (failure ??= e));
@@ -174,18 +174,30 @@ export class ChatList {
     };
   }
 
-  /** The number of unread messages. The node does not know what was deleted or read only on this device. */
+  /** A group hides the messages of blocked people. A dialog with one is hidden as a whole. */
+  private isHidden({ kind }: Pick<Chat, 'kind'>, { author }: WireMessage): boolean {
+    return kind !== 'dm' && this.people.isBlocked(author);
+  }
+
+  private get blocksAnybody(): boolean {
+    return this.session.store.tables.person.ids.peek().some(address => this.people.isBlocked(address));
+  }
+
+  /** The number of unread messages. The node does not know what was deleted, read or blocked on this device. */
   private async count(chat: Chat, listed: WireConversation): Promise<Count> {
     const isAhead = chat.deleted !== undefined || compareHlc(chat.position, listed.read_position) > 0;
-    if (listed.unread === 0 || !isAhead) return { unread: listed.unread, unreadCapped: listed.unread_capped };
+    if (listed.unread === 0 || !(isAhead || (!chat.peer && this.blocksAnybody)))
+      return { unread: listed.unread, unreadCapped: listed.unread_capped };
     const after = laterHlc(unreadAfter(chat), listed.read_position);
     if (compareHlc(listed.last_hlc ?? '0', after) <= 0) return { unread: 0, unreadCapped: false };
     const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: string | null }>(
       `${pathOf(chat)}/messages?limit=${MAX_COUNTED}&from_ts=${timeOf(after)}`,
     );
-    const unread = messages.filter(({ author, hlc, msg_type: type }) =>
-      isUnread({ ...chat, position: after }, { author, hlc, type }, this.session.self),
-    ).length;
+    const unread = messages
+      .filter(wire => !this.isHidden(chat, wire))
+      .filter(({ author, hlc, msg_type: type }) =>
+        isUnread({ ...chat, position: after }, { author, hlc, type }, this.session.self),
+      ).length;
     return { unread, unreadCapped: unread > 0 && Boolean(next) };
   }
 
@@ -195,14 +207,16 @@ export class ChatList {
     await this.table.change(chat.id, old => old && withLast(old, newest));
   }
 
-  /** Verifies and decrypts the newest message of a chat. It is fetched unless the list had it. */
+  /** Verifies and decrypts the newest message of a chat that is not hidden. It is fetched unless the list had it. */
   private async newest(
     chat: Pick<Chat, 'id' | 'kind' | 'peer'>,
     listed: WireMessage | undefined,
   ): Promise<Preview | undefined> {
-    const wires = listed
-      ? [listed]
-      : (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=1`)).messages;
+    const latest = async (limit: number) =>
+      (await this.session.api.get<{ messages: WireMessage[] }>(`${pathOf(chat)}/messages?limit=${limit}`)).messages;
+    let wires = listed ? [listed] : await latest(1);
+    if (wires[0] && this.isHidden(chat, wires[0]))
+      wires = (await latest(MAX_COUNTED)).filter(wire => wire.msg_type === 0 && !this.isHidden(chat, wire));
     const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
     return last && this.preview(chat.id, chat.kind === 'dm', last);
   }

@@ -175,12 +175,14 @@ export class Sync {
   }
 
   private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
-    const { groups, chats, session } = this.parts;
+    const { groups, chats, people, session } = this.parts;
     const { ops } = await groups.add(id, [op]);
     if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
     const chat = await chats.group(id);
     if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id))
-      await chats.accept(id);
+      await chats.accept(id, op.hlc);
+    // The list says who has added the user.
+    if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
     // A new reader of a channel can read its earlier messages.
     if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel')
       await (await this.parts.list()).fetchLast(chat);

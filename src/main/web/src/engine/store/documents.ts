@@ -79,10 +79,15 @@ export interface Chat {
   readonly kind: Kind;
   readonly peer?: Address | undefined;
   readonly title: string;
-  /** The user has begun it, written in it or accepted it, or has opened it when it came from a contact. */
+  /**
+   * The user has begun it, written in it or accepted it, or has opened it when it came from a contact. In a group this
+   * holds for one membership.
+   */
   readonly accepted: boolean;
+  /** Set if the user was added to a group again. The user's records and read positions before this hlc accept nothing. */
+  readonly rejoined?: string | undefined;
   readonly role?: 'member' | 'admin' | undefined;
-  /** Who added the user to a group, or gave the user the current role. */
+  /** Who added the user to a group, whoever has changed the user's role since. */
   readonly addedBy?: Address | undefined;
   /** The hlc at which the user last joined a group. */
   readonly joined?: string | undefined;

@@ -1,7 +1,7 @@
 /** The conversations of the list, as signals that change one by one. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line } from '../../model';
-import { isClosedToNewcomer, isHeld, mutedUntil } from '../chat-state';
+import { isBeforeJoining, isClosedToNewcomer, isHeld, mutedUntil } from '../chat-state';
 import { computedFor } from '../signals';
 import type { Deletions } from '../deletions';
 import { MAX_READERS } from '../e2ee/sealed';
@@ -134,7 +134,9 @@ export class Conversations {
         delivery,
       };
     }
-    if (!last || isClosedToNewcomer(chat, last)) return undefined;
+    if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
+    if (!chat.peer && this.people.at(last.author).value.blocked) return this.joiningOf(chat);
+    if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
     const own = last.author === self;
     return {
       author: this.people.at(last.author).value,
@@ -142,6 +144,23 @@ export class Conversations {
       content: contentOf(last),
       time,
       ...(own && { delivery: readingOf(chat, last, this.people) ?? storedOn(this.nodesWithLast(id).value) }),
+    };
+  }
+
+  /** The line that says how the user came into a group. */
+  private joiningOf({ role, joined, rejoined, addedBy }: Chat): Line | undefined {
+    if (!role || !joined || !addedBy) return undefined;
+    const { self } = this.session;
+    const own = addedBy === self;
+    return {
+      author: this.people.at(addedBy).value,
+      own,
+      content: {
+        type: 'member',
+        change: own && !rejoined ? 'created' : 'added',
+        ...(!own && { whom: this.people.at(self).value }),
+      },
+      time: timeOf(joined),
     };
   }
 

@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message } from '../../model';
 import { MAX_READERS } from '../e2ee/sealed';
-import { type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
+import { type GroupState, inviterOf, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { clean } from '../names';
@@ -55,9 +55,7 @@ export class GroupView {
   /** Who let the user in, whoever has changed the user's role since. */
   readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
     const [state, { self }] = [this.state.value, this.session];
-    if (!state || !roleOf(state, self)) return undefined;
-    const since = memberSince(state, self);
-    return membershipsOf(state, self).find(({ from }) => from === since)!.addedBy;
+    return state && roleOf(state, self) && inviterOf(state, self);
   });
 
   constructor(

@@ -129,7 +129,7 @@ class PushTest {
   }
 
   @Test
-  void an_invitation_to_a_group_that_was_accepted_before_notifies() {
+  void an_invitation_to_a_group_that_was_accepted_before_does_not_notify() {
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     TestUser admin = new TestUser(node);
@@ -138,9 +138,7 @@ class PushTest {
 
     assertThat(alice.user().sendTo(chat, ChatKind.GROUP, "hello").status()).isEqualTo(202);
     admin.ops(chat, admin.remove(chat, ChatKind.GROUP, alice.user().address()));
-    long before = alice.count();
-    add(admin, chat, alice);
-    await().until(() -> alice.count() > before);
+    alice.getsNoneBy(() -> add(admin, chat, alice), marker);
   }
 
   @Test

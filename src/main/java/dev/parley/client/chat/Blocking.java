@@ -50,7 +50,7 @@ record Blocking(Address self, Set<Address> users) {
     return client
         .groupState(group.chat())
         .map(state -> state.membership(self))
-        .map(own -> own.isMember() && hides(own.origin().by()))
+        .map(own -> own.isMember() && hides(own.inviter()))
         .otherwise(false);
   }
 

@@ -156,6 +156,10 @@ final class ChatFeed {
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
     } else if (event instanceof LiveEvent.GroupChange it) {
+      if (it.op().target().equals(self)) {
+        // A new membership has to be accepted again.
+        accepted.remove(new Recipient.Group(it.op().chat()));
+      }
       return blocking.hides(it.op())
           ? Future.succeededFuture(true)
           : isHiddenGroup(new Recipient.Group(it.op().chat()), it.op().author(), blocking);
@@ -196,7 +200,8 @@ final class ChatFeed {
         .compose(
             page -> {
               boolean found =
-                  page.conversations().stream().anyMatch(line -> line.recipient().equals(chat));
+                  page.conversations().stream()
+                      .anyMatch(line -> line.accepted() && line.recipient().equals(chat));
               return found || page.next() == null || pages == 1
                   ? Future.succeededFuture(found)
                   : isListed(chat, page.next(), pages - 1);

@@ -56,7 +56,7 @@ record FellowChats(EncryptedClient client) {
             page ->
                 all(
                     page.conversations().stream()
-                        .filter(line -> line.kind() == ChatKind.GROUP)
+                        .filter(line -> line.accepted() && line.kind() == ChatKind.GROUP)
                         .map(Conversation::chat)
                         .map(this::ownGroup)
                         .toList()))
@@ -74,7 +74,7 @@ record FellowChats(EncryptedClient client) {
       return Future.succeededFuture(peer.address());
     }
     return ownGroup(((Recipient.Group) chat).chat())
-        .map(state -> state == null ? null : state.membership(self()).origin().by());
+        .map(state -> state == null ? null : state.membership(self()).inviter());
   }
 
   /** The state of a group; null if the user is not a member, or if its ops can't be read. */

@@ -161,6 +161,9 @@ final class LiveFeed {
       if (known.isEmpty()) {
         chat.accepted = change.op().author().equals(model.self);
         loader.refresh();
+      } else if (change.op().target().equals(model.self)) {
+        // The node knows whether this is a new membership, which has to be accepted again.
+        loader.refresh();
       }
       if (!chat.accepted
           && change.op().type() == OpType.ADD

@@ -30,11 +30,13 @@ final class FellowMembers {
   private final Database database;
   private final GroupRows groups;
   private final InboxChats chats;
+  private final Rejoining rejoining;
 
   FellowMembers(Database database, GroupRows groups) {
     this.database = database;
     this.groups = groups;
     this.chats = new InboxChats(database);
+    this.rejoining = new Rejoining(database, groups);
   }
 
   /** Those of the candidates who are fellow members of {@code user}. */
@@ -47,7 +49,9 @@ final class FellowMembers {
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
         Group group = groups.group(chat);
-        if (group != null && group.kind() == ChatKind.GROUP) {
+        if (group != null
+            && group.kind() == ChatKind.GROUP
+            && !rejoining.isUnaccepted(user, chat)) {
           addMembers(rows, chat, sorted, found);
         }
       }

@@ -68,6 +68,7 @@ public final class InboxReads {
   private final RecentMessagesCache recent;
   private final ChatSummaries summaries;
   private final ReadPositions positions;
+  private final Rejoining rejoining;
 
   public InboxReads(
       Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
@@ -76,6 +77,7 @@ public final class InboxReads {
     this.recent = recent;
     this.summaries = new ChatSummaries(database, groups, origins, recent);
     this.positions = new ReadPositions(database);
+    this.rejoining = new Rejoining(database, groups);
   }
 
   public ConversationsPage page(Query.Conversations asked) {
@@ -256,12 +258,13 @@ public final class InboxReads {
     long since = isDialog ? 0 : InboxKeys.sinceOf(entry.value());
     long counted = ChatSummaries.unreadAfter(position, since);
     Unread unread = summaries.unread(user, chat, group, messages, counted, budget);
+    boolean isRequestAgain = !isDialog && entry.accepted() && rejoining.isUnaccepted(user, chat);
     return new Conversation(
         chat,
         isDialog ? ChatKind.DM : group.kind(),
         entry.peer(),
         isDialog ? "" : group.title(),
-        entry.accepted(),
+        entry.accepted() && !isRequestAgain,
         unread.last(),
         unread.count(),
         unread.capped(),

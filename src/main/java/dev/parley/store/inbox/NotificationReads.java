@@ -35,6 +35,7 @@ public final class NotificationReads {
 
   private final GroupRows groups;
   private final InboxChats inbox;
+  private final Rejoining rejoining;
   private final FellowMembers fellowMembers;
   private final ChatSummaries summaries;
   private final ReadPositions positions;
@@ -43,6 +44,7 @@ public final class NotificationReads {
       Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
     this.groups = groups;
     this.inbox = new InboxChats(database);
+    this.rejoining = new Rejoining(database, groups);
     this.fellowMembers = new FellowMembers(database, groups);
     this.summaries = new ChatSummaries(database, groups, origins, recent);
     this.positions = new ReadPositions(database);
@@ -70,7 +72,8 @@ public final class NotificationReads {
       }
       MemberRow member = groups.member(one.chat(), user);
       if (member.isMember()) {
-        chats.add(new Chat(one, accepted, member.by(), member.since()));
+        boolean stillAccepted = accepted && !rejoining.isUnaccepted(user, one.chat());
+        chats.add(new Chat(one, stillAccepted, member.inviter(), member.since()));
       }
     }
     return chats;

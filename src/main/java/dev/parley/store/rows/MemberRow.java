@@ -51,6 +51,16 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     return role == Role.ADMIN;
   }
 
+  /** See {@link Membership#inviter}. With too many grants, the user who gave the current role. */
+  public Address inviter() {
+    return membership == null ? by : membership.inviter();
+  }
+
+  /** See {@link Membership#removedAt}. With too many grants, a removal is assumed. */
+  public long removedAt() {
+    return membership == null ? since : membership.removedAt();
+  }
+
   /** Whether an op that the user signs may count. */
   public boolean mayHavePower() {
     return membership == null || membership.grants().stream().anyMatch(Grant::power);

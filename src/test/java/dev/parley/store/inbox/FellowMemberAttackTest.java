@@ -8,6 +8,11 @@ import dev.parley.bus.News;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.store.Records;
+import dev.parley.store.rows.GroupRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +81,65 @@ class FellowMemberAttackTest {
 
     inboxes.remove(alice, group, mallory);
     assertThat(inboxes.notifies(alice, news)).isFalse();
+  }
+
+  @Test
+  void a_user_who_is_added_again_has_to_accept_again() {
+    Hash group = inboxes.group(mallory, alice);
+    inboxes.reads(alice, group);
+    inboxes.store.nowMs += 1_000;
+    inboxes.remove(alice, group, alice);
+    inboxes.store.nowMs += 1_000;
+    inboxes.add(mallory, group, alice, Role.MEMBER);
+    inboxes.add(mallory, group, bob, Role.MEMBER);
+    News fromPuppet = inboxes.writes(bob, alice);
+
+    assertThat(inboxes.notifies(alice, invitation(group), inboxes.writesIn(bob, group), fromPuppet))
+        .isFalse();
+    assertThat(inboxes.isAccepted(alice)).isFalse();
+
+    inboxes.reads(alice, group);
+    assertThat(inboxes.notifies(alice, fromPuppet)).isTrue();
+    assertThat(inboxes.isAccepted(alice)).isTrue();
+  }
+
+  @Test
+  void an_add_that_is_dated_before_the_leaving_has_to_be_accepted_too() {
+    Hash group = inboxes.group(mallory, alice, bob);
+    inboxes.reads(alice, group);
+    Hash[] heads = new GroupRows(inboxes.store.database).row(group).heads().toArray(Hash[]::new);
+    long beforeLeaving = inboxes.store.nowMs + 500;
+    inboxes.store.nowMs += 1_000;
+    inboxes.remove(alice, group, alice);
+    MemberOp add =
+        Records.op(
+            mallory, group, OpType.ADD, alice, Role.MEMBER, ChatKind.GROUP, beforeLeaving, heads);
+    inboxes.store.replica(add.stamped(beforeLeaving << 16));
+
+    assertThat(inboxes.isAccepted(alice)).isFalse();
+    assertThat(inboxes.notifies(alice, inboxes.writes(bob, alice))).isFalse();
+  }
+
+  @Test
+  void a_demotion_is_not_a_new_membership() {
+    Hash group = inboxes.group(bob);
+    inboxes.add(bob, group, alice, Role.ADMIN);
+    inboxes.writesIn(alice, group);
+    inboxes.store.nowMs += 1_000;
+    inboxes.add(bob, group, alice, Role.MEMBER);
+
+    assertThat(inboxes.isAccepted(alice)).isTrue();
+  }
+
+  @Test
+  void a_new_role_from_a_fellow_member_does_not_change_who_added_the_user() {
+    inboxes.group(alice, bob);
+    Hash trap = inboxes.group(mallory, alice);
+    inboxes.add(mallory, trap, bob, Role.ADMIN);
+    inboxes.store.nowMs += 1_000;
+    inboxes.add(bob, trap, alice, Role.ADMIN);
+
+    assertThat(inboxes.notifies(alice, inboxes.writesIn(mallory, trap))).isFalse();
   }
 
   @Test

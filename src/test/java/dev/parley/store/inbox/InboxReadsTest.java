@@ -48,6 +48,7 @@ class InboxReadsTest {
       ChatKind kind,
       Address peer,
       String title,
+      boolean everAccepted,
       boolean accepted,
       Hash last,
       int unread,
@@ -93,7 +94,7 @@ class InboxReadsTest {
   }
 
   private static boolean isAsked(Line line, InboxFilter only) {
-    return only == InboxFilter.ALL || line.accepted() == (only == InboxFilter.ACCEPTED);
+    return only == InboxFilter.ALL || line.everAccepted() == (only == InboxFilter.ACCEPTED);
   }
 
   @Test
@@ -210,12 +211,14 @@ class InboxReadsTest {
     if (row.kind() != ChatKind.DM) {
       since = new GroupRows(store.database).member(row.chat(), user).since();
     }
+    boolean everAccepted = new InboxChats(store.database).isAccepted(user, row.chat());
     return new Line(
-        place(row.accepted(), activity, since),
+        place(everAccepted, activity, since),
         row.chat(),
         row.kind(),
         row.peer(),
         row.title(),
+        everAccepted,
         row.accepted(),
         last == null ? null : last.message().key(),
         row.unread(),
@@ -274,11 +277,25 @@ class InboxReadsTest {
             .filter(message -> message.hlc() > position && message.type() == 0)
             .filter(message -> message.hlc() >= since && !message.author().equals(user))
             .count();
-    boolean accepted = history.accepted(user, chat);
-    long place = place(accepted, last == null ? 0 : last.hlc(), since);
+    boolean everAccepted = history.accepted(user, chat);
+    Membership member = peer == null ? history.state(chat).membership(user) : Membership.NONE;
+    boolean isAddedAgain = member.removedAt() != 0 && !user.equals(member.inviter());
+    boolean accepted =
+        everAccepted && (!isAddedAgain || position >= Math.max(since, member.removedAt()));
+    long place = place(everAccepted, last == null ? 0 : last.hlc(), since);
     Hash lastKey = last == null ? null : last.key();
     long peerPosition = peer == null ? 0 : history.position(peer, chat);
     return new Line(
-        place, chat, kind, peer, title, accepted, lastKey, (int) unread, position, peerPosition);
+        place,
+        chat,
+        kind,
+        peer,
+        title,
+        everAccepted,
+        accepted,
+        lastKey,
+        (int) unread,
+        position,
+        peerPosition);
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.store.inbox;
 
+import dev.parley.bus.ConversationsPage;
 import dev.parley.bus.News;
 import dev.parley.bus.Query;
 import dev.parley.protocol.Address;
@@ -7,9 +8,11 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.store.Records;
 import dev.parley.store.TestStore;
@@ -39,6 +42,21 @@ final class Inboxes implements AutoCloseable {
       store.local(Records.op(creator, chat, OpType.ADD, member, Role.MEMBER, kind, store.nowMs));
     }
     return chat;
+  }
+
+  void add(Address author, Hash group, Address member, Role role) {
+    store.local(Records.op(author, group, OpType.ADD, member, role, ChatKind.GROUP, store.nowMs));
+  }
+
+  /** Marks everything up to this millisecond as read. */
+  void reads(Address user, Hash chat) {
+    store.local(ReadMark.of(chat, store.nowMs << 16 | 0xffff, Records.signed(user, store.nowMs)));
+  }
+
+  /** Whether the user's only conversation is accepted. */
+  boolean isAccepted(Address user) {
+    Query query = new Query.Conversations(user, InboxFilter.ACCEPTED, 1, null);
+    return ((ConversationsPage) store.reads.answer(query)).conversations().get(0).accepted();
   }
 
   void remove(Address author, Hash group, Address member) {
