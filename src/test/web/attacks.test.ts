@@ -15,7 +15,7 @@ import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/device-code';
 import { secretOf, signingKey } from 'engine/keys/words';
-import { distinctTags, isMisleading } from 'engine/names';
+import { distinctTags, isMisleading, skeleton } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import {
@@ -462,7 +462,7 @@ test('a lying node cannot forge the newest message in the list of conversations'
 
   await until(() => ada.conversations.value.length === conversations.length, 'the list');
   assert.deepEqual(
-    ada.conversations.value.flatMap(({ last }) => last?.content ?? []),
+    ada.conversations.value.flatMap(({ last }) => last?.content ?? []).filter(({ type }) => type !== 'member'),
     [{ type: 'text', text: 'the truth' }],
   );
   assert.deepEqual(
@@ -729,6 +729,18 @@ test('a name that imitates the page is not shown', async () => {
   for (const name of ['Dora #4821', 'Dora ＃ 48２l', 'Dora #O937\u3164']) assert.ok(isMisleading(name), name);
   for (const name of ['Fan #1', 'Dora 1984', 'Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля'])
     assert.ok(!isMisleading(name), name);
+});
+
+test('invisible characters and a final dot do not make a name different', () => {
+  const invisible = ['\u2800', '\u3164', '\u115f', '\u1160', '\uffa0', '\ufe0f', '\u{e0100}', '\u2065', '\u{e0fff}'];
+  for (const end of [...invisible, '.', ' ,', '.\u2800', '…']) assert.equal(skeleton(`Ada${end}`), skeleton('Ada'));
+  for (const name of invisible) assert.ok(isMisleading(name + name));
+  for (const name of ['...', '🙂', '한글']) assert.ok(!isMisleading(name), name);
+});
+
+test('a name cannot have the mark of the user', () => {
+  for (const name of ['Wes (you)', 'Wes (du)', 'Wes（Y0U）.', 'Wes [you]\u2800']) assert.ok(isMisleading(name), name);
+  for (const name of ['Wes (young)', 'Wes (Dublin)', 'Wei Du']) assert.ok(!isMisleading(name), name);
 });
 
 test('somebody who takes the name of the user is marked', async () => {

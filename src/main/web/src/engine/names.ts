@@ -7,8 +7,12 @@ import type { Address } from '../model';
  */
 const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
 
+/** The Hangul fillers and the blank Braille pattern: they look like spaces, but Unicode does not count them as such. */
+const BLANK = /[\u115f\u1160\u2800\u3164\uffa0]/g;
+
 /** Makes untrusted text a single line, without characters that could hide or reverse the text around it. */
-export const clean = (text: string): string => text.replace(HIDDEN, ' ').replace(/\s+/gu, ' ').trim();
+export const clean = (text: string): string =>
+  text.replace(HIDDEN, ' ').replace(BLANK, ' ').replace(/\s+/gu, ' ').trim();
 
 /** Whether a name is valid: not empty, trimmed, and without hidden characters. */
 export const isName = (text: string): boolean => text !== '' && text === text.trim() && !text.match(HIDDEN);
@@ -47,7 +51,10 @@ const TWINS = new Map(
 export function skeleton(name: string): string {
   const letters = name
     .normalize('NFKD')
-    .replace(/[\p{M}\p{Cf}\s]/gu, '')
+    .replace(BLANK, '')
+    .replace(/[\p{M}\p{Cf}\p{Default_Ignorable_Code_Point}\s]/gu, '')
+    // A dot after a name is easy to miss.
+    .replace(/(.)[\p{P}\p{Sk}]+$/u, '$1')
     // The Greek capital looks like a Y, but its small letter like a u.
     .replace(/Υ/g, 'Y')
     .toLowerCase();
@@ -64,14 +71,17 @@ const RESERVED = ['You', 'Du', 'Unknown person', 'Unbekannte Person', 'Blocked p
 /** These match skeletons, in which 0 is o and 1 is i. */
 const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
 const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
+/** The mark after the user's own name, in each language. */
+const OWN_MARK = /\p{Ps}(you|du)(\p{Pe}|$)/u;
 
 /**
- * Whether a name could be taken for something that the page says itself: a reserved name, also before a colon, a part
- * of a shortened address, or a tag.
+ * Whether a name is invisible, or could be taken for something that the page says itself: a reserved name, also before
+ * a colon, a part of a shortened address, a tag, or the mark "(you)".
  * @param letters the name's skeleton, if the caller has it already
  */
 export function isMisleading(name: string, letters = skeleton(name)): boolean {
-  return RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, '')) || ADDRESS.test(letters) || TAG.test(letters);
+  if (letters === '' || RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, ''))) return true;
+  return [ADDRESS, TAG, OWN_MARK].some(pattern => pattern.test(letters));
 }
 
 const SHORTEST_TAG = 4;

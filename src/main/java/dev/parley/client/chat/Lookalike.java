@@ -43,6 +43,11 @@ final class Lookalike {
   /** The beginning or the end of a shortened address, after {@link #of} has made 0 o and 1 i. */
   private static final Pattern ADDRESS = Pattern.compile("^ox[a-foi2-9]{6}|\\.\\.[a-foi2-9]{4}");
 
+  /** Marks, spaces, Unicode's default ignorable code points, and the blank Braille pattern. */
+  private static final String INVISIBLE =
+      "[\\p{M}\\p{Cf}\\p{Z}\\s\\x{115F}\\x{1160}\\x{2065}\\x{2800}\\x{3164}\\x{FFA0}"
+          + "\\x{FFF0}-\\x{FFF8}\\x{E0000}-\\x{E0FFF}]";
+
   private static final Map<Integer, String> LATIN = new HashMap<>();
 
   static {
@@ -56,7 +61,9 @@ final class Lookalike {
   /** Normalizes a name, so that names that look alike give the same string. */
   static String of(String name) {
     return Normalizer.normalize(name, Form.NFKD)
-        .replaceAll("[\\p{M}\\p{Cf}\\s]", "")
+        .replaceAll(INVISIBLE, "")
+        // A dot after a name is easy to miss.
+        .replaceFirst("(.)[\\p{P}\\p{Sk}]+$", "$1")
         // The Greek capital looks like a Y, but its small letter like a u.
         .replace('Υ', 'Y')
         .toLowerCase(Locale.ROOT)

@@ -58,9 +58,10 @@ public final class Names {
             .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /** Whether a name could be taken for something that this class says itself. */
+  /** Whether a name is invisible, or could be taken for something that this class says itself. */
   private static boolean isMisleading(String name) {
-    return Lookalike.imitates(name, YOU)
+    return Lookalike.of(name).isEmpty()
+        || Lookalike.imitates(name, YOU)
         || Lookalike.imitates(name, NOTES)
         || Lookalike.imitatesAddress(name);
   }
@@ -109,7 +110,7 @@ public final class Names {
       return peer.address().equals(self) ? NOTES : of(peer.address());
     }
     String title = escape.apply(chat.title);
-    if (chat.title.isBlank() || Lookalike.imitates(title, NOTES)) {
+    if (chat.title.isBlank() || Lookalike.of(title).isEmpty() || Lookalike.imitates(title, NOTES)) {
       return shortened(chat.recipient.toString());
     }
     return (chat.isChannel() ? "# " : "") + title;
