@@ -136,7 +136,12 @@ test('both send a photo, and Back closes only its viewer', async () => {
   await takePictures('chat');
   for (const browser of both) {
     await browser.click('.message img');
-    await browser.find('dialog img');
+    const isLarge = () =>
+      [...document.querySelectorAll('dialog img')].some(image => {
+        const { left, width, height } = image.getBoundingClientRect();
+        return image.naturalWidth > 0 && left >= 0 && Math.min(width, height) > 500;
+      });
+    await eventually(`the photo in the viewer of ${browser.name}`, () => browser.run(isLarge));
   }
   await takePictures('viewer');
   for (const browser of both) {

@@ -157,6 +157,8 @@ class Browser {
   }
 
   async screenshot(path) {
+    // WebKit paints pictures a moment after they have loaded.
+    await sleep(1_000);
     writeFileSync(path, await this.send('screenshot', { full: false }), 'base64');
   }
 }
