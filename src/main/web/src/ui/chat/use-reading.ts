@@ -37,7 +37,8 @@ export function useReading(
   };
   const look = (hasScrolled = false): void => {
     const { messages, entries, isCovered } = state.shown;
-    if (!scroller.current || isCovered) return;
+    // If the messages have changed, the log is about to be rendered, and then looks again.
+    if (!scroller.current || isCovered || messages !== chat.messages.peek()) return;
     const [from, to] = visibleRange(scroller.current);
     if (hasScrolled) onScroll(entries[from]);
     const visible = entries.slice(from, to);
