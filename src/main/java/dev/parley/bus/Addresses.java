@@ -10,6 +10,7 @@ import dev.parley.protocol.NodeId;
  * @param writer takes {@link Submission}s, answers {@link Outcomes}
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
+ * @param roster where the writer publishes the {@link Roster}
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
  * @param integrity takes {@link CheckTables}
@@ -25,6 +26,7 @@ public record Addresses(
     String writer,
     String reader,
     String committed,
+    String roster,
     String events,
     String arrivals,
     String integrity,
@@ -42,6 +44,7 @@ public record Addresses(
         base + "writer",
         base + "reader",
         base + "committed",
+        base + "roster",
         base + "events",
         base + "arrivals",
         base + "integrity",

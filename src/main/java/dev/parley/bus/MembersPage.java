@@ -21,12 +21,19 @@ public record MembersPage(
    *
    * @param since the stamp at which the membership began
    * @param by the author of the op that gave the user this role
+   * @param inviter if {@code by} is the key of a link: who made the link; otherwise null
    * @param rank 1 for the most senior admin; 0 for a plain member, and for admins after the first
    *     1,000
    * @param read how far the member has read, null if unknown
    */
   public record Member(
-      Address address, Role role, long since, Address by, int rank, ReadPosition read) {}
+      Address address,
+      Role role,
+      long since,
+      Address by,
+      Address inviter,
+      int rank,
+      ReadPosition read) {}
 
   public MembersPage {
     heads = List.copyOf(heads);

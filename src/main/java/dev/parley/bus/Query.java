@@ -13,6 +13,10 @@ public sealed interface Query
         Query.ShouldNotify,
         Query.Members,
         Query.GroupOps,
+        Query.Invitations,
+        Query.InvitationOf,
+        Query.CurrentRoster,
+        Query.StandingsOf,
         Query.KindOf,
         Query.IdentityOf,
         Query.Stats,
@@ -59,6 +63,28 @@ public sealed interface Query
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
   record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
+
+  /**
+   * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.
+   * Only admins get those of others. Fails with {@link Refusal#NOT_MEMBER} as {@link Messages}
+   * does.
+   *
+   * @param after the last address of an earlier page, null for the first
+   */
+  record Invitations(Address reader, Hash chat, int limit, Address after) implements Query {}
+
+  /**
+   * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.
+   *
+   * @param group the first 16 or more bytes of a group's id; null to look in the roster only
+   */
+  record InvitationOf(Address key, Bytes group) implements Query {}
+
+  /** The roster of the node's network, answered by {@link Roster}. */
+  record CurrentRoster() implements Query {}
+
+  /** What these keys are in the roster, answered by {@link Standing.Page}. */
+  record StandingsOf(List<Address> keys) implements Query {}
 
   /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}

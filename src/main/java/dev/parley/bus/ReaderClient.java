@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -59,6 +60,23 @@ public final class ReaderClient {
 
   public Future<GroupOpsPage> ops(Query.GroupOps query) {
     return ask(query);
+  }
+
+  public Future<Invitation.Page> invitations(Query.Invitations query) {
+    return ask(query);
+  }
+
+  public Future<Invitation.Offer> invitationOf(Query.InvitationOf query) {
+    return ask(query);
+  }
+
+  public Future<Roster> roster() {
+    return ask(new Query.CurrentRoster());
+  }
+
+  /** What these keys are in the roster, in the same order. */
+  public Future<List<Standing>> standings(List<Address> keys) {
+    return this.<Standing.Page>ask(new Query.StandingsOf(keys)).map(Standing.Page::standings);
   }
 
   /** The kind of a group, null if there is no such group. */

@@ -18,6 +18,19 @@ public enum Refusal {
   NOT_MEMBER,
   NOT_ADMIN,
   NOT_FOUND,
+  /** A join names no invitation of its author, or one that does not permit it. */
+  NOT_INVITED,
+  INVITATION_EXPIRED,
+  INVITATION_USED_UP,
+  INVITATION_REVOKED,
+  /** The author or the inviter of the invitation is no longer in. */
+  INVITER_LEFT,
+  /** An admin has removed the newcomer since the invitation was made. */
+  NEWCOMER_REMOVED,
+  /** With one more member, the group's messages could not be encrypted. */
+  GROUP_FULL,
+  /** The member has too many live invitations, or has asked for too many in a day. */
+  TOO_MANY_INVITATIONS,
   /** The record was signed so long ago that other nodes would refuse it. */
   STALE,
   /** The read position is in the future. */

@@ -18,6 +18,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Terms;
 import dev.parley.protocol.Utf8;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,6 +70,9 @@ public final class RecordJson {
     if (!op.prev().isEmpty()) {
       json.put("prev", new JsonArray(op.prev().stream().map(Hash::toHex).toList()));
     }
+    if (!op.terms().isEmpty()) {
+      json.put("terms", base64(op.terms().bytes()));
+    }
     json.put("ts", op.signed().originTs()).put("sig", op.signed().signature().toHex());
     return json.put("sig_version", op.signed().version());
   }
@@ -109,6 +113,7 @@ public final class RecordJson {
             nonce == null ? Bytes.EMPTY : Bytes.of(HexFormat.of().parseHex(nonce)),
             json.getString("title", ""),
             json.containsKey("prev") ? hashes(json, "prev") : List.of(),
+            json.containsKey("terms") ? new Terms(bytes(json, "terms")) : Terms.NONE,
             signed(json, "author"));
     if (!op.key().equals(hash(json, "op_id"))) {
       throw new Malformed("op_id", "does not belong to the op");

@@ -2,9 +2,12 @@ package dev.parley.crypto;
 
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import java.util.Arrays;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 
 /** Verifies the signatures of records and requests. Thread-safe. */
 public final class Signatures {
@@ -47,6 +50,20 @@ public final class Signatures {
       difference |= hash[ADDRESS_OFFSET + i] ^ claimed.at(i);
     }
     return difference == 0;
+  }
+
+  /** The address by which a node is in a roster; null if its id contains no valid key. */
+  public static Address addressOf(NodeId node) {
+    try {
+      byte[] point =
+          CustomNamedCurves.getByName("secp256k1")
+              .getCurve()
+              .decodePoint(node.publicKey())
+              .getEncoded(false);
+      return address(Arrays.copyOfRange(point, 1, point.length));
+    } catch (IllegalArgumentException notOnCurve) {
+      return null;
+    }
   }
 
   /** The address of a public key given as x and y. */

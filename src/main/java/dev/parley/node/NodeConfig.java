@@ -208,7 +208,7 @@ public record NodeConfig(
         ownRoles(roles),
         http(settings),
         store(settings, data),
-        NetworkSettings.read(settings),
+        P2pSettings.read(settings),
         providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),
         settings.list("operators", List.of(), Address::parse, "addresses of users"),
         null,
@@ -336,6 +336,7 @@ public record NodeConfig(
         Duration.ofDays(
             settings.integer(
                 "store.retention_days", (int) defaults.retention().toDays(), 1, 36_500)),
-        defaults.maxReplayOps());
+        defaults.maxReplayOps(),
+        null);
   }
 }

@@ -9,7 +9,9 @@ import java.util.Locale;
 public enum ChatKind {
   DM,
   GROUP,
-  CHANNEL;
+  CHANNEL,
+  /** The roster of a private network. It has ops, but no messages. */
+  NETWORK;
 
   private static final ChatKind[] ALL = values();
 
@@ -17,7 +19,7 @@ public enum ChatKind {
 
   public static ChatKind of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("kind", "must be 0 (dm), 1 (group) or 2 (channel)");
+      throw new Malformed("kind", "must be 0 (dm), 1 (group), 2 (channel) or 3 (network)");
     }
     return ALL[number];
   }

@@ -26,6 +26,12 @@ public final class Limits {
   /** How many ops a membership op may name. */
   public static final int PREV_OPS = 16;
 
+  /** The size of an op's terms. */
+  public static final int TERMS_BYTES = 600;
+
+  /** The size of the terms of a create or set_title. */
+  public static final int TITLE_TERMS_BYTES = 5_120;
+
   /** The largest encoded record: text, control and a kilobyte for all else. */
   public static final int RECORD_BYTES = TEXT_BYTES + CONTROL_BYTES + 1024;
 

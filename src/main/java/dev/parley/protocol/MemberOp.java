@@ -13,6 +13,7 @@ import java.util.List;
  * @param nonce an input of the chat id in a Create; empty in all other ops
  * @param title of a Create or SetTitle, empty otherwise
  * @param prev the newest ops that the author had seen, in ascending order; empty in a Create
+ * @param terms further items, such as the expiry of an invitation
  */
 @Stable
 public record MemberOp(
@@ -24,12 +25,27 @@ public record MemberOp(
     Bytes nonce,
     String title,
     List<Hash> prev,
+    Terms terms,
     Signed signed,
     Hash digest,
     Hash key)
     implements SignedRecord {
 
   private static final byte[] NO_NONCE = new byte[Limits.NONCE_BYTES];
+
+  /** An op without terms. */
+  public static MemberOp of(
+      Hash chat,
+      Address target,
+      OpType type,
+      Role role,
+      ChatKind kind,
+      Bytes nonce,
+      String title,
+      List<Hash> prev,
+      Signed signed) {
+    return of(chat, target, type, role, kind, nonce, title, prev, Terms.NONE, signed);
+  }
 
   /** Checks the parts and derives digest and id. */
   public static MemberOp of(
@@ -41,17 +57,20 @@ public record MemberOp(
       Bytes nonce,
       String title,
       List<Hash> prev,
+      Terms terms,
       Signed signed) {
     byte[] titleUtf8 = Utf8.encode(title, "title");
     check(type, kind, nonce, titleUtf8);
     checkPrev(type, prev);
+    checkTarget(type, role, target, signed.author());
+    checkTerms(type, terms);
     if (type == OpType.CREATE) {
       checkCreator(chat, target, kind, nonce, signed.author());
     }
-    Hash digest = digest(chat, target, type, role, kind, nonce, titleUtf8, prev);
+    Hash digest = digest(chat, target, type, role, kind, nonce, titleUtf8, prev, terms);
     Hash id = Ids.op(signed.author(), signed.originTs(), digest);
     return new MemberOp(
-        chat, target, type, role, kind, nonce, title, List.copyOf(prev), signed, digest, id);
+        chat, target, type, role, kind, nonce, title, List.copyOf(prev), terms, signed, digest, id);
   }
 
   /** The op that creates a group or channel. The chat id derives from it. */
@@ -63,7 +82,7 @@ public record MemberOp(
 
   private static void check(OpType type, ChatKind kind, Bytes nonce, byte[] title) {
     if (kind == ChatKind.DM) {
-      throw new Malformed("kind", "must be 1 (group) or 2 (channel)");
+      throw new Malformed("kind", "must be 1 (group), 2 (channel) or 3 (network)");
     }
     if (nonce.length() != (type == OpType.CREATE ? Limits.NONCE_BYTES : 0)) {
       throw new Malformed("nonce", "must be 16 bytes in a create and absent elsewhere");
@@ -88,6 +107,23 @@ public record MemberOp(
     }
   }
 
+  private static void checkTarget(OpType type, Role role, Address target, Address author) {
+    if (role.isLimited() && type != OpType.ADD && type != OpType.REMOVE) {
+      throw new Malformed("role", "can be " + role + " only in an add or a remove");
+    }
+    if ((type == OpType.CONFIGURE || type == OpType.PURGE) && !target.equals(author)) {
+      throw new Malformed("target", "must be the author of a " + type);
+    }
+  }
+
+  private static void checkTerms(OpType type, Terms terms) {
+    boolean hasTitle = type == OpType.CREATE || type == OpType.SET_TITLE;
+    int max = hasTitle ? Limits.TITLE_TERMS_BYTES : Limits.TERMS_BYTES;
+    if (terms.bytes().length() > max) {
+      throw new Malformed("terms", "must be at most " + max + " bytes");
+    }
+  }
+
   private static void checkCreator(
       Hash chat, Address target, ChatKind kind, Bytes nonce, Address author) {
     if (!target.equals(author)) {
@@ -106,14 +142,18 @@ public record MemberOp(
       ChatKind kind,
       Bytes nonce,
       byte[] title,
-      List<Hash> prev) {
+      List<Hash> prev,
+      Terms terms) {
     int fixed = Hash.LENGTH + Address.LENGTH + 3 + Limits.NONCE_BYTES + 4 + 1;
-    ByteBuffer content = ByteBuffer.allocate(fixed + title.length + prev.size() * Hash.LENGTH);
+    ByteBuffer content =
+        ByteBuffer.allocate(
+            fixed + title.length + prev.size() * Hash.LENGTH + terms.bytes().length());
     content.put(chat.view()).put(target.view());
     content.put((byte) type.ordinal()).put((byte) role.ordinal()).put((byte) kind.ordinal());
     content.put(nonce.isEmpty() ? NO_NONCE : nonce.view());
     content.putInt(title.length).put(title).put((byte) prev.size());
     prev.forEach(op -> content.put(op.view()));
+    content.put(terms.bytes().view());
     return Hash.of(Blake3.hash(content.array()));
   }
 
@@ -140,11 +180,12 @@ public record MemberOp(
 
   /** A copy with another signature of the same author at the same time, and so with the same id. */
   public MemberOp signed(Signed again) {
-    return new MemberOp(chat, target, type, role, kind, nonce, title, prev, again, digest, key);
+    return new MemberOp(
+        chat, target, type, role, kind, nonce, title, prev, terms, again, digest, key);
   }
 
   /** Whether the author leaves: a Remove whose target is its author. */
   public boolean isLeave() {
-    return type == OpType.REMOVE && target.equals(author());
+    return type == OpType.REMOVE && !role.isLimited() && target.equals(author());
   }
 }

@@ -105,6 +105,9 @@ public final class Message implements SignedRecord {
     if (text.length == 0 && control.isEmpty()) {
       throw new Malformed("text", "must not be empty without control");
     }
+    if (kind == ChatKind.NETWORK) {
+      throw new Malformed("kind", "must not be 3: a network's roster has no messages");
+    }
     if ((kind == ChatKind.DM) != (peer != null)) {
       throw new Malformed("peer", "must be there for a dm and only for a dm");
     }

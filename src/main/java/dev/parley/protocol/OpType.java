@@ -10,7 +10,11 @@ public enum OpType {
   CREATE,
   ADD,
   REMOVE,
-  SET_TITLE;
+  SET_TITLE,
+  /** Changes settings of a network. Without terms it only names other ops. */
+  CONFIGURE,
+  /** Makes all nodes of a network delete what its terms name. */
+  PURGE;
 
   private static final OpType[] ALL = values();
 
@@ -18,7 +22,7 @@ public enum OpType {
 
   public static OpType of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("op_type", "must be 0 to 3");
+      throw new Malformed("op_type", "must be 0 to 5");
     }
     return ALL[number];
   }

@@ -30,7 +30,8 @@ public final class RecordCodec {
           Field.KIND,
           Field.NONCE,
           Field.TITLE,
-          Field.PREV);
+          Field.PREV,
+          Field.TERMS);
   private static final Layout IDENTITY = new Layout(Field.BLOB);
   private static final Layout READ = new Layout(Field.CHAT_ID, Field.POSITION);
 
@@ -87,9 +88,9 @@ public final class RecordCodec {
   private static byte[] encodeMember(MemberOp op) {
     int entries = 11;
     entries += (op.nonce().isEmpty() ? 0 : 1) + (op.title().isEmpty() ? 0 : 1);
-    entries += op.prev().isEmpty() ? 0 : 1;
+    entries += (op.prev().isEmpty() ? 0 : 1) + (op.terms().isEmpty() ? 0 : 1);
     int strings = 3 * op.title().length() + (Hash.LENGTH + 2) * op.prev().size();
-    CborOutput out = new CborOutput(352 + strings).map(entries);
+    CborOutput out = new CborOutput(352 + strings + op.terms().bytes().length()).map(entries);
     out.key(Field.CHAT_ID.key).bytes(op.chat());
     out.key(Field.TARGET.key).bytes(op.target());
     out.key(Field.OP_TYPE.key).uint(op.type().ordinal());
@@ -103,6 +104,9 @@ public final class RecordCodec {
     }
     if (!op.prev().isEmpty()) {
       out.key(Field.PREV.key).array(op.prev(), out::bytes);
+    }
+    if (!op.terms().isEmpty()) {
+      out.key(Field.TERMS.key).bytes(op.terms().bytes());
     }
     return signed(out, op.signed());
   }
@@ -177,6 +181,7 @@ public final class RecordCodec {
         values.optional(Field.NONCE),
         new String(values.optional(Field.TITLE).view(), StandardCharsets.UTF_8),
         values.hashes(Field.PREV),
+        values.has(Field.TERMS) ? new Terms(values.optional(Field.TERMS)) : Terms.NONE,
         values.signed());
   }
 
@@ -213,6 +218,7 @@ public final class RecordCodec {
     NONCE(Type.BYTES),
     TITLE(Type.TEXT, Limits.TITLE_BYTES),
     PREV(Type.OP_IDS),
+    TERMS(Type.BYTES, Limits.TITLE_TERMS_BYTES),
     BLOB(Type.BYTES),
     POSITION(Type.UINT),
     AUTHOR(Type.BYTES),

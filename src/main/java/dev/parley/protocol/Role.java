@@ -4,11 +4,15 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import java.util.Locale;
 
-/** A member's role; the ordinal is its number on the wire. */
+/** The role that an op gives or takes; the ordinal is its number on the wire. */
 @Stable
 public enum Role {
   MEMBER,
-  ADMIN;
+  ADMIN,
+  /** The key of a link. It may only add others, and is no member. */
+  INVITATION,
+  /** A node of a private network. It may only add invitations, and is no member. */
+  NODE;
 
   private static final Role[] ALL = values();
 
@@ -16,9 +20,14 @@ public enum Role {
 
   public static Role of(int number) {
     if (number < 0 || number >= ALL.length) {
-      throw new Malformed("role", "must be 0 (member) or 1 (admin)");
+      throw new Malformed("role", "must be 0 to 3");
     }
     return ALL[number];
+  }
+
+  /** Whether it is {@link #INVITATION} or {@link #NODE}. */
+  public boolean isLimited() {
+    return this == INVITATION || this == NODE;
   }
 
   /** The name in JSON. */

@@ -163,6 +163,7 @@ public final class StoreReads {
                     row.role(),
                     row.since(),
                     row.by(),
+                    null,
                     ranks.getOrDefault(user, 0),
                     reads.next())));
     return new MembersPage(

@@ -101,6 +101,7 @@ class BusCodecTest {
                     Role.ADMIN,
                     random.number(),
                     random.address(),
+                    random.address(),
                     7,
                     new ReadPosition(7, 8))),
             random.address()),

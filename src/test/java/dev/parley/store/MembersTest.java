@@ -81,8 +81,8 @@ class MembersTest {
   void a_member_has_a_role_and_a_join_time() {
     assertThat(page(500, null).members())
         .contains(
-            new MembersPage.Member(alice, Role.ADMIN, Hlc.of(NOW, 0), alice, 1, null),
-            new MembersPage.Member(user(102), Role.MEMBER, Hlc.of(NOW, 2), alice, 0, null));
+            new MembersPage.Member(alice, Role.ADMIN, Hlc.of(NOW, 0), alice, null, 1, null),
+            new MembersPage.Member(user(102), Role.MEMBER, Hlc.of(NOW, 2), alice, null, 0, null));
   }
 
   @Test

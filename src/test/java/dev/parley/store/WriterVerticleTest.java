@@ -255,7 +255,8 @@ class WriterVerticleTest {
         StoreOptions.DEFAULT_WRITE_BUFFER_BYTES,
         minFreeDiskBytes,
         store.options.retention(),
-        store.options.maxReplayOps());
+        store.options.maxReplayOps(),
+        null);
   }
 
   private int batchesSince(long sequence) throws RocksDBException {

@@ -39,8 +39,11 @@ public record GroupUpdate(Action action, MemberOp op) {
           case ADD -> added(op, state.membership(op.target()).roleAt(op.hlc() - 1));
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> Action.RENAMED;
+          case CONFIGURE, PURGE -> null;
         };
-    return Optional.of(new GroupUpdate(action, op));
+    return action == null || op.role().isLimited()
+        ? Optional.empty()
+        : Optional.of(new GroupUpdate(action, op));
   }
 
   private static Action added(MemberOp op, Role before) {

@@ -54,7 +54,8 @@ public record MailOptions(
             WRITE_BUFFER_BYTES,
             records.minFreeDiskBytes(),
             DEFAULT_KEEP_LETTERS,
-            records.maxReplayOps());
+            records.maxReplayOps(),
+            null);
     return new MailOptions(
         store,
         DEFAULT_KEEP_LETTERS,

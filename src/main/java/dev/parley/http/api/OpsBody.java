@@ -16,19 +16,21 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Terms;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Reads {@code {ops: [{op, target, role?, kind, nonce?, title?, prev?, ts, sig, sig_version?}…],
- * undo?}}.
+ * Reads {@code {ops: [{op, target, role?, kind, nonce?, title?, prev?, terms?, ts, sig,
+ * sig_version?}…], undo?}}.
  */
 public final class OpsBody {
 
   public static final int MAX_OPS = 100;
 
-  private static final List<ChatKind> GROUP_KINDS = List.of(ChatKind.GROUP, ChatKind.CHANNEL);
+  private static final List<ChatKind> GROUP_KINDS =
+      List.of(ChatKind.GROUP, ChatKind.CHANNEL, ChatKind.NETWORK);
 
   private final Hash chat;
   private final Address author;
@@ -77,6 +79,7 @@ public final class OpsBody {
     Bytes nonce = Bytes.EMPTY;
     String title = "";
     List<Hash> prev = List.of();
+    Terms terms = Terms.NONE;
     Long ts = null;
     Signature signature = null;
     int version = SigningString.PLAIN;
@@ -89,6 +92,7 @@ public final class OpsBody {
         case "nonce" -> nonce = nonce(in);
         case "title" -> title = in.string();
         case "prev" -> prev = in.strings(Limits.PREV_OPS, Hash::parse);
+        case "terms" -> terms = terms(in);
         case "ts" -> ts = in.number(0, Long.MAX_VALUE);
         case "sig" -> signature = in.parsed(Signature::parse);
         case "sig_version" -> version = (int) in.number(1, 2);
@@ -104,7 +108,7 @@ public final class OpsBody {
     long time = in.required(ts, "ts");
     Signed signed = new Signed(author, time, node, version, in.required(signature, "sig"), 0);
     try {
-      ops.add(MemberOp.of(chat, target, type, role, kind, nonce, title, prev, signed));
+      ops.add(MemberOp.of(chat, target, type, role, kind, nonce, title, prev, terms, signed));
     } catch (Malformed malformed) {
       if (malformed.field().equals("chat_id")) {
         throw HttpError.because(ErrorCode.USER_MISMATCH, "chat_id " + malformed.reason());
@@ -121,6 +125,14 @@ public final class OpsBody {
       }
     }
     throw in.invalid("must be one of " + allowed);
+  }
+
+  private static Terms terms(JsonReader in) {
+    try {
+      return new Terms(in.base64(Limits.TITLE_TERMS_BYTES));
+    } catch (Malformed malformed) {
+      throw in.invalid(malformed.reason());
+    }
   }
 
   private static Bytes nonce(JsonReader in) {

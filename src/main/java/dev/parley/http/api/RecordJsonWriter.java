@@ -108,6 +108,9 @@ public final class RecordJsonWriter {
     if (!op.prev().isEmpty()) {
       hashes(json, "prev", op.prev());
     }
+    if (!op.terms().isEmpty()) {
+      json.name("terms").base64(op.terms().bytes());
+    }
     json.field("author", signed.author()).name("ts").number(signed.originTs());
     json.name("hlc").decimal(signed.hlc());
     return proof(json, signed);

@@ -81,6 +81,17 @@ public final class HttpError extends RuntimeException {
       case NOT_ADMIN ->
           because(ErrorCode.NOT_ADMIN, "you are not an admin of this group, or not senior enough");
       case NOT_FOUND -> because(ErrorCode.NOT_FOUND, "it does not exist");
+      case NOT_INVITED -> because(ErrorCode.NOT_INVITED, "this node knows no such invitation");
+      case INVITATION_EXPIRED -> because(ErrorCode.INVITATION_ENDED, "the link has expired");
+      case INVITATION_USED_UP -> because(ErrorCode.INVITATION_ENDED, "the link is used up");
+      case INVITATION_REVOKED -> because(ErrorCode.INVITATION_ENDED, "the link was revoked");
+      case INVITER_LEFT -> because(ErrorCode.INVITATION_ENDED, "the link's maker is no longer in");
+      case NEWCOMER_REMOVED ->
+          because(ErrorCode.INVITATION_ENDED, "an admin has removed you since the link was made");
+      case GROUP_FULL -> because(ErrorCode.INVITATION_ENDED, "the group is full");
+      case TOO_MANY_INVITATIONS ->
+          because(
+              ErrorCode.TOO_MANY_INVITATIONS, "revoke some of your links, or try again tomorrow");
       case STALE ->
           because(
               ErrorCode.STALE_TIMESTAMP,

@@ -1,5 +1,6 @@
 package dev.parley.store.db;
 
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
  * @param minFreeDiskBytes the free disk space below which writes are refused
  * @param retention how long messages are kept
  * @param maxReplayOps the most ops of a group that a replay may hold in memory
+ * @param network the id of the roster that the store obeys; null if the node is not private
  */
 public record StoreOptions(
     Path directory,
@@ -29,7 +31,8 @@ public record StoreOptions(
     long writeBufferBytes,
     long minFreeDiskBytes,
     Duration retention,
-    int maxReplayOps) {
+    int maxReplayOps,
+    Hash network) {
 
   public static final Durability DEFAULT_DURABILITY = Durability.INTERVAL;
   public static final Duration DEFAULT_FLUSH_INTERVAL = Duration.ofMillis(100);
@@ -57,7 +60,8 @@ public record StoreOptions(
         DEFAULT_WRITE_BUFFER_BYTES,
         DEFAULT_MIN_FREE_DISK_BYTES,
         Limits.RETENTION,
-        OPS_IN_HEAP);
+        OPS_IN_HEAP,
+        null);
   }
 
   /** The same for a database in another directory. */
@@ -89,6 +93,10 @@ public record StoreOptions(
     return with(copy -> copy.retention = retention);
   }
 
+  public StoreOptions withNetwork(Hash network) {
+    return with(copy -> copy.network = network);
+  }
+
   private StoreOptions with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -107,6 +115,7 @@ public record StoreOptions(
     long minFreeDiskBytes = minFreeDiskBytes();
     Duration retention = retention();
     int maxReplayOps = maxReplayOps();
+    Hash network = network();
 
     StoreOptions toOptions() {
       return new StoreOptions(
@@ -119,7 +128,8 @@ public record StoreOptions(
           writeBufferBytes,
           minFreeDiskBytes,
           retention,
-          maxReplayOps);
+          maxReplayOps,
+          network);
     }
   }
 }

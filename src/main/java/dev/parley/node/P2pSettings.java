@@ -10,21 +10,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Reads the table {@code [p2p]} of the settings. */
-final class NetworkSettings {
+final class P2pSettings {
 
   private static final int MAX_CONNECTIONS = 100_000;
 
   private final Settings settings;
   private final NetworkOptions defaults;
 
-  private NetworkSettings(Settings settings, NetworkOptions defaults) {
+  private P2pSettings(Settings settings, NetworkOptions defaults) {
     this.settings = settings;
     this.defaults = defaults;
   }
 
   static NetworkOptions read(Settings settings) {
     NetworkOptions defaults = NetworkOptions.DEFAULT;
-    NetworkSettings table = new NetworkSettings(settings, defaults);
+    P2pSettings table = new P2pSettings(settings, defaults);
     return new NetworkOptions(
         table.addresses("listen", defaults.listen(), NetworkOptions::listening),
         table.addresses("announce", defaults.announce(), NetworkOptions::announced),

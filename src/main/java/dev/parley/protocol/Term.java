@@ -1,0 +1,52 @@
+package dev.parley.protocol;
+
+import dev.parley.base.Stable;
+
+/** The items that an op's {@link Terms} can have. */
+@Stable
+public enum Term {
+  /** Of an invitation: when it expires, in Unix milliseconds. */
+  EXPIRES(1, 8),
+  /** Of an invitation: how many may join by it. */
+  USES(2, 4),
+  /** Of an invitation: it lets nodes in, not people. */
+  FOR_NODES(3, 0),
+  /** Of an invitation that a node signed: the member who asked for it. */
+  INVITER(4, Address.LENGTH),
+  /** Of an invitation in the roster: the group that the link leads to. */
+  GROUP(9, Hash.LENGTH),
+
+  // Of a configure: see NetworkSettings.
+  MESSAGE_DAYS(16, 8),
+  FILE_DAYS(17, 8),
+  QUOTA(18, 8),
+  LARGEST_FILE(19, 8),
+  MEMBERS_INVITE(20, 8),
+
+  /** Of a purge: message ids. */
+  RECORDS(32, Hash.LENGTH),
+  /** Of a purge: chat ids. */
+  CHATS(33, Hash.LENGTH),
+  /** Of a purge: addresses. */
+  AUTHORS(34, Address.LENGTH),
+  /** Of a purge: all keys that the roster does not know. */
+  STRANGERS(35, 0);
+
+  private final int type;
+  private final int length;
+
+  Term(int type, int length) {
+    this.type = type;
+    this.length = length;
+  }
+
+  /** Its number on the wire. */
+  public int type() {
+    return type;
+  }
+
+  /** The length of its value in bytes; of a list, the length of one entry. */
+  public int length() {
+    return length;
+  }
+}

@@ -1,0 +1,190 @@
+/** The interface between the UI and the engine for links and private networks. See `model.ts`. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
+
+/** 0 means for ever, or no limit. Sizes are in bytes. */
+export interface NetworkSettings {
+  readonly messageDays: number;
+  readonly fileDays: number;
+  readonly quota: number;
+  readonly largestFile: number;
+  readonly membersInvite: boolean;
+}
+
+/** The private network that the user is in. */
+export interface Network {
+  readonly name: string;
+  readonly people: number;
+  readonly role: Role;
+  readonly settings: NetworkSettings;
+  /** How many bytes the nodes store for the user. */
+  readonly stored: number;
+  /** Set if messages are kept for a shorter time than this device knew, until `Colleagues.dismissNotice`. */
+  readonly shortened?: { readonly from: number; readonly to: number };
+}
+
+/** Where a link leads. The engine has checked it against the link. */
+export interface LinkPreview {
+  readonly leadsTo: 'person' | 'group' | 'channel' | 'network' | 'node';
+  /** Of the group or channel, or else of the network. */
+  readonly title: string;
+  /** 0 for the link of a network's first admin. */
+  readonly members: number;
+  readonly chat?: ChatId;
+  readonly inviter?: Person;
+  /** The user is in already, so joining only opens the chat. */
+  readonly joined: boolean;
+}
+
+export interface Joining {
+  /** The code of the link that the page was opened with. It survives a reload, until `join` or `dismiss`. */
+  readonly pending: ReadonlySignal<string | undefined>;
+  /** The code in a pasted link; undefined if the text is no such link. */
+  readCode(text: string): string | undefined;
+  /** Asks the node about a link, and sends nothing else. It works in every phase. Rejects with `link_invalid`. */
+  look(code: string): Promise<LinkPreview>;
+  /**
+   * Joins, and resolves to the chat to open, if there is one. In the phase `welcome` it first creates an account with
+   * `name`; if joining then fails, the phase stays `welcome`.
+   */
+  join(code: string, name?: string): Promise<ChatId | undefined>;
+  dismiss(): void;
+}
+
+export type LinkState = 'live' | 'expired' | 'used_up' | 'revoked' | 'inviter_left';
+
+export interface Link {
+  /** The address of the link's key. */
+  readonly id: Address;
+  readonly leadsTo: 'people' | 'group' | 'node';
+  /** The group; its title is empty if the user is not in it. */
+  readonly group?: { readonly id: ChatId; readonly title: string };
+  /** Absent if it was made in the server's shell. */
+  readonly maker?: Person;
+  readonly created: Time;
+  /** Both are `Infinity` without a limit. */
+  readonly expires: Time;
+  readonly uses: number;
+  readonly used: number;
+  /** At most 100. */
+  readonly joined: readonly Person[];
+  readonly state: LinkState;
+  /** Only its maker has it. */
+  readonly url?: string;
+}
+
+export interface LinkOptions {
+  readonly days?: number;
+  readonly uses?: number;
+}
+
+export interface Links {
+  /** A link into the network that opens a dialog with the user. */
+  forPerson(): Promise<Link>;
+  /** For the group's admins. If the user may not invite new people into the network, it works for colleagues only. */
+  forGroup(chat: ChatId, options?: LinkOptions): Promise<Link>;
+  /** For the network's admins. */
+  forNetwork(options?: LinkOptions): Promise<Link>;
+  forNode(): Promise<Link>;
+  /** The links of a group, or else of the network, that the user may see. Newest first. */
+  list(chat?: ChatId): Promise<readonly Link[]>;
+  /**
+   * Turns a link off, in the group and in the network. With `throwOut`, all who came by it are removed too. Rejects with
+   * `many_joins` unless the user has `confirmed` that.
+   */
+  revoke(link: Link, options?: { readonly throwOut?: boolean; readonly confirmed?: boolean }): Promise<void>;
+}
+
+export interface Colleague {
+  readonly person: Person;
+  readonly role: Role;
+  readonly since: Time;
+  /** Who added the person, or made the link. Absent if that was the server's shell. */
+  readonly invitedBy?: Person;
+  /** In bytes; only admins get it. */
+  readonly stored?: number;
+}
+
+export interface ColleagueQuery {
+  readonly text?: string;
+  readonly order?: 'name' | 'joined' | 'stored';
+  readonly limit: number;
+}
+
+/** The people of a private network. There may be 10 000, so only the names that are shown are verified. */
+export interface Colleagues {
+  /** `total` is the number of all that match. */
+  find(query: ColleagueQuery): Promise<{ readonly colleagues: readonly Colleague[]; readonly total: number }>;
+  /** Tells the network's admins about a message of a channel, with a link by which they can purge it. */
+  report(chat: ChatId, message: MessageId): Promise<void>;
+  dismissNotice(): void;
+}
+
+export interface NetworkNode {
+  readonly address: Address;
+  /** These three are unknown until the node has published them. */
+  readonly peerId?: string;
+  readonly name?: string;
+  readonly url?: string;
+  readonly isThis: boolean;
+  readonly connected: boolean;
+  readonly lastSeen?: Time;
+  /** The bytes of new records that it has brought to this node in the last day, and how many of them strangers wrote. */
+  readonly brought: number;
+  readonly broughtOfStrangers: number;
+}
+
+/** Somebody who has records on the nodes, but is not in the network. */
+export interface Outsider {
+  readonly person: Person;
+  readonly standing: 'former' | 'stranger';
+  readonly stored: number;
+}
+
+export interface Overview {
+  readonly nodes: readonly NetworkNode[];
+  /** In bytes: all records, and those of keys that were never in the network. */
+  readonly stored: number;
+  readonly storedByStrangers: number;
+  /** The largest first, at most 100. */
+  readonly outsiders: readonly Outsider[];
+}
+
+export interface Purge {
+  readonly messages?: readonly MessageId[];
+  readonly chats?: readonly ChatId[];
+  readonly authors?: readonly Address[];
+  readonly strangers?: boolean;
+}
+
+/** What a removal would leave behind. */
+export interface Leftovers {
+  /** The people whom the person or node has let in. */
+  readonly letIn: readonly Person[];
+  /** Live links of others that the person could know. */
+  readonly links: readonly Link[];
+}
+
+export interface RemoveOptions {
+  /** Also removes those in `Leftovers.letIn`. */
+  readonly withLetIn?: boolean;
+  /** Also revokes `Leftovers.links`. */
+  readonly withLinks?: boolean;
+  /** Also purges the records of all who are removed; for a node, those of all strangers. */
+  readonly purge?: boolean;
+  /** See `Links.revoke`. */
+  readonly confirmed?: boolean;
+}
+
+/** What the admins of a private network can do. It needs none of the roster's ops, so it works in a flooded roster too. */
+export interface Admin {
+  overview(): Promise<Overview>;
+  rename(name: string): Promise<void>;
+  configure(settings: Partial<NetworkSettings>): Promise<void>;
+  add(people: readonly Address[]): Promise<void>;
+  setRole(person: Address, role: Role): Promise<void>;
+  leftovers(personOrNode: Address): Promise<Leftovers>;
+  remove(person: Address, options?: RemoveOptions): Promise<void>;
+  removeNode(node: Address, options?: RemoveOptions): Promise<void>;
+  purge(what: Purge): Promise<void>;
+}
