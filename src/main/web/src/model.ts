@@ -3,6 +3,7 @@
  * translations, so it returns only codes, numbers and texts that users wrote.
  */
 import type { ReadonlySignal } from '@preact/signals';
+import type { Admin, Colleagues, Joining, Links, Network } from './network';
 import type { Operator } from './operator';
 
 /** `0x` and 40 lowercase hex digits. */
@@ -22,6 +23,10 @@ export interface Parley {
   readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: ReadonlySignal<Me | undefined>;
   readonly connection: ReadonlySignal<Connection>;
+  /** Who may use the node. It is known in every phase, once the node has answered. */
+  readonly access: ReadonlySignal<Access | undefined>;
+  /** Set at a private node, once the user is in its network. It is kept on the device. */
+  readonly network: ReadonlySignal<Network | undefined>;
   /** Without archived ones. Pinned ones come first, in the order of pinning; then the latest activity. */
   readonly conversations: ReadonlySignal<readonly Conversation[]>;
   /** Latest activity first. */
@@ -49,6 +54,11 @@ export interface Parley {
   readonly chats: Chats;
   readonly people: People;
   readonly groups: Groups;
+  readonly joining: Joining;
+  readonly links: Links;
+  readonly colleagues: Colleagues;
+  /** The private network as its admins see it. */
+  admin(): Promise<Admin>;
   /** The node as its operators see it. */
   operate(): Promise<Operator>;
 
@@ -67,6 +77,12 @@ export interface Parley {
   /** Text of a bug report, without contents, names and keys. */
   report(): string;
 }
+
+/** `local`: everybody on the node's machine. `private`: the people of its network. `open`: everybody. */
+export type Access = 'local' | 'private' | 'open';
+
+/** Why a link does not let the user in. */
+export type LinkEnd = 'expired' | 'used_up' | 'revoked' | 'inviter_left' | 'removed' | 'group_full' | 'members_only';
 
 /** The error with which the engine's functions reject. */
 export class Refusal extends Error {
@@ -132,6 +148,22 @@ export type Problem =
   | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }
+  /** The link is damaged, the node does not know it, or the node's answer does not match it. */
+  | { readonly code: 'link_invalid' }
+  /** `ask` is the link's maker. */
+  | { readonly code: 'link_ended'; readonly reason: LinkEnd; readonly ask?: Person }
+  /** The link is for a node, not for a person. */
+  | { readonly code: 'link_for_node' }
+  /** This account is not, or no longer, in the node's private network. Its history stays readable. */
+  | { readonly code: 'not_invited' }
+  /** Only admins may invite people into this network; or the user has made too many links. */
+  | { readonly code: 'invites_off' | 'too_many_links' }
+  /** The action would keep `count` joins for good: ask, and call again with `confirmed`. */
+  | { readonly code: 'many_joins'; readonly count: number }
+  /** The user stores more than `limit` bytes on the nodes, so large messages are refused. */
+  | { readonly code: 'quota_exceeded'; readonly limit: number }
+  /** The node has little free disk space, so large messages are refused. */
+  | { readonly code: 'disk_low' }
   /** `reason` is the node's error code, for which the page may have its own text. */
   | { readonly code: 'refused'; readonly detail: string; readonly requestId?: string; readonly reason?: string };
 
@@ -339,7 +371,7 @@ export type FileState =
    * page's origin.
    */
   | { readonly state: 'here'; readonly file: Blob; readonly picture?: Pick<Attachment, 'width' | 'height'> }
-  /** `gone`: nodes keep files for 30 days. */
+  /** `gone`: the nodes no longer keep it. */
   | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' };
 
 export interface Message {
@@ -370,10 +402,13 @@ export type Content =
   | { readonly type: 'keys'; readonly change: 'asked' | 'gave' }
   /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
-  /** A membership change. `whom` is absent if it concerns the author. */
+  /**
+   * A membership change. `whom` is absent if it concerns the author. `joined`: the author came by a link, and `whom` is
+   * its maker.
+   */
   | {
       readonly type: 'member';
-      readonly change: 'created' | 'added' | 'removed' | 'left' | 'made_admin' | 'made_member';
+      readonly change: 'created' | 'added' | 'joined' | 'removed' | 'left' | 'made_admin' | 'made_member';
       readonly whom?: Person;
     }
   | { readonly type: 'title'; readonly title: string }
@@ -410,6 +445,7 @@ export interface Member {
   /** An admin's rank: 1 for the most senior one, who can remove all others. */
   readonly rank?: number;
   readonly since: Time;
+  /** For somebody who came by a link, its maker. */
   readonly addedBy: Person;
   /** What the user may do with this member now. */
   readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };

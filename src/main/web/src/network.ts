@@ -41,7 +41,7 @@ export interface Joining {
   readonly pending: ReadonlySignal<string | undefined>;
   /** The code in a pasted link; undefined if the text is no such link. */
   readCode(text: string): string | undefined;
-  /** Asks the node about a link, and sends nothing else. It works in every phase. Rejects with `link_invalid`. */
+  /** Asks the node about a link, and sends nothing else. It works in every phase. Rejects with `link_invalid` or `link_ended`. */
   look(code: string): Promise<LinkPreview>;
   /**
    * Joins, and resolves to the chat to open, if there is one. In the phase `welcome` it first creates an account with

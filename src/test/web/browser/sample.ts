@@ -512,6 +512,25 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     chats,
     people,
     groups,
+    access: signal(undefined),
+    network: signal(undefined),
+    joining: {
+      pending: signal(undefined),
+      readCode: () => undefined,
+      look: noNetwork,
+      join: noNetwork,
+      dismiss: () => undefined,
+    },
+    links: {
+      forPerson: noNetwork,
+      forGroup: noNetwork,
+      forNetwork: noNetwork,
+      forNode: noNetwork,
+      list: noNetwork,
+      revoke: noNetwork,
+    },
+    colleagues: { find: noNetwork, report: noNetwork, dismissNotice: () => undefined },
+    admin: noNetwork,
     operate: async () => node,
     node,
     get offer() {
@@ -584,3 +603,5 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
   };
 }
+
+const noNetwork = (): Promise<never> => Promise.reject(new Error('the sample has no private network'));

@@ -1,5 +1,5 @@
 /** The engine: everything that the page shows and does, without HTML. */
-import { computed } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley, Settings } from '../model';
 import { AccountActions } from './actions/account';
@@ -37,6 +37,8 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
   // Loaded on first use, so that the first screen does not wait for it.
   const groups = async () => new (await import('./actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
+
+  const refuse = (): Promise<never> => Promise.reject(new Error('this node has no private network'));
 
   return {
     phase: device.phase,
@@ -82,6 +84,18 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       leave: async (...args) => (await groups()).leave(...args),
       recreate: async (...args) => (await groups()).recreate(...args),
     },
+    access: signal(undefined),
+    network: signal(undefined),
+    joining: {
+      pending: signal(undefined),
+      readCode: () => undefined,
+      look: refuse,
+      join: refuse,
+      dismiss: () => undefined,
+    },
+    links: { forPerson: refuse, forGroup: refuse, forNetwork: refuse, forNode: refuse, list: refuse, revoke: refuse },
+    colleagues: { find: refuse, report: refuse, dismissNotice: () => undefined },
+    admin: refuse,
     operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),

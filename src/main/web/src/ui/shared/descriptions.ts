@@ -23,8 +23,12 @@ export function event(content: Content, author: string, own: boolean, { me, kind
       if (change === 'created' || change === 'left') {
         return t(`${who}.${change}${kind === 'channel' ? 'Channel' : ''}`, { author });
       }
+      if (change === 'joined' && whom) {
+        return t(`${whom.address === me ? 'me' : who}.byLink`, { author, whom: nameOf(whom) });
+      }
       // Without `whom`, the author has changed their own role.
-      if (!whom) return t(`${who}.${change === 'made_member' ? 'resigned' : 'joined'}`, { author });
+      if (!whom || change === 'joined')
+        return t(`${who}.${change === 'made_member' ? 'resigned' : 'joined'}`, { author });
       return t(`${whom.address === me ? 'me' : who}.${change}`, { author, whom: nameOf(whom) });
     }
     case 'title':
@@ -60,6 +64,13 @@ export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
   }
 }
 
+/** Whom to ask when a link does not let the user in. */
+export function describeRemedy({ reason, ask }: Extract<Problem, { code: 'link_ended' }>): string {
+  if (reason === 'inviter_left' || reason === 'members_only') return t('linkEnd.askAdmin');
+  if (reason === 'group_full') return ask ? t('linkEnd.tell', { name: nameOf(ask) }) : t('linkEnd.tellSender');
+  return ask ? t('linkEnd.ask', { name: nameOf(ask) }) : t('linkEnd.askSender');
+}
+
 export function describeProblem(problem: Problem): string {
   switch (problem.code) {
     case 'clock':
@@ -77,6 +88,12 @@ export function describeProblem(problem: Problem): string {
       return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':
       return t('problem.keys_replaced', { date: date(problem.time) });
+    case 'link_ended':
+      return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
+    case 'many_joins':
+      return t('problem.many_joins', { count: problem.count });
+    case 'quota_exceeded':
+      return t('problem.quota_exceeded', { size: bytes(problem.limit) });
     default:
       return t(`problem.${problem.code}`);
   }
