@@ -69,7 +69,7 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("store", "db rows inbox group events"),
-          Map.entry("http", "server monitor api events push operator pages"),
+          Map.entry("http", "server monitor api events push operator network pages"),
           Map.entry("demos", "proof bus mail server client cli"),
           Map.entry("cli", "key chat node direct bench"));
 

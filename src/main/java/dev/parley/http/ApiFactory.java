@@ -25,6 +25,7 @@ import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.MonitoringApi;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.AdminApi;
 import dev.parley.http.operator.HealthVerticle;
 import dev.parley.http.operator.LogLevel;
@@ -75,6 +76,7 @@ final class ApiFactory {
   private final HttpOptions options;
   private final HttpLimits limitsPerLoop;
   private final NodeDescription node;
+  private final NetworkOptions networkOptions;
   private final Addresses addresses;
   private final InstantSource clock;
   private final PrometheusMeterRegistry meters;
@@ -98,11 +100,13 @@ final class ApiFactory {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operatorOptions,
+      NetworkOptions networkOptions,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     this.vertx = vertx;
     this.options = options;
     this.node = node;
+    this.networkOptions = networkOptions;
     this.clock = clock;
     this.meters = meters;
     limitsPerLoop = options.limits().dividedBy(options.instances());
@@ -127,9 +131,8 @@ final class ApiFactory {
     return metrics;
   }
 
-  /** The one-time code that makes a user the operator; null if there already is an operator. */
-  String operatorCode() {
-    return operators.code();
+  Operators operators() {
+    return operators;
   }
 
   /** Undoes what an operator has changed for a time. */
@@ -189,6 +192,7 @@ final class ApiFactory {
     new PushApi(push, clock, authenticator, clientIp).addTo(actions);
     new NodeApi(
             node,
+            options.access(),
             clock,
             options.limits().bodyBytes(),
             options.showPeers(),

@@ -5,6 +5,7 @@ import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.LocalMachine;
 import dev.parley.http.server.RateLimit;
+import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
  *
  * @param listens whether the node opens a port for the API, on; without one it serves only the
  *     routers that an application mounts
+ * @param access who may use the node, local
  * @param host the interface to listen on, 127.0.0.1
  * @param port 3000; 0 for a free one
  * @param instances event loops that share the port: one per core, or fewer if the heap is small
@@ -30,6 +32,7 @@ import java.util.function.Consumer;
  */
 public record HttpOptions(
     boolean listens,
+    Access access,
     String host,
     int port,
     int instances,
@@ -64,6 +67,7 @@ public record HttpOptions(
   public static HttpOptions defaults() {
     return new HttpOptions(
         true,
+        Access.LOCAL,
         "127.0.0.1",
         3000,
         instancesByDefault(),
@@ -107,6 +111,10 @@ public record HttpOptions(
   /** For a node whose API an application mounts on its own server. */
   public HttpOptions withoutPort() {
     return with(copy -> copy.listens = false);
+  }
+
+  public HttpOptions withAccess(Access access) {
+    return with(copy -> copy.access = access);
   }
 
   public HttpOptions withInstances(int instances) {
@@ -164,6 +172,7 @@ public record HttpOptions(
   /** The components, as fields that can be changed. */
   private final class Copy {
     boolean listens = listens();
+    Access access = access();
     String host = host();
     int port = port();
     int instances = instances();
@@ -180,6 +189,7 @@ public record HttpOptions(
     HttpOptions toOptions() {
       return new HttpOptions(
           listens,
+          access,
           host,
           port,
           instances,

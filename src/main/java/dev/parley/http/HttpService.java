@@ -1,7 +1,9 @@
 package dev.parley.http;
 
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -66,10 +68,12 @@ public final class HttpService {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operators,
+      NetworkOptions network,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     return vertx
-        .executeBlocking(() -> new ApiFactory(vertx, options, node, operators, clock, meters))
+        .executeBlocking(
+            () -> new ApiFactory(vertx, options, node, operators, network, clock, meters))
         .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
   }
 
@@ -90,7 +94,16 @@ public final class HttpService {
 
   /** The one-time code that makes a user the operator; null if there already is an operator. */
   public String operatorCode() {
-    return factory.operatorCode();
+    return factory.operators().code();
+  }
+
+  /** Makes a user the saved operator, unless the settings name the operators. */
+  public Future<Void> appointOperator(Address user) {
+    return vertx.executeBlocking(
+        () -> {
+          factory.operators().appoint(user);
+          return null;
+        });
   }
 
   /** Stops listening and closes all connections. */

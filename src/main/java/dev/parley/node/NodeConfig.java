@@ -249,6 +249,7 @@ public record NodeConfig(
     int instances = settings.integer("http.instances", 0, 0, 1_024);
     return new HttpOptions(
         settings.flag("http.listen", defaults.listens()),
+        defaults.access(),
         host,
         port,
         instances == 0 ? defaults.instances() : instances,

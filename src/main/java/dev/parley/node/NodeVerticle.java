@@ -2,9 +2,12 @@ package dev.parley.node;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
+import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.JoinListener;
+import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
@@ -220,6 +223,7 @@ final class NodeVerticle extends VerticleBase {
                 peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
             new OperatorOptions(
                 options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
+            new NetworkOptions(SigningKey.of(key.secret()), JoinListener.NONE),
             options.clock(),
             meters)
         .onSuccess(service -> http = service)

@@ -5,6 +5,7 @@ import dev.parley.bus.BusCodec;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
@@ -47,7 +48,10 @@ public final class TestNode implements AutoCloseable {
         HttpOptions.defaults().listenOn("127.0.0.1", port).withInstances(1).withRates(limit, limit);
     NodeDescription node = new NodeDescription(peerId, "test", Map.of());
     PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    http = await(HttpService.open(vertx, options, node, OperatorOptions.NONE, clock, meters));
+    http =
+        await(
+            HttpService.open(
+                vertx, options, node, OperatorOptions.NONE, NetworkOptions.NONE, clock, meters));
     int bound = http.port();
     successor = () -> new TestNode(data, limit, clock, key, bound);
   }

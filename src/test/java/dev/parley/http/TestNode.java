@@ -9,6 +9,7 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
@@ -209,7 +210,8 @@ public final class TestNode implements AutoCloseable {
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
-    return await(HttpService.open(vertx, options, node, operators, clock, registry));
+    return await(
+        HttpService.open(vertx, options, node, operators, NetworkOptions.NONE, clock, registry));
   }
 
   /** With the first requests, event loops load the classes that they run. */

@@ -12,6 +12,7 @@ import dev.parley.http.server.Credentials;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.QueryParameters;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
 public final class NodeApi {
 
   private final NodeDescription node;
+  private final Access access;
   private final InstantSource clock;
   private final int bodyBytes;
   private final Authenticator authenticator;
@@ -44,6 +46,7 @@ public final class NodeApi {
    */
   public NodeApi(
       NodeDescription node,
+      Access access,
       InstantSource clock,
       int bodyBytes,
       boolean showPeers,
@@ -52,6 +55,7 @@ public final class NodeApi {
       NetworkClient network,
       ReaderClient reader) {
     this.node = node;
+    this.access = access;
     this.clock = clock;
     this.bodyBytes = bodyBytes;
     this.showPeers = showPeers;
@@ -107,6 +111,7 @@ public final class NodeApi {
     json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
+    json.field("access", access.toString());
     limits(json.name("limits").object()).end();
     // Warnings may name peers.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);

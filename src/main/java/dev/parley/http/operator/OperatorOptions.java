@@ -12,13 +12,24 @@ import java.util.List;
  * @param file where that user is saved; null if nobody can enter a code
  * @param machine the operator address derived from the node's key; null for none
  * @param log changes the log level; null if operators cannot
+ * @param offersCode whether the node makes a one-time code if it has no operator
  */
-public record OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
+public record OperatorOptions(
+    List<Address> named, Path file, Address machine, LogControl log, boolean offersCode) {
 
   /** No operators. */
   public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
 
   public OperatorOptions {
     named = List.copyOf(named);
+  }
+
+  public OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
+    this(named, file, machine, log, true);
+  }
+
+  /** For a new network, whose first admin becomes the operator. */
+  public OperatorOptions withoutCode() {
+    return new OperatorOptions(named, file, machine, log, false);
   }
 }

@@ -48,7 +48,7 @@ public final class Operators {
     if (options.named().isEmpty() && options.file() != null) {
       if (Files.exists(options.file())) {
         loaded.operators.addAll(read(options.file()));
-      } else {
+      } else if (options.offersCode()) {
         loaded.code = OneTimeCode.random(new SecureRandom());
       }
     }
@@ -127,6 +127,23 @@ public final class Operators {
       operators.add(user);
     }
     LOG.info("{} has entered the code and is the operator now", user);
+  }
+
+  /**
+   * Makes a user the saved operator, in place of an earlier one. Does nothing if the settings name
+   * the operators. Blocks on the disk, without a lock.
+   */
+  public void appoint(Address user) throws IOException {
+    if (!options.named().isEmpty() || options.file() == null || contains(user)) {
+      return;
+    }
+    SecretFile.replace(options.file(), (user + "\n").getBytes(StandardCharsets.UTF_8));
+    synchronized (this) {
+      operators.removeIf(earlier -> !earlier.equals(options.machine()));
+      operators.add(user);
+      code = null;
+    }
+    LOG.info("{} is the operator now", user);
   }
 
   /** Makes the code valid again, after saving the operator has failed. */
