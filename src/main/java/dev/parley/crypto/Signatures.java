@@ -66,6 +66,12 @@ public final class Signatures {
     }
   }
 
+  /** The id of the node that has signed a record with its own key; null for any other author. */
+  public static NodeId nodeOf(SignedRecord record) {
+    NodeId origin = record.signed().origin();
+    return record.author().equals(addressOf(origin)) ? origin : null;
+  }
+
   /** The address of a public key given as x and y. */
   static Address address(byte[] point) {
     byte[] address = new byte[Address.LENGTH];
