@@ -123,7 +123,13 @@ class LayersTest {
   void the_sub_packages_of_the_client_use_only_those_below_them() {
     List<String> allowed = new ArrayList<>();
     for (String name :
-        List.of("client", "client.media", "client.e2ee", "client.history", "client.chat")) {
+        List.of(
+            "client",
+            "client.network",
+            "client.media",
+            "client.e2ee",
+            "client.history",
+            "client.chat")) {
       allowed.add(ROOT + name);
       noClasses()
           .that(resideInAPackage(ROOT + name))

@@ -30,12 +30,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Parses the node's responses. */
-final class AnswerReader {
+public final class AnswerReader {
 
   private AnswerReader() {}
 
   /** Applies a parser, and turns its failures into {@link UntrustedAnswerException}. */
-  static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
+  public static <T> T read(JsonObject json, Function<JsonObject, T> parser) {
     try {
       return parser.apply(json);
     } catch (Malformed | IllegalArgumentException | ClassCastException | NullPointerException e) {
@@ -144,7 +144,7 @@ final class AnswerReader {
         json.getString("next"));
   }
 
-  static Identity identity(JsonObject json, Address user) {
+  public static Identity identity(JsonObject json, Address user) {
     Identity identity = RecordJson.readIdentity(json);
     if (!identity.author().equals(user)) {
       throw new Malformed("address", "is another user's");
@@ -182,19 +182,25 @@ final class AnswerReader {
   }
 
   /** Parses the response to a batch of ops; the receipt is that of the first. */
-  static Receipt opReceipt(JsonObject json, List<MemberOp> sent) {
+  public static Receipt opReceipt(JsonObject json, List<MemberOp> sent) {
     List<JsonObject> results = objects(json, "results");
     if (results.size() != sent.size()) {
       throw new Malformed("results", "must be one for each op");
     }
-    for (JsonObject result : results) {
+    requireAccepted(json);
+    return receipt(results.get(0), "op_id", sent.get(0));
+  }
+
+  /** Throws an {@link ApiException} for the first op of a batch that the node rejected. */
+  public static void requireAccepted(JsonObject json) {
+    for (JsonObject result : objects(json, "results")) {
       if (result.getString("status", "").equals("rejected")) {
         String code = result.getString("code", "");
         String reason = json.getString("detail", reason(code));
-        throw new ApiException(status(code), code, reason, List.of(), null);
+        throw new ApiException(
+            status(code), code, reason, List.of(), null, json.copy().mergeIn(result));
       }
     }
-    return receipt(results.get(0), "op_id", sent.get(0));
   }
 
   /** A page of ops; a single one that does not verify makes the answer untrusted. */
@@ -231,7 +237,7 @@ final class AnswerReader {
   private static int status(String code) {
     return switch (code) {
       case "bad_signature", "stale_timestamp", "unsupported_sig_version" -> 401;
-      case "not_member", "not_admin", "user_mismatch" -> 403;
+      case "not_member", "not_admin", "user_mismatch", "not_invited", "invitation_ended" -> 403;
       case "not_found" -> 404;
       case "exists", "stale_prev", "group_frozen" -> 409;
       case "overloaded", "unavailable", "store_timeout", "group_busy" -> 503;
@@ -250,7 +256,7 @@ final class AnswerReader {
     return null;
   }
 
-  static List<JsonObject> objects(JsonObject json, String field) {
+  public static List<JsonObject> objects(JsonObject json, String field) {
     JsonArray array = json.getJsonArray(field);
     if (array == null) {
       throw new Malformed(field, "is missing");

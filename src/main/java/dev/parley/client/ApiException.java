@@ -1,6 +1,8 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,15 +20,27 @@ public final class ApiException extends RuntimeException {
   private final String detail;
   private final transient List<FieldError> errors;
   private final Duration clockSkew;
+  private final transient JsonObject problem;
 
   ApiException(
       int status, String code, String detail, List<FieldError> errors, Duration clockSkew) {
+    this(status, code, detail, errors, clockSkew, null);
+  }
+
+  ApiException(
+      int status,
+      String code,
+      String detail,
+      List<FieldError> errors,
+      Duration clockSkew,
+      JsonObject problem) {
     super(describe(status, code, detail, errors, clockSkew));
     this.status = status;
     this.code = code;
     this.detail = detail;
     this.errors = List.copyOf(errors);
     this.clockSkew = clockSkew;
+    this.problem = problem;
   }
 
   /** The HTTP status. */
@@ -60,6 +74,12 @@ public final class ApiException extends RuntimeException {
    */
   public Duration clockSkew() {
     return clockSkew;
+  }
+
+  /** The body of the response: some codes have further fields. */
+  @Internal
+  public JsonObject problem() {
+    return problem == null ? new JsonObject() : problem;
   }
 
   private static String describe(

@@ -33,7 +33,7 @@ public final class Author {
   }
 
   /** The node that the signatures are for. */
-  NodeId node() {
+  public NodeId node() {
     return node;
   }
 

@@ -211,7 +211,7 @@ final class HttpTransport {
         return foreignError(node, answer.status(), detail);
       }
       Duration skew = code.equals("stale_timestamp") ? skew(answer.date()) : null;
-      return new ApiException(answer.status(), code, detail, errors, skew);
+      return new ApiException(answer.status(), code, detail, errors, skew, problem);
     } catch (ClassCastException e) {
       return foreignError(node, answer.status(), "");
     }

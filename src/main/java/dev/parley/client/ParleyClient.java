@@ -356,6 +356,12 @@ public final class ParleyClient {
     return requests.isServed();
   }
 
+  /** Signs and sends requests that this class has no method for. */
+  @Internal
+  public SignedRequests requests() {
+    return requests;
+  }
+
   /** The URLs of the nodes. */
   @Internal
   public List<URI> urls() {

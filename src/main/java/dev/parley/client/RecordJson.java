@@ -153,7 +153,7 @@ public final class RecordJson {
         .put("sig_version", signed.version());
   }
 
-  static String text(JsonObject json, String field) {
+  public static String text(JsonObject json, String field) {
     String value = json.getString(field);
     if (value == null) {
       throw new Malformed(field, "is missing");
@@ -161,7 +161,7 @@ public final class RecordJson {
     return value;
   }
 
-  static Number number(JsonObject json, String field) {
+  public static Number number(JsonObject json, String field) {
     Number value = json.getNumber(field);
     if (value == null) {
       throw new Malformed(field, "is missing");
@@ -169,11 +169,11 @@ public final class RecordJson {
     return value;
   }
 
-  static Hash hash(JsonObject json, String field) {
+  public static Hash hash(JsonObject json, String field) {
     return Hash.parse(text(json, field));
   }
 
-  static List<Hash> hashes(JsonObject json, String field) {
+  public static List<Hash> hashes(JsonObject json, String field) {
     JsonArray array = json.getJsonArray(field);
     if (array == null) {
       throw new Malformed(field, "is missing");
@@ -181,11 +181,11 @@ public final class RecordJson {
     return array.stream().map(id -> Hash.parse((String) id)).toList();
   }
 
-  static ChatKind kind(JsonObject json) {
+  public static ChatKind kind(JsonObject json) {
     return constant(ChatKind.class, text(json, "kind"), "kind");
   }
 
-  static <E extends Enum<E>> E constant(Class<E> type, String name, String field) {
+  public static <E extends Enum<E>> E constant(Class<E> type, String name, String field) {
     try {
       return Enum.valueOf(type, name.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {

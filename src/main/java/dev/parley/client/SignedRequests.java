@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -26,7 +27,7 @@ import java.util.function.Function;
  * for the next node. A record keeps its time and therefore its id, so it is stored only once even
  * if several nodes received it.
  */
-final class SignedRequests {
+public final class SignedRequests {
 
   private static final byte[] NO_BODY = new byte[0];
 
@@ -34,8 +35,9 @@ final class SignedRequests {
   private record Outgoing(Signed signed, byte[] body) {}
 
   private final ClientOptions options;
+  private final SigningKey key;
   private final HttpTransport transport;
-  private final Map<URI, NodeInfo> descriptions = new ConcurrentHashMap<>();
+  private final Map<URI, NodeInfo> descriptions;
   private final AtomicLong lastTs = new AtomicLong();
 
   /** The index of the node that gets the next request. */
@@ -46,11 +48,31 @@ final class SignedRequests {
 
   SignedRequests(HttpTransport.Http http, ClientOptions options) {
     this.options = options;
+    this.key = options.key();
     this.transport = new HttpTransport(http, options);
+    this.descriptions = new ConcurrentHashMap<>();
+  }
+
+  private SignedRequests(SignedRequests shared, SigningKey key) {
+    this.options = shared.options;
+    this.key = key;
+    this.transport = shared.transport;
+    this.descriptions = shared.descriptions;
+    this.current = shared.current;
+    this.correction = shared.correction;
+  }
+
+  /** Requests on the same connections that another key signs, such as that of a link. */
+  public SignedRequests signedBy(SigningKey other) {
+    return new SignedRequests(this, other);
+  }
+
+  public SigningKey key() {
+    return key;
   }
 
   Address address() {
-    return options.key().address();
+    return key.address();
   }
 
   int nodes() {
@@ -83,7 +105,7 @@ final class SignedRequests {
   }
 
   /** Sends a GET. All parsers run on a worker thread. */
-  <T> Future<T> get(String path, Function<JsonObject, T> parser) {
+  public <T> Future<T> get(String path, Function<JsonObject, T> parser) {
     return read(getting(path, parser));
   }
 
@@ -102,7 +124,7 @@ final class SignedRequests {
   }
 
   /** Sends a POST that only reads: its question is too long for a URL. */
-  <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
+  public <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
     byte[] bytes = utf8(body);
     Function<Author, Outgoing> signing =
         author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
@@ -167,7 +189,7 @@ final class SignedRequests {
   }
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
-  <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
+  public <R extends SignedRecord> Future<R> sign(Function<Signed, R> content) {
     return read(
         node ->
             describe(node).compose(info -> compute(() -> author(info).record(nextTs(), content))));
@@ -179,7 +201,7 @@ final class SignedRequests {
    * @param first the id of the first record
    * @param body makes the body for the node that the author signs for
    */
-  <T> Future<T> post(
+  public <T> Future<T> post(
       String path, Hash first, Function<Author, JsonObject> body, Function<JsonObject, T> parser) {
     Attempts attempts = new Attempts();
     Function<Author, Outgoing> signing =
@@ -262,7 +284,7 @@ final class SignedRequests {
   }
 
   private Author author(NodeInfo node) {
-    return new Author(options.key(), options.signatureVersion(), node.peerId());
+    return new Author(key, options.signatureVersion(), node.peerId());
   }
 
   /** Runs signing and verifying on a worker thread, as they would block the event loop. */
@@ -271,7 +293,7 @@ final class SignedRequests {
   }
 
   /** The query that asks for a page. */
-  static String page(int limit, String after) {
+  public static String page(int limit, String after) {
     return "?limit=" + limit + (after == null ? "" : "&after=" + after);
   }
 

@@ -1,0 +1,169 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.AnswerReader;
+import dev.parley.client.ApiException;
+import dev.parley.client.Author;
+import dev.parley.client.RecordJson;
+import dev.parley.client.SignedRequests;
+import dev.parley.client.network.LinkPreview.Destination;
+import dev.parley.client.network.LinkRefusedException.Reason;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.JoinLink.Form;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Looks at one link, and joins by it. */
+final class Joining {
+
+  private final SignedRequests newcomer;
+  private final JoinLink link;
+  private final SigningKey linkKey;
+  private final SignedRequests asLink;
+
+  Joining(SignedRequests newcomer, JoinLink link) {
+    this.newcomer = newcomer;
+    this.link = link;
+    this.linkKey = link.key();
+    this.asLink = newcomer.signedBy(linkKey);
+  }
+
+  Future<LinkPreview> look() {
+    String query = link.form() == Form.GROUP ? "?group=" + link.lead().toHex() : "";
+    return asLink.get("/invitation" + query, this::preview).recover(this::explain);
+  }
+
+  /** Takes from the answer only what a link of this form can lead to, and checks the lead. */
+  private LinkPreview preview(JsonObject json) {
+    JsonObject roster = json.getJsonObject("network");
+    Destination network = NetworkAnswers.destination(roster);
+    Destination group =
+        link.form() == Form.GROUP ? NetworkAnswers.destination(json.getJsonObject("group")) : null;
+    Inviter inviter = inviter(json);
+    if ((link.form() == Form.GROUP ? group : network) == null) {
+      throw new LinkRefusedException(Reason.ENDED, inviter);
+    }
+    if (network != null
+        && (network.kind() != ChatKind.NETWORK
+            || link.form() == Form.NETWORK && !link.leadsTo(network.chat()))) {
+      throw new Malformed("network", "is not the one that the link leads to");
+    }
+    if (group != null
+        && (group.kind() != ChatKind.GROUP && group.kind() != ChatKind.CHANNEL
+            || !link.leadsTo(group.chat()))) {
+      throw new Malformed("group", "is not the one that the link leads to");
+    }
+    boolean forNodes = link.form() == Form.NETWORK && roster.getBoolean("for_nodes", false);
+    return new LinkPreview(
+        network, group, inviter, forNodes, forNodes ? NetworkAnswers.nodes(json) : List.of());
+  }
+
+  /** A person's link names its maker, so no node can put another user in the maker's place. */
+  private Inviter inviter(JsonObject json) {
+    Inviter reported = NetworkAnswers.inviter(json);
+    if (link.form() != Form.PERSON) {
+      return reported;
+    }
+    if (reported != null && !Arrays.equals(reported.address().view(), link.lead().view())) {
+      throw new Malformed("inviter", "is not the one that the link names");
+    }
+    return reported != null ? reported : new Inviter(Address.of(link.lead().view()), "");
+  }
+
+  /**
+   * @param role {@link Role#MEMBER} or {@link Role#NODE}
+   */
+  Future<LinkPreview> join(Role role) {
+    return look()
+        .compose(
+            preview -> {
+              if (preview.forNodes() != (role == Role.NODE)) {
+                Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;
+                throw new LinkRefusedException(wrong, preview.inviter());
+              }
+              return sign(preview, role).compose(this::post).recover(this::explain).map(preview);
+            });
+  }
+
+  private Future<List<MemberOp>> sign(LinkPreview preview, Role role) {
+    List<MemberOp> ops = new ArrayList<>();
+    Future<?> signed = Future.succeededFuture();
+    for (Destination to :
+        Stream.of(preview.network(), preview.group()).filter(Objects::nonNull).toList()) {
+      signed = signed.compose(before -> add(to, role)).map(ops::add);
+    }
+    return signed.map(ops);
+  }
+
+  private Future<MemberOp> add(Destination to, Role role) {
+    Address target = newcomer.key().address();
+    return asLink.sign(
+        signed ->
+            MemberOp.of(
+                to.chat(),
+                target,
+                OpType.ADD,
+                role,
+                to.kind(),
+                Bytes.EMPTY,
+                "",
+                List.of(to.add()),
+                signed));
+  }
+
+  private Future<?> post(List<MemberOp> ops) {
+    return newcomer.post(
+        "/join", ops.get(0).key(), author -> body(ops, author), Joining::requireAccepted);
+  }
+
+  /** An op is signed for one node, so the link signs again for the node that gets the request. */
+  private JsonObject body(List<MemberOp> ops, Author request) {
+    Author author = new Author(linkKey, SigningString.PLAIN, request.node());
+    JsonArray items = new JsonArray();
+    for (MemberOp op : ops) {
+      JsonObject item = RecordJson.op(author.record(op.signed().originTs(), op::signed));
+      List.of("op", "target", "sig_version").forEach(item::remove);
+      items.add(item.put("chat_id", op.chat().toHex()));
+    }
+    return new JsonObject().put("invitation", linkKey.address().toString()).put("ops", items);
+  }
+
+  private static JsonObject requireAccepted(JsonObject json) {
+    AnswerReader.requireAccepted(json);
+    return json;
+  }
+
+  private <T> Future<T> explain(Throwable failure) {
+    if (failure instanceof ApiException refusal) {
+      if (refusal.code().equals("not_invited")) {
+        throw new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
+      } else if (refusal.code().equals("invitation_ended")) {
+        throw AnswerReader.<LinkRefusedException>read(
+            refusal.problem(),
+            json -> new LinkRefusedException(reason(json.getString("reason")), inviter(json)));
+      }
+    }
+    return Future.failedFuture(failure);
+  }
+
+  private static Reason reason(String text) {
+    return Stream.of(Reason.values())
+        .filter(reason -> reason.name().equalsIgnoreCase(text))
+        .findFirst()
+        .orElse(Reason.ENDED);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/**
+ * Where a link leads. The client has checked the group, the network or the inviter that the link
+ * itself names. Titles and numbers are the node's word.
+ *
+ * @param network null if the link lets nobody into a private network
+ * @param group null unless it is a link to a group or a channel
+ * @param inviter null if the network's root key made the link
+ * @param forNodes whether it lets a node in, and no person
+ * @param nodes the network's nodes; empty unless the link is for nodes
+ */
+@Stable
+public record LinkPreview(
+    Destination network,
+    Destination group,
+    Inviter inviter,
+    boolean forNodes,
+    List<NetworkNode> nodes) {
+
+  /**
+   * A network, group or channel.
+   *
+   * @param chat the network id, or the id of the group
+   * @param add the op that made the link
+   */
+  public record Destination(Hash chat, ChatKind kind, String title, int members, Hash add) {}
+
+  public LinkPreview {
+    nodes = List.copyOf(nodes);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+
+/** A link does not let the user in. The message says why, and whom to ask. */
+@Stable
+public final class LinkRefusedException extends RuntimeException {
+
+  /** Why the link was refused. */
+  public enum Reason {
+    /** The node does not know the link. */
+    UNKNOWN(
+        "This link is not known here. Check that you copied all of it, or ask %s for a new one."),
+    EXPIRED("This link has expired. Ask %s for a new one."),
+    USED_UP("This link has been used up. Ask %s for a new one."),
+    REVOKED("This link was turned off. Ask %s for a new one."),
+    INVITER_LEFT(
+        "This link no longer works, because %s is no longer a member. Ask another member for a new one."),
+    /** An admin has removed the user since the link was made. */
+    REMOVED("An admin removed you after this link was made. Ask %s for a new one."),
+    GROUP_FULL("This group is full. Ask %s to make room."),
+    /** The link leads into a group, but not into the private network that the group is in. */
+    MEMBERS_ONLY(
+        "This link is only for people who are in the network already. Ask %s for a link to the network."),
+    /** A person tried to join by a link for nodes. */
+    FOR_NODES("This link is for a node, not for a person. Ask %s for a link for people."),
+    /** A node tried to join by a link for people. */
+    FOR_PEOPLE("This link is for a person, not for a node. Ask %s for a link for nodes."),
+    /** The node gave a reason that this client does not know. */
+    ENDED("This link no longer works. Ask %s for a new one.");
+
+    private final String text;
+
+    Reason(String text) {
+      this.text = text;
+    }
+  }
+
+  private static final long serialVersionUID = 1;
+
+  private final Reason reason;
+  private final transient Inviter inviter;
+
+  LinkRefusedException(Reason reason, Inviter inviter) {
+    super(reason.text.formatted(inviter != null ? inviter : unnamed(reason)));
+    this.reason = reason;
+    this.inviter = inviter;
+  }
+
+  private static String unnamed(Reason reason) {
+    return reason == Reason.INVITER_LEFT ? "its maker" : "the person who sent it";
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+
+  /** Who made the link; null if that is not known. */
+  public Inviter inviter() {
+    return inviter;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.AnswerReader.objects;
+import static dev.parley.client.RecordJson.hash;
+import static dev.parley.client.RecordJson.text;
+
+import dev.parley.client.AnswerReader;
+import dev.parley.client.IdentityBlob;
+import dev.parley.client.RecordJson;
+import dev.parley.client.network.LinkPreview.Destination;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+
+/** Parses the node's responses about links and the network. */
+final class NetworkAnswers {
+
+  private NetworkAnswers() {}
+
+  /** Null for null. */
+  static Destination destination(JsonObject json) {
+    return json == null
+        ? null
+        : new Destination(
+            hash(json, "chat_id"),
+            RecordJson.kind(json),
+            json.getString("title", ""),
+            RecordJson.number(json, "members").intValue(),
+            hash(json, "op_id"));
+  }
+
+  /** The field {@code inviter}, with a verified name; null if there is none. */
+  static Inviter inviter(JsonObject answer) {
+    JsonObject json = answer.getJsonObject("inviter");
+    if (json == null) {
+      return null;
+    }
+    Address address = address(json, "address");
+    JsonObject identity = json.getJsonObject("identity");
+    return new Inviter(
+        address,
+        identity == null
+            ? ""
+            : IdentityBlob.parse(AnswerReader.identity(identity, address).blob())
+                .flatMap(IdentityBlob::name)
+                .orElse(""));
+  }
+
+  static List<NetworkNode> nodes(JsonObject answer) {
+    return answer.getValue("nodes") == null
+        ? List.of()
+        : objects(answer, "nodes").stream().map(NetworkAnswers::node).toList();
+  }
+
+  private static NetworkNode node(JsonObject json) {
+    String peerId = json.getString("peer_id");
+    String name = json.getString("name");
+    return new NetworkNode(
+        address(json, "address"),
+        peerId == null ? null : NodeId.parse(peerId),
+        name == null ? "" : name,
+        url(json.getString("url")),
+        strings(json, "addresses"),
+        Boolean.TRUE.equals(json.getBoolean("this")),
+        Boolean.TRUE.equals(json.getBoolean("connected")),
+        number(json, "last_seen", 0));
+  }
+
+  /** Null if it is no URL of a node: one node's bad identity must not hide the whole network. */
+  private static URI url(String text) {
+    try {
+      URI url = new URI(text == null ? "" : text);
+      boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
+      boolean isBase = url.getRawQuery() == null && url.getRawFragment() == null;
+      return isHttp && isBase && url.getHost() != null ? url : null;
+    } catch (URISyntaxException notAUrl) {
+      return null;
+    }
+  }
+
+  private static Address address(JsonObject json, String field) {
+    return Address.parse(text(json, field));
+  }
+
+  private static long number(JsonObject json, String field, long ifNull) {
+    Long value = json.getLong(field);
+    return value == null ? ifNull : value;
+  }
+
+  private static List<String> strings(JsonObject json, String field) {
+    JsonArray array = json.getJsonArray(field);
+    return array == null ? List.of() : array.stream().map(String.class::cast).toList();
+  }
+}
