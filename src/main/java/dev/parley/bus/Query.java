@@ -17,6 +17,7 @@ public sealed interface Query
         Query.InvitationOf,
         Query.CurrentRoster,
         Query.StandingsOf,
+        Query.StoredBy,
         Query.KindOf,
         Query.IdentityOf,
         Query.Stats,
@@ -85,6 +86,9 @@ public sealed interface Query
 
   /** What these keys are in the roster, answered by {@link Standing.Page}. */
   record StandingsOf(List<Address> keys) implements Query {}
+
+  /** How many bytes a user stores, answered by a {@link Long}. */
+  record StoredBy(Address user) implements Query {}
 
   /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}

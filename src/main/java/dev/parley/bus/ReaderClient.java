@@ -79,6 +79,11 @@ public final class ReaderClient {
     return this.<Standing.Page>ask(new Query.StandingsOf(keys)).map(Standing.Page::standings);
   }
 
+  /** How many bytes a user stores, in records of all kinds and from all nodes. */
+  public Future<Long> storedBy(Address user) {
+    return ask(new Query.StoredBy(user));
+  }
+
   /** The kind of a group, null if there is no such group. */
   public Future<ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);

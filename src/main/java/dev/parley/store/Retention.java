@@ -7,6 +7,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.IndexEntry;
@@ -34,17 +35,14 @@ public final class Retention {
    */
   private static final int RANGE_EVERY = 1_024;
 
-  /** One in this many deleted messages is read, to estimate the size of all. */
-  private static final int SAMPLE_EVERY = 16;
-
-  /** The size of a message's key and of its rows in the indexes. */
-  private static final int INDEX_BYTES = 200;
+  /** The size of a message without its content, and of its rows in the indexes. */
+  private static final int ROW_BYTES = 380;
 
   private final Database database;
   private final Duration window;
   private final ExpiryClock time;
 
-  /** Chooses the samples. A counter would always miss the same one of two alternating chats. */
+  /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
   private final SplittableRandom random = new SplittableRandom(0);
 
   /** The last key of the timeline that was deleted; no message is before it. Null if unknown. */
@@ -92,18 +90,19 @@ public final class Retention {
     long bytes = 0;
     for (int i = 0; i < rows.size(); i++) {
       cursor = rows.get(i);
-      batch.delete(Column.TIMELINE, cursor);
       // An index row without a message is damage, which `parley verify` reports. It must not stop
       // the expiry.
-      if (entries.get(i) != null) {
-        byte[] key = delete(batch, cursor, IndexEntry.of(entries.get(i)));
+      if (entries.get(i) == null) {
+        batch.delete(Column.TIMELINE, cursor);
+      } else {
+        IndexEntry seen = IndexEntry.of(entries.get(i));
+        byte[] key = delete(batch, cursor, seen);
+        bytes += seen.bytes() - AuthorBytes.RECORD_BYTES + ROW_BYTES;
         chats.add(MessageKeys.chatOf(key));
         try {
           inbox.expired(key);
-          bytes += estimateBytes(key);
         } catch (StoreException damaged) {
           // The node warns of the table, and its repair rebuilds the inboxes.
-          bytes += INDEX_BYTES;
         }
       }
     }
@@ -134,19 +133,16 @@ public final class Retention {
     Hash id = idOf(row);
     byte[] key = MessageKeys.of(id, seen);
     batch.delete(Column.MESSAGES, key);
-    batch.delete(Column.SEEN_MSG, id.view());
-    batch.forget(Domain.MESSAGES, id.view(), seen.hlc(), seen.fingerprint());
+    batch.unindex(Domain.MESSAGES, id, seen);
+    if (seen.hlc() != Keys.longAt(row, 1)) {
+      // Only damage leaves such a row. If it stayed, each run would find it again.
+      batch.delete(Column.TIMELINE, row);
+    }
     if (random.nextInt(RANGE_EVERY) == 0) {
       batch.deleteRange(Column.MESSAGES, MessageKeys.at(seen.place(), 0), key);
       batch.deleteRange(Column.TIMELINE, oldest(), row);
     }
     return key;
-  }
-
-  /** A size that is right on average. */
-  private long estimateBytes(byte[] key) {
-    byte[] sample = random.nextInt(SAMPLE_EVERY) == 0 ? database.get(Column.MESSAGES, key) : null;
-    return INDEX_BYTES + (sample == null ? 0 : (long) SAMPLE_EVERY * sample.length);
   }
 
   /** Notes a new message. It can be older than deleted ones if the clock was set back. */

@@ -18,6 +18,7 @@ import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
+import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
@@ -92,6 +93,8 @@ public final class StoreReads {
       return new OptionalAnswer.Kind(group == null ? null : group.kind());
     } else if (query instanceof Query.IdentityOf asked) {
       return new OptionalAnswer.Profile(identity(asked.user()));
+    } else if (query instanceof Query.StoredBy asked) {
+      return new AuthorBytes(database).of(asked.user());
     } else if (query instanceof Query.Condition) {
       return health.condition(database.damage().check());
     } else {

@@ -19,6 +19,7 @@ import dev.parley.store.inbox.AcceptedChats;
 import dev.parley.store.inbox.DialogRows;
 import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Arrival;
+import dev.parley.store.rows.AuthorCheck;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
@@ -35,8 +36,8 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Checks the consistency of a database: ids, fingerprints and keys of all records, the indexes by
- * key and by time, inboxes, groups, and the saved digests for sync. It looks for the index rows of
- * each record, and for the record of each index row.
+ * key and by time, inboxes, groups, the bytes of each author, and the saved digests for sync. It
+ * looks for the index rows of each record, and for the record of each index row.
  */
 public final class Verifier {
 
@@ -51,6 +52,7 @@ public final class Verifier {
   private final Database database;
   private final Predicate<SignedRecord> signature;
   private final Listener listener;
+  private final AuthorCheck authors;
   private long records;
   private long derivedRows;
   private long disagreements;
@@ -59,6 +61,7 @@ public final class Verifier {
     this.database = database;
     this.signature = signature;
     this.listener = listener;
+    authors = new AuthorCheck(database, (key, problem) -> report(Column.AUTHORS, key, problem));
   }
 
   /**
@@ -113,7 +116,9 @@ public final class Verifier {
     each(Column.USER_INBOX, this::inbox);
     each(Column.ARRIVALS, this::arrival);
     if (disagreements == 0) {
-      // The digests are computed from the indexes, so they would repeat each disagreement.
+      // Sums and digests are computed from the indexes, so they would repeat each disagreement.
+      each(Column.AUTHORS, authors::row);
+      authors.finish();
       SyncIndex.verify(database, (key, problem) -> report(Column.DIGESTS, key, problem));
     }
     return new Summary(records, derivedRows, disagreements);
@@ -155,7 +160,7 @@ public final class Verifier {
     records++;
     long fingerprint = Fingerprint.of(record);
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
-    byte[] wanted = new IndexEntry(place, record.hlc(), fingerprint).encode();
+    byte[] wanted = IndexEntry.of(record, place, fingerprint).encode();
     expect(seen != null, column, key, "has no index entry for its key " + record.key());
     expect(
         seen == null || Arrays.equals(seen, wanted),
@@ -212,6 +217,7 @@ public final class Verifier {
     Domain domain = table.domain();
     Column column = Column.seen(domain);
     IndexEntry seen = IndexEntry.of(value);
+    authors.record(seen);
     Hash id = Hash.of(key);
     expect(
         database.get(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), id)) != null,

@@ -19,10 +19,9 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
-import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
-import dev.parley.store.rows.RecordChange;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteBatch;
 
 class ReadMarkWritesTest {
 
@@ -161,20 +159,10 @@ class ReadMarkWritesTest {
   private void keep(ReadMark mark) {
     byte[] encoded = RecordCodec.encode(mark);
     byte[] place = Keys.readMark(mark.author(), mark.chat());
-    long fingerprint = Fingerprint.ofEncoded(encoded);
-    store.damage(Column.READS, place, encoded);
-    store.damage(
-        Column.SEEN_READ,
-        mark.key().toArray(),
-        new IndexEntry(place, mark.hlc(), fingerprint).encode());
-    store.damage(
-        Column.TIMELINE,
-        Keys.timeline(Domain.READS, mark.hlc(), mark.key()),
-        Keys.fingerprint(fingerprint));
-    try (WriteBatch none = new WriteBatch()) {
-      byte[] key = mark.key().toArray();
-      store.index.write(
-          none, List.of(new RecordChange(Domain.READS, key, mark.hlc(), fingerprint, true)));
+    try (Batch batch = new Batch(store.database, store.index, store.recentMessages)) {
+      batch.put(Column.READS, place, encoded);
+      batch.index(mark, place, Fingerprint.ofEncoded(encoded));
+      batch.write();
     } catch (RocksDBException e) {
       throw new AssertionError(e);
     }

@@ -1,5 +1,6 @@
 package dev.parley.store.rows;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -24,6 +25,7 @@ public final class Batch implements AutoCloseable {
   private final SyncIndex index;
   private final RecentMessagesCache recentMessages;
   private final ArrivalLog arrivals;
+  private final AuthorChanges authors;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<RecordChange> changes = new ArrayList<>();
@@ -35,6 +37,7 @@ public final class Batch implements AutoCloseable {
     this.index = index;
     this.recentMessages = recentMessages;
     this.arrivals = new ArrivalLog(database);
+    this.authors = new AuthorChanges(database);
   }
 
   /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
@@ -67,13 +70,14 @@ public final class Batch implements AutoCloseable {
     rows.deleteRange(database.handle(column), begin, end);
   }
 
-  /** Adds a record to the indexes of its domain: by key, by time, and the Merkle tree. */
+  /**
+   * Adds a record to the indexes of its domain: by key, by time, by author, and the Merkle tree.
+   */
   public void index(SignedRecord record, byte[] place, long fingerprint) throws RocksDBException {
     byte[] key = record.key().view();
-    put(
-        Column.seen(record.domain()),
-        key,
-        new IndexEntry(place, record.hlc(), fingerprint).encode());
+    IndexEntry entry = IndexEntry.of(record, place, fingerprint);
+    put(Column.seen(record.domain()), key, entry.encode());
+    authors.add(entry.author(), entry.bytes());
     put(
         Column.TIMELINE,
         Keys.timeline(record.domain(), record.hlc(), record.key()),
@@ -92,22 +96,27 @@ public final class Batch implements AutoCloseable {
     arrivals.add(rows, domain, key, 0, tag, other);
   }
 
-  /** Removes a replaced copy from the indexes of its domain. */
+  /**
+   * Removes a record from all that {@link #index} has added it to. Whatever deletes or replaces a
+   * record calls this exactly once.
+   */
   public void unindex(Domain domain, Hash key, IndexEntry seen) throws RocksDBException {
     delete(Column.seen(domain), key.view());
     delete(Column.TIMELINE, Keys.timeline(domain, seen.hlc(), key));
-    forget(domain, key.view(), seen.hlc(), seen.fingerprint());
+    changes.add(new RecordChange(domain, key.view(), seen.hlc(), seen.fingerprint(), false));
+    authors.add(seen.author(), -seen.bytes());
   }
 
-  /** Removes a record from the Merkle tree, after its rows were deleted. */
-  public void forget(Domain domain, byte[] key, long hlc, long fingerprint) {
-    changes.add(new RecordChange(domain, key, hlc, fingerprint, false));
+  /** The bytes that an author stores, with the changes of this batch. */
+  public long bytesOf(Address author) {
+    return authors.bytesOf(author);
   }
 
   /** Writes the batch atomically. */
   public void write() throws RocksDBException {
     try {
       if (rows.count() > 0) {
+        authors.addTo(this);
         index.write(rows, changes);
         recentMessages.forget(committing);
         committed.addAll(committing);
@@ -122,6 +131,7 @@ public final class Batch implements AutoCloseable {
     rows.clear();
     touched.clear();
     changes.clear();
+    authors.clear();
     committing = new ArrayList<>();
   }
 

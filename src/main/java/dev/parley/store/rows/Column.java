@@ -10,7 +10,7 @@ import java.util.List;
 public enum Column implements Family {
   /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
   MESSAGES(MessageKeys.PLACE),
-  /** {@code msg_id[32]} to {@code place[33] hlc[8] fingerprint[8]}. */
+  /** {@code msg_id[32]} to an {@link IndexEntry} with {@code place[33]}. */
   SEEN_MSG(2),
   /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
   TIMELINE(0),
@@ -20,20 +20,22 @@ public enum Column implements Family {
   USER_INBOX(0),
   /** Ops of a group, and the rows derived from them: see {@link GroupKeys}. */
   MEMBERS(32),
-  /** {@code op_id[32]} to {@code chat[32] hlc[8] fingerprint[8]}. */
+  /** {@code op_id[32]} to an {@link IndexEntry} with {@code chat[32]}. */
   SEEN_MEMBER(2),
   /** {@code user[20]} to the encoded record. */
   IDENTITY(0),
-  /** {@code key[32]} to {@code user[20] hlc[8] fingerprint[8]}. */
+  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20]}. */
   SEEN_IDENTITY(2),
   /** {@code user[20] chat[32]} to the encoded record. */
   READS(20),
-  /** {@code key[32]} to {@code user[20] chat[32] hlc[8] fingerprint[8]}. */
+  /** {@code key[32]} to an {@link IndexEntry} with {@code user[20] chat[32]}. */
   SEEN_READ(2),
   /** {@code chat[32]} of groups whose derived rows do not reflect all their ops yet. */
   REPLAYS(0),
   /** {@code number[8]} to an {@link Arrival}: the newest records in the order of their arrival. */
   ARRIVALS(0),
+  /** How many bytes each author stores: see {@link AuthorKeys}. */
+  AUTHORS(0),
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
