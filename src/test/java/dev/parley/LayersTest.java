@@ -55,7 +55,7 @@ class LayersTest {
           Map.entry("client", "protocol crypto"),
           Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
           Map.entry("shell", "protocol crypto store http client node"),
-          Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http"),
+          Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http client"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(

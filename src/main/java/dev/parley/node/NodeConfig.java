@@ -209,6 +209,7 @@ public record NodeConfig(
         http(settings),
         store(settings, data),
         P2pSettings.read(settings),
+        MembershipSettings.read(settings),
         providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),
         settings.list("operators", List.of(), Address::parse, "addresses of users"),
         null,

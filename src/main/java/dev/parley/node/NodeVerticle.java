@@ -2,15 +2,21 @@ package dev.parley.node;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
+import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
-import dev.parley.http.network.JoinListener;
 import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.network.Membership;
+import dev.parley.node.network.MembershipClient;
+import dev.parley.node.network.MembershipSetup;
+import dev.parley.node.network.MembershipVerticle;
+import dev.parley.node.network.ThisNode;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
 import dev.parley.store.db.OpenFiles;
@@ -23,6 +29,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +50,16 @@ final class NodeVerticle extends VerticleBase {
   private final PrometheusMeterRegistry meters =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final AtomicReference<Future<Void>> shutDown = new AtomicReference<>();
+  private final Promise<URI> url = Promise.promise();
   private volatile boolean hasLostRecords;
   private volatile PrivateKey key;
+  private volatile SigningKey ownKey;
   private volatile NodeId peerId;
+  private volatile ThisNode node;
+  private volatile Membership membership = Membership.LOCAL;
+  private volatile boolean awaitsAdmin;
+  private volatile MembershipVerticle founder;
+  private volatile String founderDeployment;
   private volatile Store store;
   private volatile P2pVerticle p2p;
   private volatile String p2pDeployment;
@@ -60,6 +74,14 @@ final class NodeVerticle extends VerticleBase {
 
   NodeId peerId() {
     return peerId;
+  }
+
+  Membership membership() {
+    return membership;
+  }
+
+  JoinLink firstLink() {
+    return founder == null ? null : founder.firstLink();
   }
 
   int httpPort() {
@@ -82,10 +104,11 @@ final class NodeVerticle extends VerticleBase {
     return vertx
         .executeBlocking(this::loadKey)
         .onSuccess(loaded -> OpenFilesWatch.start(vertx, OpenFiles::limit, OpenFiles::open))
-        .compose(loaded -> has(NodeRole.STORE) ? deployStore() : Future.succeededFuture())
+        .compose(loaded -> has(NodeRole.STORE) ? deployStore() : followStore())
         .compose(stored -> has(NodeRole.P2P) ? deployP2p() : Future.succeededFuture())
         .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
+        .compose(listening -> announce())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
   }
 
@@ -116,7 +139,8 @@ final class NodeVerticle extends VerticleBase {
     if (shutDown.compareAndSet(null, done.future())) {
       stopHttp()
           .eventually(this::stopExtensions)
-          .eventually(this::stopP2p)
+          .eventually(() -> undeploy(p2pDeployment))
+          .eventually(() -> undeploy(founderDeployment))
           .eventually(this::stopStore)
           .onComplete(done);
     }
@@ -134,17 +158,74 @@ final class NodeVerticle extends VerticleBase {
     hasLostRecords = has(NodeRole.STORE) && NodeFiles.hasLostRecords(options);
     key = NodeFiles.key(options);
     peerId = NodeId.of(key.peerId().bytes());
+    ownKey = SigningKey.of(key.secret());
+    node = new ThisNode(vertx, peerId, options.data(), options.clock());
     return null;
   }
 
   private Future<Void> deployStore() {
+    MembershipSetup setup = new MembershipSetup(node, options.membership(), options.store());
     return requireNoOtherStore()
-        .compose(alone -> vertx.executeBlocking(this::openStore))
-        .compose(opened -> opened.deploy(vertx, Addresses.of(peerId)));
+        .compose(alone -> setup.run(Outside.exposure(options), ownKey))
+        .compose(
+            file -> {
+              membership = file.membership();
+              awaitsAdmin = file.awaitsAdmin();
+              founder = new MembershipVerticle(node, file, this::appointOperator);
+              return vertx.executeBlocking(() -> openStore(setup));
+            })
+        .compose(opened -> opened.deploy(vertx, Addresses.of(peerId)))
+        .compose(deployed -> vertx.deployVerticle(founder))
+        .onSuccess(deployment -> founderDeployment = deployment)
+        .mapEmpty();
   }
 
-  private Store openStore() {
-    store = Store.open(options.store(), options.clock());
+  /** A process without the store opens no port until it knows who may use the node. */
+  private Future<Void> followStore() {
+    if (options.roles().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    MembershipClient client = new MembershipClient(node);
+    return client
+        .await(options.membership(), Outside.exposure(options))
+        .onSuccess(
+            learned -> {
+              membership = learned;
+              client.changed(learned).onSuccess(this::stopBecauseOf);
+            })
+        .mapEmpty();
+  }
+
+  private void stopBecauseOf(Membership changed) {
+    LOG.error(
+        "the process with the role store now runs another network, which is {}. This process has"
+            + " closed its ports: restart it",
+        changed.access());
+    shutDown();
+  }
+
+  private Future<Void> appointOperator(Address user) {
+    return http == null ? Future.succeededFuture() : http.appointOperator(user);
+  }
+
+  /** Gives the node's URL to those who wait for it: the list of nodes, and the first link. */
+  private Future<Void> announce() {
+    if (!membership.isPrivate()) {
+      url.complete();
+      return Future.succeededFuture();
+    }
+    boolean isKnown = httpPort() > 0 || options.membership().url() != null;
+    int port = http == null ? options.http().port() : httpPort();
+    return vertx
+        .executeBlocking(() -> Outside.url(options, port))
+        .onSuccess(found -> url.complete(isKnown ? found : null))
+        .compose(
+            found -> founder == null ? Future.succeededFuture() : founder.renewFirstLink(found));
+  }
+
+  private Store openStore(MembershipSetup setup) {
+    store = Store.open(options.store().withNetwork(membership.network()), options.clock());
+    setup.markDatabase(membership);
     if (hasLostRecords) {
       store.markRecordsMissing();
     }
@@ -169,7 +250,8 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Future<Void> deployP2p() {
-    P2pVerticle verticle = new P2pVerticle(options, key, Addresses.of(peerId));
+    P2pVerticle verticle =
+        new P2pVerticle(options, key, Addresses.of(peerId), membership, url.future());
     return vertx
         .deployVerticle(verticle)
         .onSuccess(
@@ -216,14 +298,19 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Future<Void> deployHttp() {
+    OperatorOptions operators =
+        new OperatorOptions(
+            options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log());
     return HttpService.open(
             vertx,
-            options.http().withPush(options.http().push().withDirectory(options.data())),
+            options
+                .http()
+                .withAccess(membership.access())
+                .withPush(options.http().push().withDirectory(options.data())),
             new NodeDescription(
                 peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
-            new OperatorOptions(
-                options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log()),
-            new NetworkOptions(SigningKey.of(key.secret()), JoinListener.NONE),
+            awaitsAdmin ? operators.withoutCode() : operators,
+            new NetworkOptions(ownKey, new MembershipClient(node)::joined),
             options.clock(),
             meters)
         .onSuccess(service -> http = service)
@@ -277,10 +364,10 @@ final class NodeVerticle extends VerticleBase {
     return extensions == null ? Future.succeededFuture() : extensions.close();
   }
 
-  private Future<Void> stopP2p() {
-    return p2pDeployment == null
+  private Future<Void> undeploy(String deployment) {
+    return deployment == null
         ? Future.succeededFuture()
-        : vertx.undeploy(p2pDeployment).recover(NodeVerticle::unlessUndeployed);
+        : vertx.undeploy(deployment).recover(NodeVerticle::unlessUndeployed);
   }
 
   private Future<Void> stopStore() {

@@ -13,6 +13,7 @@ import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.pubsub.GossipOptions;
+import dev.parley.node.network.Membership;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
 import dev.parley.replica.RecordVerifier;
@@ -20,6 +21,7 @@ import dev.parley.sync.SyncOptions;
 import dev.parley.sync.SyncVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -37,6 +39,8 @@ final class P2pVerticle extends VerticleBase {
   private final ParleyOptions options;
   private final PrivateKey key;
   private final Addresses addresses;
+  private final Membership membership;
+  private final Future<URI> url;
   private NodeWorkerPool workers;
   private OperatorPeers operatorPeers;
   private Host host;
@@ -47,7 +51,18 @@ final class P2pVerticle extends VerticleBase {
   /** The addresses at which peers reach this node, with its peer id; read by other threads. */
   private volatile List<Multiaddr> reachable = List.of();
 
-  P2pVerticle(ParleyOptions options, PrivateKey key, Addresses addresses) {
+  /**
+   * @param url where people reach the node, known once its HTTP server listens; the result is null
+   *     if this process cannot tell
+   */
+  P2pVerticle(
+      ParleyOptions options,
+      PrivateKey key,
+      Addresses addresses,
+      Membership membership,
+      Future<URI> url) {
+    this.membership = membership;
+    this.url = url;
     this.options = options;
     this.key = key;
     this.addresses = addresses;

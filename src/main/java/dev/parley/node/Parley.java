@@ -4,8 +4,11 @@ import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
+import dev.parley.crypto.JoinLink;
 import dev.parley.http.pages.Resources;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -82,9 +85,29 @@ public final class Parley {
     return node.httpPort();
   }
 
+  /** Who may use the node. */
+  public Access access() {
+    return node.membership().access();
+  }
+
+  /** The id of the node's private network; null unless the node is private. */
+  public Hash networkId() {
+    return node.membership().network();
+  }
+
+  /**
+   * The link that makes the first admin of the private network that this node has founded. Whoever
+   * joins by it also becomes the operator. Each start makes a new one and revokes the last. Null
+   * once one has been used, and at every other node.
+   */
+  public JoinLink firstLink() {
+    return node.firstLink();
+  }
+
   /**
    * The one-time code: the first user who enters it on the operator's page becomes the operator.
-   * Null if there already is an operator, and in a process without the store.
+   * Null if there already is an operator, if a {@link #firstLink} appoints one, and in a process
+   * without the store.
    */
   public String operatorCode() {
     return node.operatorCode();

@@ -2,11 +2,15 @@ package dev.parley.node;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.crypto.JoinLink;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.operator.LogControl;
+import dev.parley.node.network.MembershipOptions;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,6 +25,7 @@ import java.util.Set;
  * @param http options of the HTTP server
  * @param store options of the store
  * @param network options of the peer-to-peer part
+ * @param membership who may use the node, and what it is called
  * @param extensions optional servers that run with the node
  * @param operators the users who may operate the node over HTTP; if there are none, the first one
  *     who enters {@link Parley#operatorCode()} becomes the operator
@@ -35,6 +40,7 @@ public record ParleyOptions(
     @Internal HttpOptions http,
     @Internal StoreOptions store,
     @Internal NetworkOptions network,
+    @Internal MembershipOptions membership,
     @Internal List<Extension> extensions,
     List<Address> operators,
     @Internal LogControl log,
@@ -56,6 +62,7 @@ public record ParleyOptions(
         HttpOptions.defaults(),
         StoreOptions.at(database(data)),
         NetworkOptions.DEFAULT,
+        MembershipOptions.DEFAULT,
         List.of(),
         List.of(),
         null,
@@ -81,51 +88,78 @@ public record ParleyOptions(
   @Internal
   public ParleyOptions withHttp(HttpOptions http) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   @Internal
   public ParleyOptions withStore(StoreOptions store) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   @Internal
   public ParleyOptions withNetwork(NetworkOptions network) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+  }
+
+  /**
+   * Says who may use the node. Without this, it is local if no other machine can reach it, and
+   * private otherwise. A data directory that has been private stays private.
+   */
+  public ParleyOptions withAccess(Access access) {
+    return withMembership(membership.withAccess(access));
+  }
+
+  /** Joins a private network by a link for nodes. Does nothing if the node has joined it before. */
+  public ParleyOptions withJoinLink(JoinLink link) {
+    return withMembership(membership.withJoin(link));
+  }
+
+  /** Sets where people reach the node, for links and for the list of nodes. */
+  public ParleyOptions withUrl(URI url) {
+    if (!MembershipSettings.isBaseUrl(url)) {
+      throw new InvalidSetting(url + " is not an address such as https://chat.example.org");
+    }
+    return withMembership(membership.withUrl(url));
+  }
+
+  @Internal
+  public ParleyOptions withMembership(MembershipOptions membership) {
+    return new ParleyOptions(
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   @Internal
   public ParleyOptions withExtensions(List<Extension> extensions) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   public ParleyOptions withOperators(List<Address> operators) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   @Internal
   public ParleyOptions withLog(LogControl log) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   public ParleyOptions withKeyFile(Path keyFile) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   @Internal
   public ParleyOptions withRoles(Set<NodeRole> roles) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 
   public ParleyOptions withClock(InstantSource clock) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, extensions, operators, log, clock);
+        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
   }
 }

@@ -59,6 +59,9 @@ public final class ParleyVerticle extends VerticleBase {
       LOG.info("clients connect to port {}", started.httpPort());
     }
     started.peerAddresses().forEach(address -> LOG.info("peers connect to {}", address));
+    if (started.firstLink() != null) {
+      LOG.info("become the network's first admin: open {}", started.firstLink().url());
+    }
     if (started.operatorCode() != null) {
       LOG.info(
           "become this node's operator: open its page with #operator at the end, and enter {}",

@@ -25,7 +25,11 @@ public final class UrlFile {
 
   /** The URL at which this machine reaches a listener. A browser cannot open a wildcard address. */
   public static String localUrl(String host, int port) {
-    return "http://" + (WILDCARDS.contains(host) ? "127.0.0.1" : HostPort.inUrl(host)) + ":" + port;
+    return "http://" + (isWildcard(host) ? "127.0.0.1" : HostPort.inUrl(host)) + ":" + port;
+  }
+
+  static boolean isWildcard(String host) {
+    return WILDCARDS.contains(host);
   }
 
   /** A failure is only logged: a node with a full disk must still start. */

@@ -5,7 +5,10 @@ import static dev.parley.rxjava3.Adapters.flowable;
 
 import dev.parley.base.Stable;
 import dev.parley.bus.Committed;
+import dev.parley.crypto.JoinLink;
 import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
 import io.reactivex.rxjava3.core.Completable;
@@ -84,6 +87,21 @@ public final class Parley {
   /** The node's own HTTP port; -1 if it has none, and after closing. */
   public int httpPort() {
     return delegate.httpPort();
+  }
+
+  /** Who may use the node. */
+  public Access access() {
+    return delegate.access();
+  }
+
+  /** The id of the node's private network; null unless the node is private. */
+  public Hash networkId() {
+    return delegate.networkId();
+  }
+
+  /** The link that makes the first admin of a new private network; null once one has been used. */
+  public JoinLink firstLink() {
+    return delegate.firstLink();
   }
 
   /** The one-time code that makes a user the operator; null if there is an operator. */

@@ -6,6 +6,7 @@ import dev.parley.node.HostPort;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
 import dev.parley.node.UrlFile;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.shell.Argument;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -43,6 +45,30 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "The configuration file (default: conf/node.toml, if it exists).");
   private final Argument<String> data =
       option("--data", "DIR", String.class, "The node's data directory.");
+  private final Argument<Boolean> isPrivate =
+      flag(
+          "--private",
+          "Found a private network, which only invited people and nodes can use. This is the"
+              + " default if other machines can reach the node.");
+  private final Argument<String> join =
+      option(
+          "--join", "LINK", String.class, "Join a private network by a link that is for a node.");
+  private final Argument<Boolean> isOpen =
+      flag("--open", "Let everybody who reaches the node use it, people and nodes.");
+  private final Argument<String> networkName =
+      option(
+          "--network-name",
+          "NAME",
+          String.class,
+          "The name of the private network that this node founds (default: Parley).");
+  private final Argument<String> name =
+      option("--name", "NAME", String.class, "This node's name in the network's list of nodes.");
+  private final Argument<String> url =
+      option(
+          "--url",
+          "URL",
+          String.class,
+          "Where people reach this node, for links: https://chat.example.org.");
   private final Argument<String> http =
       option(
           "--http",
@@ -95,6 +121,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, node), "parley-stop"));
     started = true;
     announce("ready" + addresses(settings, node));
+    if (node.firstLink() != null) {
+      announce("become the network's first admin: open " + node.firstLink().url());
+    }
     inviteOperator(settings, node);
     return RUNS_ON;
   }
@@ -114,13 +143,13 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     }
   }
 
-  /** Prints the ready line. If that fails, the node keeps running. */
-  private void announce(String ready) {
+  /** Prints a line for the operator. If that fails, the node keeps running. */
+  private void announce(String line) {
     try {
-      out().println(ready);
+      out().println(line);
       out().flush();
     } catch (StandardOutput.Broken e) {
-      log().warn("the node runs, but {}: {}", e.getMessage(), ready);
+      log().warn("the node runs, but {}: {}", e.getMessage(), line);
     }
   }
 
@@ -129,12 +158,19 @@ public final class NodeCommand extends Command implements Callable<Integer> {
       log()
           .info(
               "become this node's operator: open {}/#operator and enter {}",
-              // The browser keeps the key for one origin, so it must be the one that people use.
-              settings.options().http().trustForwardedFor()
-                  ? "https://YOUR-DOMAIN"
-                  : UrlFile.localUrl(settings.options().http().host(), node.httpPort()),
+              page(settings.options(), node),
               node.operatorCode());
     }
+  }
+
+  /** The browser keeps the key for one origin, so it must be the one that people use. */
+  private static String page(ParleyOptions options, Parley node) {
+    if (options.membership().url() != null) {
+      return options.membership().url().toString().replaceFirst("/$", "");
+    }
+    return options.http().trustForwardedFor()
+        ? "https://YOUR-DOMAIN"
+        : UrlFile.localUrl(options.http().host(), node.httpPort());
   }
 
   private static String url(NodeConfig settings, Parley node) {
@@ -151,18 +187,25 @@ public final class NodeCommand extends Command implements Callable<Integer> {
       flags.put("http.host", address.host());
       flags.put("http.port", String.valueOf(address.port()));
     }
-    if (data.get() != null) {
-      flags.put("data", data.get());
+    if (isOpen.get() && (isPrivate.get() || join.get() != null)) {
+      throw wrongUsage("--open cannot be combined with --private or --join");
     }
+    if (isOpen.get() || isPrivate.get()) {
+      flags.put("access", isOpen.get() ? "open" : "private");
+    }
+    flags.put("data", data.get());
+    flags.put("roles", roles.get());
+    flags.put("join", join.get());
+    flags.put("network_name", networkName.get());
+    flags.put("node.name", name.get());
+    flags.put("http.url", url.get());
     if (!p2p.get().isEmpty()) {
       flags.put("p2p.listen", String.join(",", p2p.get()));
     }
     if (!bootstrap.get().isEmpty()) {
       flags.put("p2p.bootstrap", String.join(",", bootstrap.get()));
     }
-    if (roles.get() != null) {
-      flags.put("roles", roles.get());
-    }
+    flags.values().removeIf(Objects::isNull);
     return flags;
   }
 

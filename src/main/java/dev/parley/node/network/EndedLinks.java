@@ -1,0 +1,87 @@
+package dev.parley.node.network;
+
+import dev.parley.bus.Invitation;
+import dev.parley.bus.NetworkClient;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.time.Duration;
+
+/**
+ * Revokes the root key's links that have not been live for an hour. The revocation is an admin's op
+ * that names the joins, so a node that was off accepts them even from a node that it does not know
+ * yet. For use on one context only.
+ */
+final class EndedLinks {
+
+  static final Duration INTERVAL = Duration.ofMinutes(5);
+
+  /** More joins may be a flood through a hostile node. An admin should look before they stay. */
+  static final int JOINS_PER_DAY = 200;
+
+  private static final long GRACE_MS = Duration.ofHours(1).toMillis();
+  private static final long DAY_MS = Duration.ofDays(1).toMillis();
+  private static final long STATE_TIMEOUT_MS = 5_000;
+  private static final int PAGE = 100;
+
+  private final ThisNode node;
+  private final Hash network;
+  private final ReaderClient reader;
+  private final NetworkClient peers;
+  private long day;
+  private int named;
+
+  EndedLinks(ThisNode node, Hash network) {
+    this.node = node;
+    this.network = network;
+    reader = new ReaderClient(node.vertx(), node.addresses(), 1);
+    peers = new NetworkClient(node.vertx(), node.addresses(), System::nanoTime);
+  }
+
+  /** Does nothing without the root key. */
+  Future<Void> revoke() {
+    return RootOps.load(node, network)
+        .compose(root -> root == null ? Future.succeededFuture() : revokeIfInSync(root));
+  }
+
+  /** A node that is catching up may lack joins, which its revocation would make void. */
+  private Future<Void> revokeIfInSync(RootOps root) {
+    return peers
+        .currentState(STATE_TIMEOUT_MS)
+        .compose(state -> state.catchingUp() ? Future.succeededFuture() : revoke(root, null));
+  }
+
+  private Future<Void> revoke(RootOps root, Address after) {
+    return reader
+        .invitations(new Query.Invitations(root.address(), network, PAGE, after))
+        .compose(
+            page -> {
+              Future<Void> done = Future.succeededFuture();
+              for (Invitation link : page.invitations()) {
+                if (link.author().equals(root.address()) && hasEnded(link) && mayName(link)) {
+                  done = done.compose(earlier -> root.revoke(link.address()));
+                }
+              }
+              return page.next() == null ? done : done.compose(all -> revoke(root, page.next()));
+            });
+  }
+
+  private boolean hasEnded(Invitation link) {
+    return link.ended() != 0 && link.ended() + GRACE_MS <= node.clock().millis();
+  }
+
+  private boolean mayName(Invitation link) {
+    long today = node.clock().millis() / DAY_MS;
+    if (today != day) {
+      day = today;
+      named = 0;
+    }
+    if (named + link.used() > JOINS_PER_DAY) {
+      return false;
+    }
+    named += link.used();
+    return true;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.parley.node.network;
+
+import dev.parley.bus.Invitation;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The link that makes the first admin of a network. Its address is saved before the link exists,
+ * and forgotten after the admin is appointed, so a start can finish what a crash interrupted. For
+ * use on one context only.
+ */
+final class FirstLink {
+
+  private static final Logger LOG = LoggerFactory.getLogger(FirstLink.class);
+
+  private static final Duration LIFETIME = Duration.ofDays(7);
+
+  private final ThisNode node;
+  private final Hash network;
+  private final ReaderClient reader;
+  private final Function<Address, Future<Void>> appointOperator;
+  private NetworkFile file;
+  private Future<?> last = Future.succeededFuture();
+  private volatile JoinLink link;
+
+  FirstLink(ThisNode node, NetworkFile file, Function<Address, Future<Void>> appointOperator) {
+    this.node = node;
+    this.network = file.membership().network();
+    this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
+    this.file = file;
+    this.appointOperator = appointOperator;
+  }
+
+  /** Null if it has been used, or if there is none. Any thread may call it. */
+  JoinLink current() {
+    return link;
+  }
+
+  /** Replaces the link of the last start; or, if that was used, appoints who joined by it. */
+  Future<Void> renew(URI url) {
+    if (!file.awaitsAdmin()) {
+      return Future.succeededFuture();
+    }
+    return inTurn(() -> withRoot(root -> revokeLast(root).compose(ended -> next(root, url))));
+  }
+
+  /** Appoints the newcomer if the link is the first link. */
+  Future<Void> joined(Address by, Address newcomer) {
+    return inTurn(
+        () ->
+            by.equals(file.firstLink())
+                ? withRoot(root -> appoint(root, newcomer))
+                : Future.succeededFuture());
+  }
+
+  private Future<Void> inTurn(Supplier<Future<Void>> step) {
+    Future<Void> done = last.transform(earlier -> step.get());
+    last = done;
+    return done;
+  }
+
+  private Future<Void> withRoot(Function<RootOps, Future<Void>> step) {
+    return RootOps.load(node, network)
+        .compose(
+            root -> {
+              if (root != null) {
+                return step.apply(root);
+              }
+              LOG.warn(
+                  "this node cannot appoint the first admin without {}. Put the file back and"
+                      + " restart, or use the key with `parley network`",
+                  RootKeyFile.in(node.data()));
+              return Future.succeededFuture();
+            });
+  }
+
+  private Future<Void> revokeLast(RootOps root) {
+    return saved()
+        .compose(
+            earlier ->
+                earlier == null || earlier.state() == Invitation.State.REVOKED || earlier.used() > 0
+                    ? Future.succeededFuture()
+                    : root.revoke(earlier.address()));
+  }
+
+  /** Looks again, because somebody may have joined just before the revocation. */
+  private Future<Void> next(RootOps root, URI url) {
+    return saved()
+        .compose(
+            earlier ->
+                earlier == null || earlier.joined().isEmpty()
+                    ? create(root, url)
+                    : appoint(root, earlier.joined().get(0)));
+  }
+
+  /** The link in the file; null if there is none, or if the store does not have it. */
+  private Future<Invitation> saved() {
+    if (file.firstLink() == null) {
+      return Future.succeededFuture();
+    }
+    return reader
+        .invitationOf(new Query.InvitationOf(file.firstLink(), null))
+        .map(offer -> offer.network() == null ? null : offer.network().invitation());
+  }
+
+  private Future<Void> create(RootOps root, URI url) {
+    JoinLink created = JoinLink.random(url, JoinLink.Form.NETWORK, network, new SecureRandom());
+    Terms terms =
+        Terms.NONE
+            .with(Term.EXPIRES, node.clock().millis() + LIFETIME.toMillis())
+            .with(Term.USES, 1);
+    return node.vertx()
+        .executeBlocking(() -> created.key().address())
+        .compose(address -> save(file.withFirstLink(address)))
+        .compose(saved -> root.add(file.firstLink(), Role.INVITATION, terms))
+        .onSuccess(added -> link = created);
+  }
+
+  private Future<Void> appoint(RootOps root, Address newcomer) {
+    return root.add(newcomer, Role.ADMIN, Terms.NONE)
+        .compose(added -> appointOperator.apply(newcomer))
+        .compose(appointed -> save(file.done()))
+        .onSuccess(
+            saved -> {
+              link = null;
+              LOG.info("{} has used the first link, and is the network's first admin", newcomer);
+            });
+  }
+
+  private Future<Void> save(NetworkFile changed) {
+    return node.vertx()
+        .<Void>executeBlocking(
+            () -> {
+              changed.write(node.data());
+              return null;
+            })
+        .onSuccess(written -> file = changed);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.parley.node.network;
+
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonObject;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Talks to the {@link MembershipVerticle}, which in a cluster may be in another process. */
+public final class MembershipClient {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipClient.class);
+
+  private static final long ASK_EVERY_MS = 500;
+  private static final long TIMEOUT_MS = 2_000;
+
+  private final ThisNode node;
+
+  public MembershipClient(ThisNode node) {
+    this.node = node;
+  }
+
+  static String query(ThisNode node) {
+    return node.addresses().prefix() + "membership";
+  }
+
+  static String joins(ThisNode node) {
+    return node.addresses().prefix() + "joins";
+  }
+
+  /**
+   * Waits until the process with the store says who may use the node. Fails if this process must
+   * not serve such a node.
+   */
+  public Future<Membership> await(MembershipOptions options, Exposure exposure) {
+    return ask()
+        .recover(
+            silent -> {
+              LOG.info("waiting for the process with the role store, which says who may come in");
+              return askAgain();
+            })
+        .map(
+            membership -> {
+              exposure.requireFit(options, membership.access());
+              return membership;
+            });
+  }
+
+  private Future<Membership> askAgain() {
+    return node.vertx().timer(ASK_EVERY_MS).compose(over -> ask().recover(silent -> askAgain()));
+  }
+
+  /** Completes when the store has restarted with another access or network. */
+  public Future<Membership> changed(Membership known) {
+    Promise<Membership> changed = Promise.promise();
+    node.vertx()
+        .setPeriodic(
+            ASK_EVERY_MS,
+            timer ->
+                ask()
+                    .onSuccess(
+                        now -> {
+                          if (now.access() != known.access()
+                              || now.isPrivate() && !now.network().equals(known.network())) {
+                            node.vertx().cancelTimer(timer);
+                            changed.tryComplete(now);
+                          }
+                        }));
+    return changed.future();
+  }
+
+  private Future<Membership> ask() {
+    return node.vertx()
+        .eventBus()
+        .<JsonObject>request(query(node), null, new DeliveryOptions().setSendTimeout(TIMEOUT_MS))
+        .map(answer -> Membership.fromJson(answer.body()));
+  }
+
+  /** Reports a join. Completes when a newcomer who used the first link is an admin. */
+  public Future<Void> joined(Address link, Address newcomer) {
+    return node.vertx()
+        .eventBus()
+        .request(joins(node), link + " " + newcomer)
+        .<Void>mapEmpty()
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    Refusal.UNAVAILABLE.toException("the node could not finish the join")));
+  }
+}

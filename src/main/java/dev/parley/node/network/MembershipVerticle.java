@@ -1,0 +1,113 @@
+package dev.parley.node.network;
+
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Submission.Source;
+import dev.parley.bus.WriterClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.MemberOp;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.Message;
+import java.net.URI;
+import java.util.List;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs beside the store. It tells the node's other processes who may use the node, and does what
+ * needs the root key. {@link MembershipClient} talks to it.
+ */
+public final class MembershipVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipVerticle.class);
+
+  private final ThisNode node;
+  private final NetworkFile file;
+  private final FirstLink firstLink;
+
+  public MembershipVerticle(
+      ThisNode node, NetworkFile file, Function<Address, Future<Void>> appointOperator) {
+    this.node = node;
+    this.file = file;
+    this.firstLink = new FirstLink(node, file, appointOperator);
+  }
+
+  @Override
+  public Future<?> start() {
+    if (file.membership().isPrivate()) {
+      revokeLater(new EndedLinks(node, file.membership().network()));
+    }
+    return storeFounding().compose(stored -> listen());
+  }
+
+  private Future<?> listen() {
+    return Future.all(
+        vertx
+            .eventBus()
+            .consumer(MembershipClient.query(node), ask -> ask.reply(file.membership().toJson()))
+            .completion(),
+        vertx.eventBus().consumer(MembershipClient.joins(node), this::joined).completion());
+  }
+
+  /** A failure is only logged: a node with a full disk must still start. */
+  private Future<?> storeFounding() {
+    List<MemberOp> ops = file.founding();
+    WriterClient writer = new WriterClient(vertx, node.addresses(), Source.REPLICA, ops.size());
+    return Future.all(ops.stream().map(op -> writer.submit(op, true).map(this::accepted)).toList())
+        .onFailure(e -> LOG.warn("cannot store the first ops of the roster: {}", e.getMessage()))
+        .otherwiseEmpty();
+  }
+
+  private Outcome accepted(Outcome outcome) {
+    if (outcome.refusal() != null) {
+      throw new IllegalStateException("the store refused them; check the clock");
+    }
+    return outcome;
+  }
+
+  private void joined(Message<String> join) {
+    String[] addresses = join.body().split(" ");
+    firstLink
+        .joined(Address.parse(addresses[0]), Address.parse(addresses[1]))
+        .onSuccess(join::reply)
+        .onFailure(
+            failure -> {
+              LOG.warn(
+                  "cannot appoint the first admin; the next start tries again: {}",
+                  failure.getMessage());
+              join.fail(-1, failure.getMessage());
+            });
+  }
+
+  private void revokeLater(EndedLinks links) {
+    vertx.setTimer(
+        EndedLinks.INTERVAL.toMillis(),
+        tick ->
+            links
+                .revoke()
+                .onFailure(e -> LOG.warn("cannot revoke the links that ended: {}", e.getMessage()))
+                .onComplete(done -> revokeLater(links)));
+  }
+
+  /**
+   * Makes a new first link, unless one has been used. Never fails.
+   *
+   * @param url where people reach the node
+   */
+  public Future<Void> renewFirstLink(URI url) {
+    Promise<Void> renewed = Promise.promise();
+    context.runOnContext(turn -> firstLink.renew(url).onComplete(renewed));
+    return renewed
+        .future()
+        .onFailure(e -> LOG.warn("cannot make a link for the first admin: {}", e.getMessage()))
+        .otherwiseEmpty();
+  }
+
+  /** Null if it has been used, or if this node did not found the network. */
+  public JoinLink firstLink() {
+    return firstLink.current();
+  }
+}

@@ -1,0 +1,161 @@
+package dev.parley.node.network;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.NodeInfo;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.LinkRefusedException;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.peers.Reach;
+import dev.parley.node.CannotStart;
+import dev.parley.node.network.NetworkFile.Stage;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Joins a private network by a link for nodes, over HTTP. */
+final class NodeJoin {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeJoin.class);
+
+  private static final int NODES_KEPT = 16;
+  private static final int ADDRESSES_KEPT = 4;
+
+  private static final String FOR_PEOPLE =
+      "This link is for a person, not for a node. An admin makes one for a node with `parley"
+          + " network invite --for-node`.";
+
+  private final ThisNode node;
+  private final SigningKey key;
+  private final JoinLink link;
+
+  NodeJoin(ThisNode node, SigningKey key, JoinLink link) {
+    this.node = node;
+    this.key = key;
+    this.link = link;
+  }
+
+  /** Returns the file of the joined node. Sends nothing if it has joined before. */
+  Future<NetworkFile> run(NetworkFile saved) {
+    if (link.form() != JoinLink.Form.NETWORK) {
+      throw cannotJoin(FOR_PEOPLE, null);
+    }
+    boolean hasAsked = saved.membership().isPrivate();
+    if (hasAsked && !link.leadsTo(saved.membership().network())) {
+      throw cannotJoin(
+          node.data() + " belongs to another private network. Use a new data directory.", null);
+    }
+    if (hasAsked && saved.stage() != Stage.JOINING) {
+      return Future.succeededFuture(saved);
+    }
+    ParleyClient client =
+        ParleyClient.create(
+            node.vertx(), ClientOptions.of(link.node(), key).withClock(node.clock()));
+    return join(client, saved)
+        .eventually(client::close)
+        .recover(failure -> hasAsked ? goOn(saved, failure) : explain(failure));
+  }
+
+  /**
+   * The network is saved before the request. If the node is killed before the answer, the link may
+   * be used up, and could not tell the network a second time.
+   */
+  private Future<NetworkFile> join(ParleyClient client, NetworkFile before) {
+    LinkClient links = LinkClient.of(client);
+    return links
+        .look(link)
+        .compose(preview -> client.node().map(host -> asking(preview, host)))
+        .compose(this::save)
+        .compose(
+            asking ->
+                links
+                    .joinAsNode(link)
+                    .recover(failure -> undoIfRefused(failure, before))
+                    .compose(joined -> save(asking.done())))
+        .onSuccess(joined -> LOG.info("joined the private network at {}", link.node()));
+  }
+
+  private NetworkFile asking(LinkPreview preview, NodeInfo host) {
+    if (!preview.forNodes()) {
+      throw cannotJoin(FOR_PEOPLE, null);
+    }
+    List<Multiaddr> introducers = new ArrayList<>();
+    preview.nodes().stream()
+        .filter(other -> other.peerId() != null && !other.peerId().equals(node.id()))
+        .sorted((one, other) -> Boolean.compare(other.isThis(), one.isThis()))
+        .limit(NODES_KEPT)
+        .forEach(other -> introducers.addAll(addresses(other.peerId(), other.addresses())));
+    if (preview.nodes().stream().noneMatch(other -> host.peerId().equals(other.peerId()))) {
+      // That node has not published its identity yet.
+      introducers.addAll(0, addresses(host.peerId(), host.addresses()));
+    }
+    return NetworkFile.of(
+        new Membership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
+  }
+
+  private static List<Multiaddr> addresses(NodeId id, List<String> texts) {
+    PeerId peer = PeerId.parse(id.toString());
+    List<Multiaddr> dialable =
+        texts.stream()
+            .flatMap(NodeJoin::dialable)
+            .limit(ADDRESSES_KEPT)
+            .map(address -> address.withPeer(peer))
+            .toList();
+    return dialable.isEmpty() ? List.of(Multiaddr.parse("/p2p/" + peer)) : dialable;
+  }
+
+  private static Stream<Multiaddr> dialable(String text) {
+    try {
+      return Stream.of(Multiaddr.parse(text).withoutPeer())
+          .filter(address -> Reach.of(address) != Reach.NOWHERE);
+    } catch (Malformed e) {
+      return Stream.empty();
+    }
+  }
+
+  private <T> Future<T> undoIfRefused(Throwable failure, NetworkFile before) {
+    boolean refused =
+        failure instanceof LinkRefusedException
+            || failure instanceof ApiException answer && answer.status() < 500;
+    Future<?> undone = refused ? save(before) : Future.succeededFuture();
+    return undone.compose(saved -> Future.failedFuture(failure));
+  }
+
+  private Future<NetworkFile> save(NetworkFile file) {
+    return node.vertx()
+        .executeBlocking(
+            () -> {
+              file.write(node.data());
+              return file;
+            });
+  }
+
+  private Future<NetworkFile> goOn(NetworkFile saved, Throwable failure) {
+    LOG.warn(
+        "an earlier start asked to join and saw no answer, and asking again failed: {} The node"
+            + " starts, since it may be in the network already. If the other nodes refuse it, start"
+            + " it with a new link",
+        failure.getMessage());
+    return Future.succeededFuture(saved);
+  }
+
+  private Future<NetworkFile> explain(Throwable failure) {
+    return Future.failedFuture(
+        failure instanceof CannotStart ? failure : cannotJoin(failure.getMessage(), failure));
+  }
+
+  private CannotStart cannotJoin(String why, Throwable cause) {
+    return new CannotStart("cannot join the network at " + link.node() + ": " + why, cause);
+  }
+}
