@@ -18,6 +18,7 @@ import dev.parley.protocol.NodeId;
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
  * @param mesh answers {@link MeshQuery}
+ * @param guests where the HTTP servers of a cluster publish the guests that they let in
  * @param health reports problems to operators; local
  * @param extensions answers {@link ExtensionWarnings}; local
  */
@@ -34,6 +35,7 @@ public record Addresses(
     String network,
     String peers,
     String mesh,
+    String guests,
     String health,
     String extensions) {
 
@@ -52,6 +54,7 @@ public record Addresses(
         base + "network",
         base + "peers",
         base + "mesh",
+        base + "guests",
         base + "health",
         base + "extensions");
   }

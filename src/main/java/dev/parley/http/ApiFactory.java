@@ -25,7 +25,16 @@ import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.MonitoringApi;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.Guests;
+import dev.parley.http.network.GuestsApi;
+import dev.parley.http.network.InvitationsApi;
+import dev.parley.http.network.JoinApi;
+import dev.parley.http.network.Members;
+import dev.parley.http.network.NetworkApi;
 import dev.parley.http.network.NetworkOptions;
+import dev.parley.http.network.NodeList;
+import dev.parley.http.network.PrivateEntrance;
+import dev.parley.http.network.RosterVerticle;
 import dev.parley.http.operator.AdminApi;
 import dev.parley.http.operator.HealthVerticle;
 import dev.parley.http.operator.LogLevel;
@@ -44,17 +53,18 @@ import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.ClientIp;
 import dev.parley.http.server.Cors;
 import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.Entrance;
 import dev.parley.http.server.ForeignPages;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.HttpMetrics;
-import dev.parley.http.server.LocalMachine;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpServerRequest;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -62,7 +72,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Creates the parts of a node's API and connects them. It keeps the state that all event loops
@@ -93,6 +102,10 @@ final class ApiFactory {
   private final LogLevel logLevel;
   private final WebPush push;
   private final Pages pages;
+  private final boolean isPrivate;
+  private final Address self;
+  private final Members members;
+  private final Guests guests;
 
   /** Blocks on the disk. */
   ApiFactory(
@@ -125,6 +138,10 @@ final class ApiFactory {
     logLevel = new LogLevel(vertx, operatorOptions.log());
     push = WebPush.load(options.push());
     pages = Pages.load(pageCode);
+    isPrivate = options.access() == Access.PRIVATE;
+    self = Signatures.addressOf(node.id());
+    members = new Members(self);
+    guests = new Guests(vertx, addresses.guests(), clock);
   }
 
   HttpMetrics metrics() {
@@ -140,7 +157,7 @@ final class ApiFactory {
     logLevel.restore();
   }
 
-  /** The verticles that work in the background: health checks and notifications. */
+  /** The verticles that work in the background: health checks, notifications, the roster. */
   List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
     HealthMonitor monitor = new HealthMonitor(options.exposesMetrics());
@@ -148,6 +165,10 @@ final class ApiFactory {
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
       verticles.add(new PushVerticle(push, addresses, streamQuota::has, pushMetrics));
+    }
+    if (isPrivate) {
+      verticles.add(
+          new RosterVerticle(addresses, members, guests, streamQuota, push.subscriptions()));
     }
     return verticles;
   }
@@ -166,24 +187,18 @@ final class ApiFactory {
 
   /** Creates the whole API for the caller's event loop, on the node's own server. */
   RequestPipeline api(EventStreams streams) {
-    boolean isLocal = options.isLocal();
-    boolean redirectsLocalhost = isLocal && !options.host().equals("::1");
-    return pipeline(request -> isLocal, actions(streams, redirectsLocalhost));
+    boolean isLoopback = options.isLocal();
+    boolean redirectsLocalhost = isLoopback && !options.host().equals("::1");
+    return api(streams, isLoopback && options.access() == Access.LOCAL, redirectsLocalhost);
   }
 
-  /**
-   * The same on the server of an application. The node does not know where that listens, so it
-   * looks at the address to which each request came.
-   */
+  /** The same on the server of an application, which may listen anywhere. */
   RequestPipeline mountedApi(EventStreams streams) {
-    Predicate<HttpServerRequest> isLocal =
-        request -> !options.trustForwardedFor() && LocalMachine.isAddress(request.localAddress());
-    return pipeline(isLocal, actions(streams, false));
+    return api(streams, !options.trustForwardedFor() && options.access() == Access.LOCAL, false);
   }
 
-  private Map<Endpoint, Consumer<HttpCall>> actions(
-      EventStreams streams, boolean redirectsLocalhost) {
-    // A call has at most one query at a time.
+  private RequestPipeline api(EventStreams streams, boolean isLocal, boolean redirectsLocalhost) {
+    // Most calls have one query at a time.
     ReaderClient reader = new ReaderClient(vertx, addresses, 2 * limitsPerLoop.inFlight());
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
@@ -205,9 +220,25 @@ final class ApiFactory {
         .addTo(actions);
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
     new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
-    new MonitoringApi(vertx, node, scraper, reader, network)
-        .addToPublicPort(actions, options.showPeers());
-    return actions;
+    new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
+        .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
+    Cors cors = new Cors(options.corsOrigins(), request -> isLocal);
+    ForeignPages foreignPages = ForeignPages.ofApi(isLocal, cors, pageCode);
+    return pipeline(cors, foreignPages, entrance(actions, reader), actions);
+  }
+
+  private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
+    if (!isPrivate) {
+      return Entrance.OPEN;
+    }
+    GuestsApi guestsApi = new GuestsApi(authenticator, guests);
+    guestsApi.addTo(actions);
+    return new PrivateEntrance(members, operators::contains, authenticator, reader, guestsApi);
+  }
+
+  /** Whether the entrance lets users in. */
+  private boolean serves() {
+    return !isPrivate || members.hasNode();
   }
 
   /** Creates the metrics and the probes for the caller's event loop. */
@@ -215,12 +246,12 @@ final class ApiFactory {
     ReaderClient reader = new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES);
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
-    new MonitoringApi(vertx, node, scraper, reader, network).addTo(actions);
+    new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
     Cors cors = new Cors(options.corsOrigins(), request -> options.isLocal());
     // This server is not behind the API's proxy.
     ForeignPages foreignPages =
         new ForeignPages(request -> !options.exposesMetrics(), cors, pageCode);
-    return pipeline(cors, foreignPages, actions);
+    return pipeline(cors, foreignPages, Entrance.OPEN, actions);
   }
 
   /** Adds the endpoints that read and write records. */
@@ -236,21 +267,38 @@ final class ApiFactory {
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock)
+    GroupOpsApi ops =
+        new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock);
+    ops.addTo(actions);
+    NodeList nodes = new NodeList(reader, network, self, clock);
+    new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
+    new JoinApi(authenticator, reader, ops, members, networkOptions.joins(), isPrivate)
         .addTo(actions);
+    if (isPrivate) {
+      new NetworkApi(authenticator, reader, submitter, nodes, networkOptions.key()).addTo(actions);
+    } else {
+      NetworkApi.addAbsentTo(actions, authenticator);
+    }
     new RecordsApi(authenticator, reader).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
   }
 
   private RequestPipeline pipeline(
-      Predicate<HttpServerRequest> isLocal, Map<Endpoint, Consumer<HttpCall>> actions) {
-    Cors cors = new Cors(options.corsOrigins(), isLocal);
-    return pipeline(cors, new ForeignPages(isLocal, cors, pageCode), actions);
-  }
-
-  private RequestPipeline pipeline(
-      Cors cors, ForeignPages allowed, Map<Endpoint, Consumer<HttpCall>> actions) {
+      Cors cors,
+      ForeignPages allowed,
+      Entrance entrance,
+      Map<Endpoint, Consumer<HttpCall>> actions) {
     return new RequestPipeline(
-        vertx, limitsPerLoop, node.id(), clock, cors, allowed, perIp, clientIp, metrics, actions);
+        vertx,
+        limitsPerLoop,
+        node.id(),
+        clock,
+        cors,
+        allowed,
+        entrance,
+        perIp,
+        clientIp,
+        metrics,
+        actions);
   }
 }

@@ -122,7 +122,8 @@ export class KeyActions {
   async offerDevice(): Promise<DeviceOffer> {
     this.requireSafePage();
     const { key, entropy, secrets, copied } = this.stored;
-    return Offer.start(this.device.base, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
+    const { api } = this.device.user.peek()!.session;
+    return Offer.start(this.device.base, api, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
   }
 
   async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {

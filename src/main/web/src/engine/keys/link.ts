@@ -8,7 +8,7 @@ import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
-import { Api } from '../node/api';
+import { Api, ApiError } from '../node/api';
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../bytes';
 import { agree, derive, isUsable } from '../e2ee/keys';
 import { digitGroups } from '../e2ee/safety';
@@ -103,6 +103,17 @@ function refuse(e: unknown): never {
   throw new Refusal(problemOf(e));
 }
 
+/** A private node serves the throwaway users only if a member asks for that. */
+async function openMailbox(owner: Api, address: Address): Promise<void> {
+  if ((await owner.node(true)).access === 'private') await owner.post('/guests', { address });
+}
+
+/** For the new device: a private node has no mailbox for a code that is wrong or old. */
+function refuseCode(e: unknown): never {
+  if (e instanceof ApiError && e.code === 'not_invited') throw new Refusal({ code: 'code_expired' });
+  refuse(e);
+}
+
 /** A device that has proved that it knows the code. */
 interface Asker {
   readonly address: Address;
@@ -135,8 +146,9 @@ export class Offer implements DeviceOffer {
   }
 
   /** Fails if the node does not answer: a code would be useless then. */
-  static async start(base: URL, keys: string): Promise<Offer> {
+  static async start(base: URL, owner: Api, keys: string): Promise<Offer> {
     const offer = new Offer(base, keys);
+    await openMailbox(owner, offer.rendezvous.address).catch(refuse);
     await offer.poll().catch(refuse);
     void offer.watch();
     return offer;
@@ -218,13 +230,13 @@ export async function join(
   const own = x25519.keygen();
   const self = new TemporaryUser(base, newPrivateKey());
   const rendezvous = addressOf(rendezvousKey(code));
-  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuse);
+  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuseCode);
   show(digitsOf(code, own.publicKey));
   for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
     signal?.throwIfAborted();
     const answers = await self.from(rendezvous).then(
       ({ controls }) => controls,
-      e => (isTemporary(e) ? [] : refuse(e)),
+      e => (isTemporary(e) ? [] : refuseCode(e)),
     );
     signal?.throwIfAborted();
     const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);

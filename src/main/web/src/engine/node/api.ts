@@ -1,5 +1,5 @@
 /** Signed requests to one node. */
-import { Refusal } from '../../model';
+import { type Access, Refusal } from '../../model';
 import { utf8 } from '../bytes';
 import { type RecordKind, type Signable, signingString } from '../records';
 import type { Signature, Signer } from '../signing';
@@ -16,6 +16,7 @@ const MAX_CORRECTION_MS = 2 * 3_600_000;
 export interface NodeInfo {
   readonly peer_id: string;
   readonly version: string;
+  readonly access?: Access;
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
 }

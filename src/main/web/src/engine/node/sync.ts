@@ -1,6 +1,6 @@
 /** Keeps this device up to date with one node. Only one tab does it. */
 import type { ChatId, Problem } from '../../model';
-import { ApiError, Unreachable } from './api';
+import { ApiError, type NodeInfo, Unreachable } from './api';
 import { hex, random } from '../bytes';
 import type { ChatList } from './chat-list';
 import { isBeforeJoining } from '../chat-state';
@@ -283,7 +283,10 @@ export class Sync {
   }
 
   private async checkNode() {
-    const info = await this.parts.session.api.node(true);
+    const { api } = this.parts.session;
+    const unsigned = await api.node(true);
+    // A private node tells only its members about its peers.
+    const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
     this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });
     return info;
   }

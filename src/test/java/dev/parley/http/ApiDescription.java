@@ -54,7 +54,9 @@ public final class ApiDescription {
     /** Whether it creates a record. */
     boolean isWrite() {
       boolean storesRecord =
-          !path.startsWith("/operator") && !path.startsWith("/push") && !path.equals("/identities");
+          !path.startsWith("/operator")
+              && !path.startsWith("/push")
+              && !Set.of("/identities", "/guests").contains(path);
       return isSigned() && !method.equals("get") && storesRecord;
     }
 

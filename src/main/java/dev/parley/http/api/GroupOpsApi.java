@@ -10,13 +10,12 @@ import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -66,112 +65,63 @@ public final class GroupOpsApi {
     new Batch(call, body, untilDurable).verifyFrom(0);
   }
 
-  private final class Batch {
+  /** Submits a verified op that undoes nothing. Never fails. */
+  public Future<OpResult> submit(HttpCall call, MemberOp op) {
+    return submit(call, op, normalWriter, call.query().untilDurable());
+  }
 
+  /** An old op is only looked up: it may be a retry after a lost response. */
+  private Future<OpResult> submit(
+      HttpCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
+    Future<Outcome> submitted =
+        Credentials.isFresh(op.signed().originTs(), clock.millis())
+            ? replays.submit(writer, op, untilDurable)
+            : writes.known(op);
+    return submitted.transform(done -> Future.succeededFuture(OpResult.of(call, op, done)));
+  }
+
+  private final class Batch {
     private final HttpCall call;
     private final List<MemberOp> ops;
     private final WriterClient writer;
     private final boolean untilDurable;
-    private final HttpError[] refusals;
-    private final Outcome[] outcomes;
+    private final boolean[] isSigned;
     private final Context context = vertx.getOrCreateContext();
-    private int waiting;
 
     Batch(HttpCall call, OpsBody body, boolean untilDurable) {
       this.call = call;
       this.ops = body.ops();
       this.writer = body.undo() ? undoingWriter : normalWriter;
       this.untilDurable = untilDurable;
-      this.refusals = new HttpError[ops.size()];
-      this.outcomes = new Outcome[ops.size()];
+      this.isSigned = new boolean[ops.size()];
     }
 
     void verifyFrom(int first) {
       int end = Math.min(ops.size(), first + OPS_A_TURN);
       for (int i = first; i < end; i++) {
-        refusals[i] = refusal(ops.get(i));
+        isSigned[i] = authority.isSigned(ops.get(i));
       }
       if (end < ops.size()) {
         context.runOnContext(turn -> call.run(() -> verifyFrom(end)));
       } else {
-        submit();
+        submitAll();
       }
-    }
-
-    private HttpError refusal(MemberOp op) {
-      return authority.isSigned(op)
-          ? null
-          : HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by X-User");
     }
 
     /** Submits all ops in one event loop turn, so that they reach the writer together, in order. */
-    private void submit() {
+    private void submitAll() {
+      List<Future<OpResult>> results = new ArrayList<>();
       for (int i = 0; i < ops.size(); i++) {
-        waiting += refusals[i] == null ? 1 : 0;
+        MemberOp op = ops.get(i);
+        results.add(isSigned[i] ? submit(call, op, writer, untilDurable) : notSigned(op));
       }
-      if (waiting == 0) {
-        answer();
-      }
-      for (int i = 0; i < ops.size(); i++) {
-        if (refusals[i] == null) {
-          int index = i;
-          submit(ops.get(i)).onComplete(done -> decided(index, done));
-        }
-      }
+      call.then(Future.all(results), all -> OpResult.answer(call, all.list()));
     }
 
-    /** Submits an op. An old op is only looked up: it may be a retry after a lost response. */
-    private Future<Outcome> submit(MemberOp op) {
-      return Credentials.isFresh(op.signed().originTs(), clock.millis())
-          ? replays.submit(writer, op, untilDurable)
-          : writes.known(op);
-    }
-
-    private void decided(int index, AsyncResult<Outcome> done) {
-      if (done.failed()) {
-        refusals[index] = call.exchange().errorFor(done.cause());
-      } else if (done.result() == null) {
-        refusals[index] =
-            HttpError.because(
-                ErrorCode.STALE_TIMESTAMP, "ts of an op is too far from now: sign it again");
-      } else if (done.result().status() == Outcome.Status.REFUSED) {
-        refusals[index] = HttpError.by(done.result().refusal());
-      } else {
-        outcomes[index] = done.result();
-      }
-      if (--waiting == 0) {
-        call.run(this::answer);
-      }
-    }
-
-    private void answer() {
-      HttpError first = null;
-      boolean anyNew = false;
-      for (int i = ops.size() - 1; i >= 0; i--) {
-        first = refusals[i] == null ? first : refusals[i];
-        anyNew |= outcomes[i] != null && outcomes[i].status() == Outcome.Status.STORED;
-      }
-      if (first != null && !anyNew) {
-        call.refuse(first, results(first.open()));
-      } else {
-        int stored = untilDurable ? 201 : 202;
-        call.answer(anyNew ? stored : 200, results(new JsonWriter(64 + 160 * ops.size()).object()));
-      }
-    }
-
-    private JsonWriter results(JsonWriter json) {
-      json.name("results").array();
-      for (int i = 0; i < ops.size(); i++) {
-        json.object().field("op_id", ops.get(i).key());
-        if (refusals[i] != null) {
-          json.field("status", "rejected").field("code", refusals[i].code().toString());
-        } else {
-          json.name("hlc").decimal(outcomes[i].hlc());
-          json.field("status", RecordSubmitter.word(outcomes[i], untilDurable));
-        }
-        json.end();
-      }
-      return json.endArray().end();
+    private static Future<OpResult> notSigned(MemberOp op) {
+      String detail = "sig does not sign the op by X-User";
+      return Future.succeededFuture(
+          OpResult.rejected(op, HttpError.because(ErrorCode.BAD_SIGNATURE, detail)));
     }
   }
 }

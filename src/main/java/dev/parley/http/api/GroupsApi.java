@@ -52,6 +52,7 @@ public final class GroupsApi {
     kinds.verify(
         call,
         chat,
+        OpsBody.GROUP_KINDS,
         kind -> removal(chat, kind, prev, call.credentials().toSigned()),
         op ->
             writes.submitVerified(
@@ -93,7 +94,7 @@ public final class GroupsApi {
     QueryParameters query = call.query();
     Address user = call.credentials().user();
     call.then(
-        reader.members(new Query.Members(user, chat, query.limit(), after(query))),
+        reader.members(new Query.Members(user, chat, query.limit(), query.address("after"))),
         page -> call.answer(200, json(chat, page)));
   }
 
@@ -106,15 +107,6 @@ public final class GroupsApi {
     call.then(
         reader.ops(new Query.GroupOps(user, chat, query.limit(), after)),
         page -> call.answer(200, json(page)));
-  }
-
-  private static Address after(QueryParameters query) {
-    String text = query.text("after");
-    try {
-      return text == null ? null : Address.parse(text);
-    } catch (Malformed malformed) {
-      throw HttpError.invalid("after", malformed.reason());
-    }
   }
 
   private static JsonWriter json(Hash chat, MembersPage page) {

@@ -6,10 +6,10 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
 
 /** The JSON body of a request to send a message. */
-record MessageBody(int type, String text, Bytes control) {
+public record MessageBody(int type, String text, Bytes control) {
 
   /** Reads {@code {text, msg_type?, control?}}. */
-  static MessageBody ofMessage(byte[] body) {
+  public static MessageBody ofMessage(byte[] body) {
     String text = null;
     int type = 0;
     Bytes control = Bytes.EMPTY;

@@ -74,11 +74,13 @@ public final class MessagesApi {
     groupKinds.verify(
         call,
         chat,
+        GroupKindCache.WITH_MESSAGES,
         kind -> Message.group(chat, kind, body.type(), body.text(), body.control(), signed),
         message -> submitter.submitVerified(call, message, sent(message)));
   }
 
-  private static BiConsumer<JsonWriter, Outcome> sent(Message message) {
+  /** Writes the fields of the response to a send. */
+  public static BiConsumer<JsonWriter, Outcome> sent(Message message) {
     return (json, outcome) -> {
       json.field("msg_id", message.key()).field("chat_id", message.chat());
       json.field("ts", message.signed().originTs());
@@ -103,7 +105,7 @@ public final class MessagesApi {
         page -> call.answer(200, json(page)));
   }
 
-  private static JsonWriter json(MessagesPage page) {
+  public static JsonWriter json(MessagesPage page) {
     JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("messages").array();
     Bytes next = page.next();
@@ -147,7 +149,7 @@ public final class MessagesApi {
 
   private void markGroup(HttpCall call) {
     ReadMark mark = markOf(call, call.chatParameter());
-    groupKinds.with(call, mark.chat(), kind -> mark(call, mark));
+    groupKinds.requireMessages(call, mark.chat(), () -> mark(call, mark));
   }
 
   private ReadMark markOf(HttpCall call, Hash chat) {

@@ -8,7 +8,6 @@ import dev.parley.http.monitor.NetworkJson;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.monitor.StoreWarnings;
 import dev.parley.http.server.Authenticator;
-import dev.parley.http.server.Credentials;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.QueryParameters;
@@ -66,30 +65,28 @@ public final class NodeApi {
   }
 
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
-    actions.put(
-        Endpoint.NODE,
-        call -> {
-          boolean withPeers = showPeers || isOperator(call);
-          Future<List<Warning>> known = warnings.latest();
-          call.then(
-              network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
-              json -> call.answer(200, json));
-        });
+    actions.put(Endpoint.NODE, this::describe);
   }
 
-  /** Whether an operator signed the request. Others need no signature. */
-  private boolean isOperator(HttpCall call) {
-    if (!Credentials.areIn(call.request().headers())) {
-      return false;
+  private void describe(HttpCall call) {
+    boolean isSigned = call.credentials() != null;
+    if (isSigned) {
+      authenticator.requireRequest(call);
+    } else if (access == Access.PRIVATE) {
+      call.then(network.state(), state -> call.answer(200, forStrangers(state)));
+      return;
     }
-    long now = clock.millis();
-    Credentials claimed = Credentials.of(call.request().headers(), node.id(), now);
-    if (!claimed.isFresh()) {
-      throw claimed.stale();
-    }
-    authenticator.requireRequest(
-        new HttpCall(call.exchange(), call.endpoint(), null, claimed, call.body()));
-    return isOperator.test(claimed.user());
+    boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials().user());
+    Future<List<Warning>> known = warnings.latest();
+    call.then(
+        network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
+        json -> call.answer(200, json));
+  }
+
+  /** What a client needs to sign and a node to join, and nothing about peers or traffic. */
+  private JsonWriter forStrangers(NetworkState state) {
+    JsonWriter json = basics(state).name("network").object();
+    return json.field("catching_up", state.catchingUp()).end().end();
   }
 
   /** Caches the response until the state changes, because the endpoint needs no signature. */
@@ -107,16 +104,20 @@ public final class NodeApi {
    * @param withPeers whether to include the peers' identities
    */
   private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
+    JsonWriter json = basics(state);
+    // Warnings may name peers.
+    StoreWarnings.write(json.name("warnings"), found, state, withPeers);
+    json.field("peers", state.peers().size()).name("network");
+    return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
+  }
+
+  private JsonWriter basics(NetworkState state) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
     json.field("access", access.toString());
-    limits(json.name("limits").object()).end();
-    // Warnings may name peers.
-    StoreWarnings.write(json.name("warnings"), found, state, withPeers);
-    json.field("peers", state.peers().size()).name("network");
-    return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
+    return limits(json.name("limits").object()).end();
   }
 
   private JsonWriter limits(JsonWriter json) {

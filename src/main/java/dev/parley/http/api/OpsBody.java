@@ -29,7 +29,7 @@ public final class OpsBody {
 
   public static final int MAX_OPS = 100;
 
-  private static final List<ChatKind> GROUP_KINDS =
+  public static final List<ChatKind> GROUP_KINDS =
       List.of(ChatKind.GROUP, ChatKind.CHANNEL, ChatKind.NETWORK);
 
   private final Hash chat;
@@ -45,7 +45,7 @@ public final class OpsBody {
   }
 
   /** Parses a body. The ops are well-formed, but their signatures are not verified yet. */
-  static OpsBody read(byte[] body, Hash chat, Address author, NodeId node) {
+  public static OpsBody read(byte[] body, Hash chat, Address author, NodeId node) {
     OpsBody parser = new OpsBody(chat, author, node);
     try (JsonReader in = JsonReader.open(body)) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
@@ -62,12 +62,12 @@ public final class OpsBody {
     return parser;
   }
 
-  List<MemberOp> ops() {
+  public List<MemberOp> ops() {
     return ops;
   }
 
   /** Whether the ops deliberately undo changes that the author has seen. */
-  boolean undo() {
+  public boolean undo() {
     return undo;
   }
 
@@ -85,10 +85,10 @@ public final class OpsBody {
     int version = SigningString.PLAIN;
     for (String field = in.nextField(); field != null; field = in.nextField()) {
       switch (field) {
-        case "op" -> type = oneOf(in, List.of(OpType.values()));
+        case "op" -> type = in.oneOf(List.of(OpType.values()));
         case "target" -> target = in.parsed(Address::parse);
-        case "role" -> role = oneOf(in, List.of(Role.values()));
-        case "kind" -> kind = oneOf(in, GROUP_KINDS);
+        case "role" -> role = in.oneOf(List.of(Role.values()));
+        case "kind" -> kind = in.oneOf(GROUP_KINDS);
         case "nonce" -> nonce = nonce(in);
         case "title" -> title = in.string();
         case "prev" -> prev = in.strings(Limits.PREV_OPS, Hash::parse);
@@ -115,16 +115,6 @@ public final class OpsBody {
       }
       throw HttpError.invalid(in.path(malformed.field()), malformed.reason());
     }
-  }
-
-  private static <T> T oneOf(JsonReader in, List<T> allowed) {
-    String text = in.string();
-    for (T value : allowed) {
-      if (value.toString().equals(text)) {
-        return value;
-      }
-    }
-    throw in.invalid("must be one of " + allowed);
   }
 
   private static Terms terms(JsonReader in) {

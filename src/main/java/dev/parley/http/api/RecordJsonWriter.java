@@ -130,7 +130,7 @@ public final class RecordJsonWriter {
     json.name("hlc").decimal(mark.signed().hlc()).end();
   }
 
-  static void hashes(JsonWriter json, String name, List<Hash> hashes) {
+  public static void hashes(JsonWriter json, String name, List<Hash> hashes) {
     json.name(name).array();
     hashes.forEach(json::hex);
     json.endArray();
@@ -142,6 +142,9 @@ public final class RecordJsonWriter {
       json.name("rank").number(member.rank());
     }
     json.field("added_by", member.by());
+    if (member.inviter() != null) {
+      json.field("inviter", member.inviter());
+    }
     json.name("since").decimal(member.since());
     json.field("since_ts", Hlc.physicalMs(member.since()));
     read(json, "read", member.read());

@@ -40,7 +40,8 @@ public final class RecordSubmitter {
   }
 
   /** Submits a verified record, and responds. */
-  void submitVerified(HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
+  public void submitVerified(
+      HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
     store(call, record, outcome -> answer(call, outcome, json -> fields.accept(json, outcome)));
   }
 
@@ -54,7 +55,7 @@ public final class RecordSubmitter {
             throw call.credentials().stale();
           }
           if (outcome.status() == Outcome.Status.REFUSED) {
-            throw HttpError.by(outcome.refusal());
+            throw HttpError.by(outcome);
           }
           next.accept(outcome);
         });
@@ -87,7 +88,7 @@ public final class RecordSubmitter {
    *
    * @param fields writes the fields of the response before its status
    */
-  void answer(HttpCall call, Outcome outcome, Consumer<JsonWriter> fields) {
+  public void answer(HttpCall call, Outcome outcome, Consumer<JsonWriter> fields) {
     boolean untilDurable = call.query().untilDurable();
     JsonWriter json = new JsonWriter(320).object();
     fields.accept(json);

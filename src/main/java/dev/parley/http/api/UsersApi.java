@@ -71,7 +71,7 @@ public final class UsersApi {
         page -> call.answer(200, json(page)));
   }
 
-  private static JsonWriter json(ConversationsPage page) {
+  public static JsonWriter json(ConversationsPage page) {
     JsonWriter json = new JsonWriter(expectedSize(page));
     json.object().name("conversations").array();
     for (Conversation one : page.conversations()) {

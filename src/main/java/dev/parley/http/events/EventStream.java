@@ -200,9 +200,11 @@ final class EventStream {
     streams.metrics().ended(reason);
     if (!response.hasBegun()) {
       exchange.fail(
-          reason == End.LIMIT
-              ? HttpError.tooManyStreams("of this node")
-              : HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping"));
+          switch (reason) {
+            case LIMIT -> HttpError.tooManyStreams("of this node");
+            case REMOVED -> HttpError.because(ErrorCode.UNAVAILABLE, "the roster has changed");
+            case SLOW, STOPPING -> HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping");
+          });
       return;
     }
     streams.end(response, new EventWriter().end(cursor, reason).toBuffer());

@@ -124,7 +124,7 @@ public final class EventStreams {
    */
   void open(HttpExchange exchange, Object ip, Address user, String cursor) {
     EventStream stream = new EventStream(this, exchange, user, cursor);
-    stream.place(quota.take(ip, user, () -> context.runOnContext(lost -> stream.end(End.LIMIT))));
+    stream.place(quota.take(ip, user, reason -> context.runOnContext(lost -> stream.end(reason))));
     visits.accept(user);
     // Free the request's slot, so that thousands of reconnecting clients queue instead of failing.
     exchange.free();

@@ -15,7 +15,8 @@ public final class StreamMetrics {
   enum End {
     SLOW,
     STOPPING,
-    LIMIT;
+    LIMIT,
+    REMOVED;
 
     /** The reason in JSON. */
     @Override

@@ -1,11 +1,15 @@
 package dev.parley.http.events;
 
+import dev.parley.http.events.StreamMetrics.End;
 import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Limits the open event streams of all event loops together: per user, per IP address and in total.
@@ -26,9 +30,9 @@ public final class StreamQuota {
 
     private final Object ip;
     private final Address user;
-    private final Runnable onLoss;
+    private final Consumer<End> onLoss;
 
-    private Slot(Object ip, Address user, Runnable onLoss) {
+    private Slot(Object ip, Address user, Consumer<End> onLoss) {
       this.ip = ip;
       this.user = user;
       this.onLoss = onLoss;
@@ -44,9 +48,9 @@ public final class StreamQuota {
   /**
    * Takes a slot. Throws if none is free.
    *
-   * @param onLoss run on any thread if another stream evicts this one
+   * @param onLoss run on any thread if another stream evicts this one, or its user is removed
    */
-  Slot take(Object ip, Address user, Runnable onLoss) {
+  Slot take(Object ip, Address user, Consumer<End> onLoss) {
     Slot place = new Slot(ip, user, onLoss);
     Slot lost = null;
     synchronized (this) {
@@ -70,7 +74,7 @@ public final class StreamQuota {
       size++;
     }
     if (lost != null) {
-      lost.onLoss.run();
+      lost.onLoss.accept(End.LIMIT);
     }
     return place;
   }
@@ -91,6 +95,25 @@ public final class StreamQuota {
   /** Whether a user has a stream open. */
   public synchronized boolean has(Address user) {
     return users.containsKey(user);
+  }
+
+  /** The users who have a stream open. */
+  public synchronized List<Address> users() {
+    return List.copyOf(users.keySet());
+  }
+
+  /** Ends the streams of users who may no longer use the node. */
+  public void endAll(Predicate<Address> isRemoved) {
+    List<Slot> lost;
+    synchronized (this) {
+      lost =
+          ips.values().stream()
+              .flatMap(Set::stream)
+              .filter(place -> isRemoved.test(place.user))
+              .toList();
+      lost.forEach(this::free);
+    }
+    lost.forEach(place -> place.onLoss.accept(End.REMOVED));
   }
 
   synchronized int size() {

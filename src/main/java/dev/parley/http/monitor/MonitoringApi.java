@@ -6,6 +6,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Cors;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.ErrorCode;
@@ -19,6 +20,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Endpoints for monitoring: health and metrics. */
@@ -29,29 +31,53 @@ public final class MonitoringApi {
   private final MetricsScraper scraper;
   private final ReaderClient reader;
   private final NetworkClient network;
+  private final BooleanSupplier serves;
 
+  /**
+   * @param serves whether the entrance lets users in
+   */
   public MonitoringApi(
       Vertx vertx,
       NodeDescription node,
       MetricsScraper scraper,
       ReaderClient reader,
-      NetworkClient network) {
+      NetworkClient network,
+      BooleanSupplier serves) {
     this.vertx = vertx;
     this.node = node;
     this.scraper = scraper;
     this.reader = reader;
     this.network = network;
+    this.serves = serves;
   }
 
   /** Adds the endpoints to the listener that the operator has opened for monitoring. */
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
-    addProbes(actions, true);
+    actions.put(Endpoint.LIVE, MonitoringApi::live);
+    actions.put(Endpoint.READY, call -> ready(call, true, true));
     actions.put(Endpoint.METRICS, this::metrics);
   }
 
-  /** The API's port has no metrics: a node cannot tell whether a proxy publishes this port. */
-  public void addToPublicPort(Map<Endpoint, Consumer<HttpCall>> actions, boolean showPeers) {
-    addProbes(actions, showPeers);
+  /**
+   * The API's port has no metrics: a node cannot tell whether a proxy publishes this port.
+   *
+   * @param isPrivate whether only a signed request gets more than UP or DOWN
+   */
+  public void addToPublicPort(
+      Map<Endpoint, Consumer<HttpCall>> actions,
+      Authenticator authenticator,
+      boolean isPrivate,
+      boolean showPeers) {
+    actions.put(Endpoint.LIVE, MonitoringApi::live);
+    actions.put(
+        Endpoint.READY,
+        call -> {
+          boolean isSigned = call.credentials() != null;
+          if (isSigned) {
+            authenticator.requireRequest(call);
+          }
+          ready(call, isSigned || !isPrivate, showPeers);
+        });
     actions.put(
         Endpoint.METRICS,
         call -> {
@@ -60,23 +86,26 @@ public final class MonitoringApi {
         });
   }
 
-  private void addProbes(Map<Endpoint, Consumer<HttpCall>> actions, boolean withPeers) {
-    actions.put(Endpoint.LIVE, call -> call.answer(200, status(true).end()));
-    actions.put(Endpoint.READY, call -> ready(call, withPeers));
+  private static void live(HttpCall call) {
+    call.answer(200, status(true).end());
   }
 
   /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
-  private void ready(HttpCall call, boolean withPeers) {
+  private void ready(HttpCall call, boolean withDetails, boolean withPeers) {
     Future<NetworkState> networkState = network.state();
     reader
         .stats()
         .onComplete(
             answer -> {
-              boolean up = answer.succeeded() && answer.result().writable();
+              boolean up =
+                  answer.succeeded() && answer.result().writable() && serves.getAsBoolean();
               List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
               call.then(
                   networkState,
-                  state -> call.answer(up ? 200 : 503, ready(up, warnings, state, withPeers)));
+                  state ->
+                      call.answer(
+                          up ? 200 : 503,
+                          withDetails ? ready(up, warnings, state, withPeers) : status(up).end()));
             });
   }
 

@@ -10,7 +10,7 @@ public interface JoinListener {
   JoinListener NONE = (link, newcomer) -> Future.succeededFuture();
 
   /**
-   * Is called on any event loop when the newcomer is in the roster by this link, and again if the
+   * Is called on any event loop when a person is in the roster by this link, and again if the
    * client repeats its request. The client gets its answer when the future is complete.
    *
    * @param link the address of the link's key

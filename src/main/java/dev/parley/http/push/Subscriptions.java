@@ -142,6 +142,10 @@ public final class Subscriptions {
     return true;
   }
 
+  public synchronized void removeAll(Address user) {
+    of(user).forEach(subscription -> remove(user, subscription.id()));
+  }
+
   /** Records a visit of the user. */
   public synchronized void seen(Address user, long nowMs) {
     Owner owner = owners.get(user);
@@ -164,7 +168,7 @@ public final class Subscriptions {
         .forEach(old -> remove(old.user(), old.id()));
   }
 
-  synchronized Set<Address> users() {
+  public synchronized Set<Address> users() {
     return Set.copyOf(owners.keySet());
   }
 

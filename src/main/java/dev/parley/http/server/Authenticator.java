@@ -3,9 +3,19 @@ package dev.parley.http.server;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import java.util.function.Consumer;
 
 /** Verifies signatures, then applies the rate limit of the user. */
 public final class Authenticator {
+
+  /** Leaves an endpoint as soon as it has verified its record. */
+  private static final class Verified extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Verified() {
+      super(null, null, false, false);
+    }
+  }
 
   private final Signatures signatures;
   private final RateLimiter perAddress;
@@ -22,6 +32,33 @@ public final class Authenticator {
 
   /** Throws unless the user signed the request. Returns the signed bytes. */
   public byte[] requireRequest(HttpCall call) {
+    byte[] text = verifyRequest(call);
+    charge(call, 1);
+    return text;
+  }
+
+  /**
+   * Throws unless the user signed the call, and has no other effect.
+   *
+   * @param endpoint if a record is signed, only its endpoint can build it from the request. It then
+   *     runs until it has verified the record, which it must do before anything else
+   */
+  public void verifyOnly(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (call.endpoint().access() != Endpoint.Access.RECORD) {
+      verifyRequest(call);
+      return;
+    }
+    call.exchange().verifiesOnly(true);
+    try {
+      endpoint.accept(call);
+    } catch (Verified verified) {
+      call.exchange().verifiesOnly(false);
+      return;
+    }
+    throw new IllegalStateException(call.endpoint() + " did not verify its record first");
+  }
+
+  private byte[] verifyRequest(HttpCall call) {
     Credentials claimed = call.credentials();
     byte[] text =
         SigningString.ofRequest(
@@ -35,7 +72,6 @@ public final class Authenticator {
       throw HttpError.because(
           ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");
     }
-    charge(call, 1);
     return text;
   }
 
@@ -59,6 +95,9 @@ public final class Authenticator {
    * could replay it to use up its author's tokens.
    */
   public void chargeWrite(HttpCall call) {
+    if (call.exchange().verifiesOnly()) {
+      throw new Verified();
+    }
     if (call.credentials().isFresh()) {
       charge(call, 1);
     }
@@ -75,6 +114,11 @@ public final class Authenticator {
       perIp.charge(clientIp.of(call.request()), requests - 1, "IP address", call.response());
       charge(call, requests - 1);
     }
+  }
+
+  /** Takes tokens from the IP address of a call that was refused, even if it has too few. */
+  public void penalize(HttpCall call, int tokens) {
+    perIp.overdraw(clientIp.of(call.request()), tokens);
   }
 
   /** Takes rate limit tokens from the verified user. The response says how many are left. */

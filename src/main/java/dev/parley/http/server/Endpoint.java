@@ -21,6 +21,7 @@ public enum Endpoint {
   READ_OPS(HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after"),
   LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
   MEMBERS(HttpMethod.GET, "/groups/{chat_id}/members", Access.REQUEST, "limit", "after"),
+  INVITATIONS(HttpMethod.GET, "/groups/{chat_id}/invitations", Access.REQUEST, "limit", "after"),
   PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
@@ -30,6 +31,11 @@ public enum Endpoint {
   SUBSCRIBE(HttpMethod.POST, "/push", Access.REQUEST),
   UNSUBSCRIBE(HttpMethod.DELETE, "/push/{id}", Access.REQUEST),
   NODE(HttpMethod.GET, "/node", Access.OPEN),
+  NETWORK(HttpMethod.GET, "/network", Access.REQUEST),
+  INVITE(HttpMethod.POST, "/network/invitations", Access.REQUEST, "wait"),
+  INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),
+  JOIN(HttpMethod.POST, "/join", Access.REQUEST, "wait"),
+  GUESTS(HttpMethod.POST, "/guests", Access.REQUEST),
   OPERATOR(HttpMethod.GET, "/operator", Access.REQUEST),
   OPERATOR_CODE(HttpMethod.POST, "/operator/code", Access.REQUEST),
   OPERATOR_COMPARISON(HttpMethod.POST, "/operator/comparison", Access.REQUEST),
@@ -105,6 +111,11 @@ public enum Endpoint {
 
   boolean isSigned() {
     return access == Access.REQUEST || access == Access.RECORD;
+  }
+
+  /** Whether a signature is optional: the response then says more. */
+  public boolean maySign() {
+    return this == NODE || this == READY;
   }
 
   boolean takesBody() {

@@ -39,6 +39,7 @@ public enum ErrorCode {
   GROUP_BUSY(503, "The change is not applied yet"),
   OVERLOADED(503, "The node is busy"),
   UNAVAILABLE(503, "The node cannot store or read records now"),
+  NODE_REMOVED(503, "This node is not in its network"),
   STORE_TIMEOUT(503, "The node's store did not answer in time");
 
   private final int status;

@@ -3,7 +3,9 @@ package dev.parley.http.server;
 import dev.parley.http.server.Endpoint.Access;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Blocks foreign web pages on a node that serves only its own machine. Any page in a local browser
@@ -16,11 +18,33 @@ public final class ForeignPages {
   /** Proves that a sandboxed page is one of the node's own. */
   private static final CharSequence PAGE_CODE = HttpHeaders.createOptimized("x-page-code");
 
+  /** Headers that proxies and tunnels add. */
+  private static final List<CharSequence> FORWARDING =
+      Stream.of(
+              "forwarded", "x-forwarded-for", "x-forwarded-host", "x-forwarded-proto", "x-real-ip")
+          .map(HttpHeaders::createOptimized)
+          .toList();
+
+  private final boolean isLocalNode;
   private final Predicate<HttpServerRequest> isLocal;
   private final Cors cors;
   private final String pageCode;
 
   public ForeignPages(Predicate<HttpServerRequest> isLocal, Cors cors, String pageCode) {
+    this(false, isLocal, cors, pageCode);
+  }
+
+  /**
+   * For the API of a node. A local node lets every key in, so it also refuses what a proxy or an
+   * application's server has brought from another machine.
+   */
+  public static ForeignPages ofApi(boolean isLocalNode, Cors cors, String pageCode) {
+    return new ForeignPages(isLocalNode, request -> isLocalNode, cors, pageCode);
+  }
+
+  private ForeignPages(
+      boolean isLocalNode, Predicate<HttpServerRequest> isLocal, Cors cors, String pageCode) {
+    this.isLocalNode = isLocalNode;
     this.isLocal = isLocal;
     this.cors = cors;
     this.pageCode = pageCode;
@@ -35,10 +59,16 @@ public final class ForeignPages {
     if (!isLocal.test(request)) {
       return;
     }
-    if (!isForThisMachine(request)) {
+    boolean isForThisMachine = isForThisMachine(request);
+    if (isLocalNode && (!isForThisMachine || isFromOutside(request))) {
       throw HttpError.because(
           ErrorCode.FOREIGN_PAGE,
-          "call it 127.0.0.1 or localhost; behind a proxy it needs http.trust_forwarded_for");
+          "this node is local: call it 127.0.0.1 or localhost, without a proxy. To serve other"
+              + " machines, start it with --private (for people you invite) or --open (for"
+              + " everybody)");
+    }
+    if (!isForThisMachine) {
+      throw HttpError.because(ErrorCode.FOREIGN_PAGE, "call it 127.0.0.1 or localhost");
     }
     if (!admits(request, endpoint)) {
       throw HttpError.because(
@@ -51,6 +81,15 @@ public final class ForeignPages {
     return origin == null
         || cors.allows(origin, request)
         || isOwnSandbox(request, origin, endpoint);
+  }
+
+  private static boolean isFromOutside(HttpServerRequest request) {
+    for (CharSequence header : FORWARDING) {
+      if (request.headers().contains(header)) {
+        return true;
+      }
+    }
+    return !LocalMachine.isAddress(request.localAddress());
   }
 
   /** Checks the Host header. A request without one is fine, because browsers always send it. */

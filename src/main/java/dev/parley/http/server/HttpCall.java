@@ -17,7 +17,7 @@ import java.util.function.Function;
  * A request that {@link RequestPipeline} has admitted, with its whole body. Immutable.
  *
  * @param parameter the decoded parameter of the path, null if it has none
- * @param credentials what the client claims, not yet verified; null if the endpoint needs none
+ * @param credentials what the client claims, not yet verified; null if the request is not signed
  */
 public record HttpCall(
     HttpExchange exchange,

@@ -1,9 +1,12 @@
 package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.eventbus.ReplyException;
+import java.util.List;
 
 /** An error response. It has no stack trace, so it is cheap to throw. */
 public final class HttpError extends RuntimeException {
@@ -14,11 +17,19 @@ public final class HttpError extends RuntimeException {
   private final String field;
   private final int retryAfterSeconds;
 
+  private final transient List<Hash> unseen;
+
   private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
+    this(code, field, detail, retryAfterSeconds, List.of());
+  }
+
+  private HttpError(
+      ErrorCode code, String field, String detail, int retryAfterSeconds, List<Hash> unseen) {
     super(detail, null, false, false);
     this.code = code;
     this.field = field;
     this.retryAfterSeconds = retryAfterSeconds;
+    this.unseen = unseen;
   }
 
   public static HttpError because(ErrorCode code, String detail) {
@@ -26,6 +37,7 @@ public final class HttpError extends RuntimeException {
         switch (code) {
           case OVERLOADED, GROUP_BUSY -> 1;
           case UNAVAILABLE, STORE_TIMEOUT -> 5;
+          case NODE_REMOVED -> 60;
           default -> 0;
         };
     return new HttpError(code, null, detail, retryAfterSeconds);
@@ -55,6 +67,15 @@ public final class HttpError extends RuntimeException {
 
   public static HttpError tooManySubscriptions(String detail) {
     return new HttpError(ErrorCode.RATE_LIMITED, null, detail, 3_600);
+  }
+
+  /** The error for a record that the store has refused. */
+  public static HttpError by(Outcome refused) {
+    if (refused.unseen().isEmpty()) {
+      return by(refused.refusal());
+    }
+    String detail = "the op would undo ops that it is not after: name those in unseen too";
+    return new HttpError(ErrorCode.STALE_PREV, null, detail, 0, refused.unseen());
   }
 
   /** The error for a refusal by the store. */
@@ -150,6 +171,16 @@ public final class HttpError extends RuntimeException {
     if (field != null) {
       json.name("errors").array().object().field("field", field).field("message", getMessage());
       json.end().endArray();
+    }
+    return writeUnseen(json);
+  }
+
+  /** Adds the field {@code unseen} if an op was refused for lack of other ops. */
+  public JsonWriter writeUnseen(JsonWriter json) {
+    if (!unseen.isEmpty()) {
+      json.name("unseen").array();
+      unseen.forEach(json::hex);
+      json.endArray();
     }
     return json;
   }

@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ public final class HttpExchange {
   private Endpoint endpoint;
   private MemoryBudget.Lease memory;
   private Runnable onEnd;
+  private Consumer<ErrorCode> onError;
+  private boolean verifiesOnly;
   private boolean ended;
 
   public HttpExchange(
@@ -116,6 +119,20 @@ public final class HttpExchange {
     this.onEnd = action;
   }
 
+  /** Sets the action that runs if the response is an error. */
+  public void onError(Consumer<ErrorCode> action) {
+    this.onError = action;
+  }
+
+  /** See {@link Authenticator#verifyOnly}. */
+  boolean verifiesOnly() {
+    return verifiesOnly;
+  }
+
+  void verifiesOnly(boolean only) {
+    this.verifiesOnly = only;
+  }
+
   /** Frees the memory and the in-flight slot of a request that may wait for a long time. */
   public void free() {
     memory.release();
@@ -158,6 +175,9 @@ public final class HttpExchange {
     }
     ErrorCode code = error.code();
     metrics.refused(code);
+    if (onError != null) {
+      onError.accept(code);
+    }
     if (code.status() == 401) {
       response().putHeader("www-authenticate", SCHEME);
     }

@@ -140,6 +140,17 @@ public final class JsonReader implements AutoCloseable {
     }
   }
 
+  /** The value whose {@code toString} is the current string. */
+  public <T> T oneOf(List<T> allowed) {
+    String text = string();
+    for (T value : allowed) {
+      if (value.toString().equals(text)) {
+        return value;
+      }
+    }
+    throw invalid("must be one of " + allowed);
+  }
+
   /** An integer, also if written as {@code 1.0}. */
   public long number(long min, long max) {
     JsonToken token = next();

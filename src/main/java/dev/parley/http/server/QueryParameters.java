@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.MessageRange;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
@@ -96,6 +97,16 @@ public final class QueryParameters {
   /** The raw value, null if absent. */
   public String text(String name) {
     return values.get(name);
+  }
+
+  /** An address; null if it is absent. */
+  public Address address(String name) {
+    String text = text(name);
+    try {
+      return text == null ? null : Address.parse(text);
+    } catch (Malformed malformed) {
+      throw HttpError.invalid(name, malformed.reason());
+    }
   }
 
   /** The cursor of the previous page, null if absent. */

@@ -48,7 +48,7 @@ public final class RateLimiter {
         Caffeine.newBuilder()
             .maximumSize(MAX_KEYS)
             // By then the bucket is full, so eviction changes nothing.
-            .expireAfterAccess(Duration.ofNanos(bucketNanos + SECOND))
+            .expireAfterAccess(Duration.ofNanos(2 * bucketNanos + SECOND))
             .executor(Runnable::run)
             .ticker(ticker)
             .build();
@@ -76,6 +76,19 @@ public final class RateLimiter {
         return 0;
       }
     }
+  }
+
+  /** Takes tokens for work that is done already. The key may then owe up to a full bucket. */
+  void overdraw(Object key, int tokens) {
+    if (off) {
+      return;
+    }
+    long now = nanoTime.getAsLong();
+    fullAt
+        .get(key, absent -> new AtomicLong(now))
+        .updateAndGet(
+            known ->
+                now + Math.min(2 * bucketNanos, Math.max(0, known - now) + tokenNanos * tokens));
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Admits the requests of one event loop and calls their endpoints. Each step is cheaper than the
- * next one: route, rate limit of the IP address, headers, memory, body.
+ * next one: route, rate limit of the IP address, headers, memory, body, {@link Entrance}.
  */
 public final class RequestPipeline {
 
@@ -36,6 +36,7 @@ public final class RequestPipeline {
   private final Context context;
   private final Map<Endpoint, Consumer<HttpCall>> actions;
   private final ForeignPages foreignPages;
+  private final Entrance entrance;
   private final ResponseWriter responses;
   private final HttpMetrics metrics;
   private final MissingStoreLog missingStore = new MissingStoreLog();
@@ -61,6 +62,7 @@ public final class RequestPipeline {
       InstantSource clock,
       Cors cors,
       ForeignPages foreignPages,
+      Entrance entrance,
       RateLimiter perIp,
       ClientIp clientIp,
       HttpMetrics metrics,
@@ -68,6 +70,7 @@ public final class RequestPipeline {
     this.context = vertx.getOrCreateContext();
     this.actions = actions;
     this.foreignPages = foreignPages;
+    this.entrance = entrance;
     this.metrics = metrics;
     this.responses = new ResponseWriter(vertx, cors, limits.bodyBytes(), clock);
     this.bodies = new BodyReader(vertx, limits);
@@ -137,7 +140,10 @@ public final class RequestPipeline {
       return;
     }
     Object ip = clientIp.of(request);
-    if (endpoint == null || !endpoint.isOperations()) {
+    boolean isSigned =
+        endpoint != null
+            && (endpoint.isSigned() || endpoint.maySign() && Credentials.areIn(request.headers()));
+    if (endpoint == null || isSigned || !endpoint.isOperations()) {
       perIp.charge(ip, 1, "IP address", exchange.response());
     }
     if (routed.isMounted() && routed.prefix().equals(request.path())) {
@@ -152,7 +158,7 @@ public final class RequestPipeline {
       return;
     }
     exchange.endpoint(endpoint);
-    if (endpoint.isSigned()) {
+    if (isSigned) {
       admitSigned(exchange, endpoint, routed.parameter(), ip);
       return;
     }
@@ -220,7 +226,7 @@ public final class RequestPipeline {
 
   private static long responseBytes(Endpoint endpoint) {
     return switch (endpoint) {
-      case READ_DIALOG, READ_GROUP, READ_OPS, CONVERSATIONS -> LONG_RESPONSE_BYTES;
+      case READ_DIALOG, READ_GROUP, READ_OPS, CONVERSATIONS, INVITATIONS -> LONG_RESPONSE_BYTES;
       case IDENTITY, LEAVE, EVENTS -> 0;
       default -> SHORT_RESPONSE_BYTES;
     };
@@ -301,7 +307,7 @@ public final class RequestPipeline {
           inFlight++;
           metrics.inFlight().incrementAndGet();
           exchange.onEnd(this::release);
-          actions.get(call.endpoint()).accept(call);
+          entrance.enter(call, actions.get(call.endpoint()));
         });
   }
 

@@ -12,6 +12,7 @@ import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.RateLimit;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -216,7 +217,8 @@ class OverloadTest {
 
   @Test
   void untrusted_forwarding_headers_change_nothing() {
-    HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 3));
+    HttpOptions options =
+        TestNode.options().withAccess(Access.OPEN).withRates(RateLimit.OFF, new RateLimit(1, 3));
     try (TestNode node = TestNode.with(store, options)) {
       TestUser alice = new TestUser(node);
       List<Integer> statuses =

@@ -20,21 +20,21 @@ class StreamQuotaTest {
   private final StreamQuota quota = new StreamQuota(StreamLimits.defaults().withCounts(2, 8), 16);
 
   private Slot take(Object ip) {
-    return quota.take(ip, random.address(), () -> lost.add(ip));
+    return quota.take(ip, random.address(), reason -> lost.add(ip));
   }
 
   @Test
   void the_limit_per_user_applies_across_addresses() {
     Address alice = random.address();
-    Slot first = quota.take("1", alice, () -> {});
-    quota.take("2", alice, () -> {});
+    Slot first = quota.take("1", alice, reason -> {});
+    quota.take("2", alice, reason -> {});
 
-    assertThatThrownBy(() -> quota.take("3", alice, () -> {})).hasMessageContaining("address");
+    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).hasMessageContaining("address");
 
     quota.free(first);
     quota.free(first);
-    quota.take("3", alice, () -> {});
-    assertThatThrownBy(() -> quota.take("3", alice, () -> {})).isInstanceOf(HttpError.class);
+    quota.take("3", alice, reason -> {});
+    assertThatThrownBy(() -> quota.take("3", alice, reason -> {})).isInstanceOf(HttpError.class);
   }
 
   @Test

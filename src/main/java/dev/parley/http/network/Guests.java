@@ -1,0 +1,138 @@
+package dev.parley.http.network;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.RecordCodec;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The mailboxes in which two devices of a member meet to transfer the keys. Their messages are
+ * signed by throwaway keys, so they stay in memory and never reach the store or another node. The
+ * HTTP servers of a cluster each have a copy. Thread-safe.
+ */
+public final class Guests {
+
+  /** A device code lasts five minutes, and the new device needs a moment to fetch the answer. */
+  static final long LIFETIME_MS = 6 * 60_000;
+
+  private static final int MAX_MAILBOXES = 1_000;
+  private static final int MAX_MAILBOXES_A_MEMBER = 3;
+  static final int MAX_MESSAGES = 10;
+  private static final int MAX_MAILBOX_BYTES = 16 * 1024;
+
+  private record Mailbox(Address member, long expires, List<Message> messages) {}
+
+  /** By the address at which the devices meet, the oldest first. */
+  private final Map<Address, Mailbox> mailboxes = new LinkedHashMap<>();
+
+  private final String process = UUID.randomUUID().toString();
+  private final Vertx vertx;
+  private final String busAddress;
+  private final InstantSource clock;
+
+  public Guests(Vertx vertx, String busAddress, InstantSource clock) {
+    this.vertx = vertx;
+    this.busAddress = busAddress;
+    this.clock = clock;
+  }
+
+  /** Starts to copy the changes of other processes. */
+  Future<Void> listen() {
+    return vertx
+        .eventBus()
+        .<JsonObject>consumer(busAddress, sent -> copy(sent.body()))
+        .completion();
+  }
+
+  /** Opens a mailbox, which may replace the member's oldest. False if the node has too many. */
+  boolean open(Address address, Address member) {
+    boolean isOpen = put(address, member);
+    if (isOpen) {
+      publish(address, new JsonObject().put("member", member.toString()));
+    }
+    return isOpen;
+  }
+
+  /** Adds a message to a mailbox. False if that is full or closed. */
+  boolean add(Address address, Message message) {
+    boolean isAdded = put(address, message);
+    if (isAdded) {
+      publish(address, new JsonObject().put("message", RecordCodec.encode(message)));
+    }
+    return isAdded;
+  }
+
+  /** The messages of a mailbox, the oldest first; null if there is no such mailbox. */
+  synchronized List<Message> messages(Address address) {
+    Mailbox mailbox = mailboxes.get(address);
+    return mailbox == null || mailbox.expires() <= clock.millis()
+        ? null
+        : List.copyOf(mailbox.messages());
+  }
+
+  synchronized void removeExpired() {
+    long now = clock.millis();
+    mailboxes.values().removeIf(mailbox -> mailbox.expires() <= now);
+  }
+
+  private synchronized boolean put(Address address, Address member) {
+    removeExpired();
+    if (mailboxes.containsKey(address)) {
+      return true;
+    }
+    List<Address> own =
+        mailboxes.keySet().stream()
+            .filter(other -> mailboxes.get(other).member().equals(member))
+            .toList();
+    if (own.size() >= MAX_MAILBOXES_A_MEMBER) {
+      mailboxes.remove(own.get(0));
+    }
+    if (mailboxes.size() >= MAX_MAILBOXES) {
+      return false;
+    }
+    mailboxes.put(address, new Mailbox(member, clock.millis() + LIFETIME_MS, new ArrayList<>()));
+    return true;
+  }
+
+  private synchronized boolean put(Address address, Message message) {
+    List<Message> held = messages(address);
+    if (held == null) {
+      return false;
+    }
+    if (held.stream().anyMatch(other -> other.key().equals(message.key()))) {
+      return true;
+    }
+    int bytes = message.contentBytes() + held.stream().mapToInt(Message::contentBytes).sum();
+    return held.size() < MAX_MESSAGES
+        && bytes <= MAX_MAILBOX_BYTES
+        && mailboxes.get(address).messages().add(message);
+  }
+
+  private void publish(Address address, JsonObject change) {
+    if (vertx.isClustered()) {
+      change.put("process", process).put("address", address.toString());
+      vertx.eventBus().publish(busAddress, change);
+    }
+  }
+
+  private void copy(JsonObject change) {
+    if (process.equals(change.getString("process"))) {
+      return;
+    }
+    Address address = Address.parse(change.getString("address"));
+    if (change.containsKey("member")) {
+      put(address, Address.parse(change.getString("member")));
+    } else {
+      put(address, (Message) RecordCodec.decode(Domain.MESSAGES, change.getBinary("message")));
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package dev.parley.http.network;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Invitation;
+import dev.parley.bus.Invitation.Destination;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
+import dev.parley.http.api.OpsBody;
+import dev.parley.http.server.Authenticator;
+import dev.parley.http.server.Endpoint;
+import dev.parley.http.server.Entrance;
+import dev.parley.http.server.ErrorCode;
+import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.HttpError;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The entrance of a private node, for one event loop. An endpoint that is not named here is for
+ * members only.
+ *
+ * <p>A request that names a known member goes straight to its endpoint, which verifies the
+ * signature. Any other is verified first, and only then looked up. So a forged request gets the
+ * same answer whether or not it names a member.
+ */
+public final class PrivateEntrance implements Entrance {
+
+  /** A refused request counts as so many requests of its IP address, and more for its body. */
+  private static final int REFUSAL_TOKENS = 10;
+
+  private static final int BODY_BYTES_A_TOKEN = 256;
+
+  private final Members members;
+  private final Predicate<Address> isOperator;
+  private final Authenticator authenticator;
+  private final ReaderClient reader;
+  private final GuestsApi guests;
+
+  public PrivateEntrance(
+      Members members,
+      Predicate<Address> isOperator,
+      Authenticator authenticator,
+      ReaderClient reader,
+      GuestsApi guests) {
+    this.members = members;
+    this.isOperator = isOperator;
+    this.authenticator = authenticator;
+    this.reader = reader;
+    this.guests = guests;
+  }
+
+  @Override
+  public void enter(HttpCall call, Consumer<HttpCall> endpoint) {
+    Address user = call.credentials().user();
+    call.exchange().onError(code -> penalize(call, code));
+    if (members.hasNode() && members.isCached(user)) {
+      endpoint.accept(call);
+      return;
+    }
+    authenticator.verifyOnly(call, endpoint);
+    if (isForOperators(call.endpoint()) && isOperator.test(user)) {
+      endpoint.accept(call);
+    } else if (members.hasNode()) {
+      lookUp(call, endpoint);
+    } else {
+      call.then(
+          reader.roster(),
+          roster -> {
+            members.update(roster);
+            lookUp(call, endpoint);
+          });
+    }
+  }
+
+  /**
+   * A body must be read and hashed before the node knows who sent it. So an IP address pays for
+   * that afterwards, and its next bodies are refused before they are read.
+   */
+  private void penalize(HttpCall call, ErrorCode code) {
+    boolean mayBeForged = code.status() <= 401;
+    if (mayBeForged || code.status() < 500 && !members.isCached(call.credentials().user())) {
+      authenticator.penalize(call, REFUSAL_TOKENS + call.body().length / BODY_BYTES_A_TOKEN);
+    }
+  }
+
+  private static boolean isForOperators(Endpoint endpoint) {
+    return endpoint.maySign()
+        || endpoint.template().startsWith(Endpoint.OPERATOR.template())
+        || endpoint.template().equals("/network/storage");
+  }
+
+  private void lookUp(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (members.roster().root() == null) {
+      throw HttpError.because(
+          ErrorCode.UNAVAILABLE, "this node does not have the roster of its network yet");
+    }
+    call.then(
+        members.outsiders(reader, List.of(call.credentials().user())),
+        outsiders -> {
+          if (outsiders.isEmpty()) {
+            admitMember(call, endpoint);
+          } else {
+            admitOutsider(call, endpoint);
+          }
+        });
+  }
+
+  private void admitMember(HttpCall call, Consumer<HttpCall> endpoint) {
+    if (!members.hasNode() && !isAboutRoster(call)) {
+      throw nodeRemoved();
+    }
+    endpoint.accept(call);
+  }
+
+  /** Whether an admin may need this call to undo the removal of the node. */
+  private boolean isAboutRoster(HttpCall call) {
+    return switch (call.endpoint()) {
+      case OPS, READ_OPS, MEMBERS, INVITATIONS, LEAVE ->
+          call.chatParameter().equals(members.roster().id());
+      case NODE, READY, NETWORK, IDENTITY, IDENTITIES, RECORD -> true;
+      default -> false;
+    };
+  }
+
+  private void admitOutsider(HttpCall call, Consumer<HttpCall> endpoint) {
+    boolean checksLink = call.endpoint() == Endpoint.INVITATION || call.endpoint() == Endpoint.JOIN;
+    if (!members.hasNode()) {
+      throw checksLink ? nodeRemoved() : notInvited();
+    }
+    if (checksLink) {
+      endpoint.accept(call);
+    } else if (call.endpoint() == Endpoint.OPS) {
+      admitRevocation(call, endpoint);
+    } else if (!guests.serve(call)) {
+      throw notInvited();
+    }
+  }
+
+  /** The key of a link may send one op, once: its own removal. */
+  private void admitRevocation(HttpCall call, Consumer<HttpCall> endpoint) {
+    MemberOp op = revocation(call);
+    call.then(
+        reader.invitationOf(new Query.InvitationOf(op.author(), op.chat())),
+        offer -> {
+          Destination where =
+              op.chat().equals(members.roster().id()) ? offer.network() : offer.group();
+          if (where == null || !op.prev().equals(List.of(where.invitation().op()))) {
+            throw notInvited();
+          }
+          if (where.invitation().state() != Invitation.State.REVOKED) {
+            endpoint.accept(call);
+            return;
+          }
+          call.then(
+              reader.record(Domain.MEMBERS, op.key()),
+              stored -> {
+                if (stored == null) {
+                  LinkRefusal.REVOKED.refuse(call);
+                } else {
+                  endpoint.accept(call);
+                }
+              });
+        });
+  }
+
+  /** The only op of a request, by which its author removes itself as an invitation. */
+  private static MemberOp revocation(HttpCall call) {
+    Address key = call.credentials().user();
+    OpsBody body;
+    try {
+      body = OpsBody.read(call.body(), call.chatParameter(), key, call.credentials().node());
+    } catch (HttpError | Malformed invalid) {
+      throw notInvited();
+    }
+    MemberOp op = body.ops().get(0);
+    boolean removesLink = op.type() == OpType.REMOVE && op.role() == Role.INVITATION;
+    boolean isPlain = body.ops().size() == 1 && !body.undo() && op.terms().isEmpty();
+    if (!removesLink || !isPlain || !op.target().equals(key)) {
+      throw notInvited();
+    }
+    return op;
+  }
+
+  private static HttpError notInvited() {
+    return HttpError.because(
+        ErrorCode.NOT_INVITED, "you are not in this network: ask a member for a link");
+  }
+
+  static HttpError nodeRemoved() {
+    return HttpError.because(
+        ErrorCode.NODE_REMOVED,
+        "the roster does not list this node, so it takes only changes of the roster: use another"
+            + " node of the network");
+  }
+}

@@ -1,0 +1,111 @@
+package dev.parley.http.network;
+
+import dev.parley.bus.Addresses;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Roster;
+import dev.parley.bus.RosterWatch;
+import dev.parley.http.events.StreamQuota;
+import dev.parley.http.push.Subscriptions;
+import dev.parley.protocol.Address;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Follows the roster for the entrance, and ends the streams and push subscriptions of users who are
+ * no longer in it.
+ */
+public final class RosterVerticle extends VerticleBase {
+
+  /** A check also runs regularly: the last may have failed, or missed a stream that just began. */
+  private static final long CHECK_MS = 1_000;
+
+  private static final int USERS_A_QUERY = 500;
+
+  private final Addresses addresses;
+  private final Members members;
+  private final Guests guests;
+  private final StreamQuota streams;
+  private final Subscriptions subscriptions;
+  private ReaderClient reader;
+  private RosterWatch watch;
+  private boolean isChecking;
+  private long checkedRemoval = -1;
+
+  public RosterVerticle(
+      Addresses addresses,
+      Members members,
+      Guests guests,
+      StreamQuota streams,
+      Subscriptions subscriptions) {
+    this.addresses = addresses;
+    this.members = members;
+    this.guests = guests;
+    this.streams = streams;
+    this.subscriptions = subscriptions;
+  }
+
+  @Override
+  public Future<?> start() {
+    reader = new ReaderClient(vertx, addresses, 10);
+    watch = new RosterWatch(vertx, addresses, this::changed);
+    vertx.setPeriodic(CHECK_MS, timer -> check());
+    vertx.setPeriodic(CHECK_MS, timer -> guests.removeExpired());
+    // In a cluster the store may start later. The entrance is closed until then.
+    return Future.all(guests.listen(), watch.refresh().otherwiseEmpty());
+  }
+
+  @Override
+  public Future<?> stop() {
+    return watch.close();
+  }
+
+  private void changed(Roster roster) {
+    members.update(roster);
+    if (members.roster().lastRemoval() != checkedRemoval) {
+      check();
+    }
+  }
+
+  private void check() {
+    if (isChecking || members.roster().root() == null) {
+      return;
+    }
+    if (!members.hasNode()) {
+      streams.endAll(user -> true);
+    }
+    isChecking = true;
+    checkedRemoval = members.roster().lastRemoval();
+    List<Address> unknown =
+        Stream.concat(streams.users().stream(), subscriptions.users().stream())
+            .filter(user -> !members.isCached(user))
+            .distinct()
+            .toList();
+    checkFrom(0, unknown)
+        .onComplete(
+            done -> {
+              isChecking = false;
+              changed(members.roster());
+            });
+  }
+
+  private Future<Void> checkFrom(int first, List<Address> users) {
+    if (first >= users.size()) {
+      return Future.succeededFuture();
+    }
+    int end = Math.min(users.size(), first + USERS_A_QUERY);
+    return members
+        .outsiders(reader, List.copyOf(users.subList(first, end)))
+        .onSuccess(this::disconnect)
+        .compose(done -> checkFrom(end, users));
+  }
+
+  private void disconnect(Set<Address> removed) {
+    if (!removed.isEmpty()) {
+      removed.forEach(subscriptions::removeAll);
+      streams.endAll(removed::contains);
+    }
+  }
+}
