@@ -70,6 +70,9 @@ public interface Host {
   /** Replaces the allow and deny lists, and closes the connections that they exclude. */
   void rules(ConnectionRules rules);
 
+  /** Makes each later connection a {@link Guest} at first. Call it before the host listens. */
+  void reception(Reception reception);
+
   /** Current numbers and counters. */
   HostStats stats();
 

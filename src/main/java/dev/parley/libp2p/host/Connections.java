@@ -1,9 +1,6 @@
 package dev.parley.libp2p.host;
 
-import dev.parley.libp2p.Libp2pException;
-import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.PeerId;
-import dev.parley.libp2p.host.Upgrader.Upgraded;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,16 +51,16 @@ final class Connections {
     this.watcher = watcher;
   }
 
-  /** Adds an upgraded link; returns null, and closes it, if there are too many connections. */
-  PeerConnection add(Upgraded upgraded) {
-    PeerId remote = upgraded.remoteKey().peerId();
-    if (count >= context.limits().hardLimit() && trim() == 0) {
-      upgraded.session().close(new Libp2pException(Reason.LIMIT, "too many connections"));
-      return null;
-    }
+  /** Whether there is room for one more connection, if need be by closing others. */
+  boolean makeRoom() {
+    return count < context.limits().hardLimit() || trim() > 0;
+  }
+
+  void add(PeerConnection connection) {
+    PeerId remote = connection.remotePeer();
     Peer peer =
         peers.computeIfAbsent(remote, unknown -> new Peer(new StreamCounts(), new ArrayList<>()));
-    PeerConnection connection = new PeerConnection(upgraded, peer.counts, context);
+    connection.countIn(peer.counts);
     peer.connections.add(connection);
     count++;
     connection.start(this::removed);
@@ -72,7 +69,6 @@ final class Connections {
     if (count > context.limits().highWater()) {
       trim();
     }
-    return connection;
   }
 
   private void dropOldest(PeerId remote) {

@@ -12,10 +12,28 @@ final class CountedLink implements Link, ForwardingDuplex {
 
   private final Link link;
   private final HostCounters counters;
+  private long allowed;
+  private Runnable exceeded;
 
   CountedLink(Link link, HostCounters counters) {
     this.link = link;
     this.counters = counters;
+  }
+
+  /** Runs a task once when more than so many further bytes have arrived; null for no limit. */
+  void limit(long bytes, Runnable exceeded) {
+    this.allowed = bytes;
+    this.exceeded = exceeded;
+  }
+
+  private void received(int bytes) {
+    counters.bytesIn += bytes;
+    allowed -= bytes;
+    if (exceeded != null && allowed < 0) {
+      Runnable task = exceeded;
+      exceeded = null;
+      task.run();
+    }
   }
 
   @Override
@@ -36,7 +54,7 @@ final class CountedLink implements Link, ForwardingDuplex {
           try {
             reader.accept(bytes);
           } finally {
-            counters.bytesIn += bytes.readerIndex() - before;
+            received(bytes.readerIndex() - before);
           }
         });
   }

@@ -28,6 +28,7 @@ final class Dialer implements Dial.Attempts {
   private final ConnectionGater gater;
   private final Upgrader upgrader;
   private final Connections connections;
+  private final Guests guests;
   private final HostContext context;
   private final AddressBook book;
   private final DialOptions options;
@@ -46,6 +47,7 @@ final class Dialer implements Dial.Attempts {
       ConnectionGater gater,
       Upgrader upgrader,
       Connections connections,
+      Guests guests,
       HostContext context,
       AddressBook book,
       DialOptions options) {
@@ -53,6 +55,7 @@ final class Dialer implements Dial.Attempts {
     this.gater = gater;
     this.upgrader = upgrader;
     this.connections = connections;
+    this.guests = guests;
     this.context = context;
     this.book = book;
     this.options = options;
@@ -119,6 +122,10 @@ final class Dialer implements Dial.Attempts {
     if (closed) {
       return refused(Reason.CLOSED, "the host is closed");
     }
+    Libp2pException refusal = guests.dialRefusal();
+    if (refusal != null) {
+      return Future.failedFuture(refusal);
+    }
     if (queue.size() >= options.queued()) {
       return refused(Reason.LIMIT, "too many dials are waiting");
     }
@@ -142,26 +149,20 @@ final class Dialer implements Dial.Attempts {
     wanted
         .dial
         .start(options.timeoutMillis())
+        .compose(guests::add)
         .onComplete(
-            upgraded -> succeeded(key, wanted, upgraded), failure -> failed(key, wanted, failure));
+            connection -> succeeded(key, wanted, connection), failure -> failed(key, wanted, failure));
   }
 
   private int waiting() {
     return named.size() + waiting.size();
   }
 
-  private void succeeded(Object key, Wanted wanted, Upgraded upgraded) {
+  private void succeeded(Object key, Wanted wanted, Connection connection) {
     running.remove(key);
     context.counters().dialled++;
-    PeerId peer = upgraded.remoteKey().peerId();
-    PeerConnection connection = connections.add(upgraded);
-    if (connection == null) {
-      gater.leave(upgraded.link().remoteAddress());
-      wanted.connected.tryFail(new Libp2pException(Reason.LIMIT, "too many connections"));
-    } else {
-      PeerConnection primary = connections.primary(peer);
-      wanted.connected.tryComplete(primary == null ? connection : primary);
-    }
+    PeerConnection primary = connections.primary(connection.remotePeer());
+    wanted.connected.tryComplete(primary == null ? connection : primary);
     startNext();
   }
 
@@ -208,7 +209,7 @@ final class Dialer implements Dial.Attempts {
       return refused(Reason.DENIED, "the rules deny the address: " + remote);
     }
     gater.hold(remote);
-    Link counted = new CountedLink(link, context.counters());
+    CountedLink counted = new CountedLink(link, context.counters());
     return upgrader
         .upgrade(counted, true, expected, timeoutMillis)
         .onFailure(failure -> gater.leave(remote));

@@ -38,6 +38,7 @@ final class InboundConnections {
   private final ConnectionGater gater;
   private final Upgrader upgrader;
   private final Connections connections;
+  private final Guests guests;
   private final HostContext context;
   private final List<Listener> listeners = new ArrayList<>();
 
@@ -52,11 +53,13 @@ final class InboundConnections {
       ConnectionGater gater,
       Upgrader upgrader,
       Connections connections,
+      Guests guests,
       HostContext context) {
     this.transport = transport;
     this.gater = gater;
     this.upgrader = upgrader;
     this.connections = connections;
+    this.guests = guests;
     this.context = context;
   }
 
@@ -103,7 +106,7 @@ final class InboundConnections {
       accepted.close(new Libp2pException(Reason.LIMIT, "too many handshakes at once"));
       return;
     }
-    Link link = new CountedLink(accepted, context.counters());
+    CountedLink link = new CountedLink(accepted, context.counters());
     Loop loop = context.loop();
     upgrading.put(link, loop.now() + HURRIED_MILLIS / 2 + loop.random().nextInt(HURRIED_MILLIS));
     pauseIfFull();
@@ -114,9 +117,9 @@ final class InboundConnections {
               done(link);
               if (closed) {
                 upgraded.session().close(null);
-              }
-              if (closed || connections.add(upgraded) == null) {
                 gater.leave(remote);
+              } else {
+                guests.add(upgraded);
               }
             },
             failure -> {

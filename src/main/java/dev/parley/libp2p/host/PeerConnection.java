@@ -47,30 +47,52 @@ final class PeerConnection implements Connection {
   private final Upgraded upgraded;
   private final YamuxSession session;
   private final PeerId remotePeer;
-  private final StreamCounts counts;
   private final long openedAt;
   private final Set<Stream> streams = new LinkedHashSet<>();
   private final Promise<Void> closed = Promise.promise();
   private final TokenBucket refusals;
+  private StreamCounts counts = new StreamCounts();
+  private BiConsumer<PeerConnection, Throwable> closeHandler;
+
+  /** Null unless the peer is still a guest. */
+  private GuestConnection guest;
+
   private int inboundOpen;
   private int streamsInUse;
   private long lastUsedAt;
   private PeerInfo info;
   private boolean closing;
 
-  PeerConnection(Upgraded upgraded, StreamCounts counts, HostContext context) {
+  PeerConnection(Upgraded upgraded, HostContext context) {
     this.upgraded = upgraded;
     this.session = upgraded.session();
     this.remotePeer = upgraded.remoteKey().peerId();
-    this.counts = counts;
     this.context = context;
     this.openedAt = context.loop().now();
     this.lastUsedAt = openedAt;
     this.refusals = new TokenBucket(REFUSED_PER_SECOND, REFUSED_AT_ONCE, openedAt);
   }
 
-  /** Begins to accept streams; the handler is called once when the connection has ended. */
-  void start(BiConsumer<PeerConnection, Throwable> closeHandler) {
+  /** Counts later streams together with those of the peer's other connections. */
+  void countIn(StreamCounts ofPeer) {
+    counts = ofPeer;
+  }
+
+  /** Allows only the streams of a guest; null allows all again. */
+  void restrictTo(GuestConnection guest) {
+    this.guest = guest;
+  }
+
+  /**
+   * Begins to accept streams. The handler is called once when the connection has ended; a second
+   * call replaces it.
+   */
+  void start(BiConsumer<PeerConnection, Throwable> handler) {
+    boolean started = closeHandler != null;
+    closeHandler = handler;
+    if (started) {
+      return;
+    }
     session.closeHandler(
         cause -> {
           closing = true;
@@ -151,6 +173,9 @@ final class PeerConnection implements Connection {
     if (closing) {
       return Future.failedFuture(new Libp2pException(Reason.CLOSED, "the connection is closed"));
     }
+    if (guest != null && !protocols.equals(List.of(guest.protocol()))) {
+      return Future.failedFuture(new Libp2pException(Reason.DENIED, "the peer is only a guest"));
+    }
     Slot slot = new Slot(true);
     Duplex duplex;
     try {
@@ -182,18 +207,26 @@ final class PeerConnection implements Connection {
   }
 
   private void accept(Duplex duplex) {
-    if (inboundOpen >= context.limits().streamsPerConnection()) {
+    int limit = guest == null ? context.limits().streamsPerConnection() : GuestConnection.MAX_STREAMS;
+    if (inboundOpen >= limit) {
       refuse(duplex, Refusal.STREAMS, tooMany("the peer has too many open streams"));
       return;
     }
     inboundOpen++;
     Slot slot = new Slot(false);
     Duplex watched = new WatchedDuplex(duplex, slot::gone);
-    ProtocolHandlers protocols = context.protocols();
     Multistream.answer(
-            watched, protocols::speaks, protocols::names, context.loop(), NEGOTIATION_MILLIS)
+            watched, this::speaks, this::protocols, context.loop(), NEGOTIATION_MILLIS)
         .onSuccess(agreed -> serve(watched, agreed, slot))
         .onFailure(failure -> refuse(watched, Refusal.PROTOCOL, failure));
+  }
+
+  private boolean speaks(String protocol) {
+    return (guest == null || guest.mayUse(protocol)) && context.protocols().speaks(protocol);
+  }
+
+  private List<String> protocols() {
+    return guest == null ? context.protocols().names() : List.of(guest.protocol());
   }
 
   /** Resets a refused stream; ends the connection after too many of them. */
@@ -203,13 +236,26 @@ final class PeerConnection implements Connection {
     }
     context.counters().refused(why);
     duplex.close(cause);
-    if (!refusals.tryTake(context.loop().now())) {
-      closing = true;
-      session.close(new Libp2pException(Reason.VIOLATION, "too many refused streams"));
+    if (guest != null) {
+      guest.streamRefused();
+    } else if (!refusals.tryTake(context.loop().now())) {
+      abort(new Libp2pException(Reason.VIOLATION, "too many refused streams"));
     }
   }
 
+  /** Closes because of a failure. */
+  void abort(Throwable cause) {
+    closing = true;
+    session.close(cause);
+  }
+
   private void serve(Duplex duplex, String protocol, Slot slot) {
+    if (guest != null) {
+      guest.used(protocol);
+      if (closing) {
+        return;
+      }
+    }
     Handler<Stream> handler = context.protocols().handler(protocol);
     if (handler == null || !slot.take(protocol)) {
       String message = "the peer has too many open streams in " + protocol + "";
@@ -249,6 +295,7 @@ final class PeerConnection implements Connection {
   private final class Slot {
 
     private final boolean initiator;
+    private StreamCounts counted;
     private String protocol;
     private Stream stream;
     private boolean gone;
@@ -263,6 +310,7 @@ final class PeerConnection implements Connection {
       if (gone || !counts.take(wanted, initiator, limit)) {
         return false;
       }
+      counted = counts;
       protocol = wanted;
       return true;
     }
@@ -278,7 +326,7 @@ final class PeerConnection implements Connection {
       gone = true;
       inboundOpen -= initiator ? 0 : 1;
       if (protocol != null) {
-        counts.release(protocol, initiator);
+        counted.release(protocol, initiator);
         used(streams.remove(stream) ? -1 : 0);
       }
     }

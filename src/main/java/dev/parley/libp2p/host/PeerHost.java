@@ -14,6 +14,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.Reception;
 import dev.parley.libp2p.Security;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -54,6 +55,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   private final AddressBook book;
   private final ConnectionGater gater;
   private final Connections connections;
+  private final Guests guests;
   private final InboundConnections inbound;
   private final Dialer dialer;
   private final List<PeerListener> listeners = new ArrayList<>();
@@ -71,12 +73,13 @@ public final class PeerHost implements Host, Connections.Watcher {
     book = new BoundedAddressBook(loop);
     gater = new ConnectionGater(loop, options.rules(), options.limits(), counters);
     connections = new Connections(peerId(), surroundings, this);
+    guests = new Guests(surroundings, connections, gater);
     HostBudget buffers = new HostBudget(options.limits().hostMemory());
     Upgrader upgrader = new Upgrader(loop, security, yamux(), buffers, this::refusal);
     Upgrader accepting = new Upgrader(loop, security, yamux(), buffers, this::inboundRefusal);
-    inbound = new InboundConnections(transport, gater, accepting, connections, surroundings);
+    inbound = new InboundConnections(transport, gater, accepting, connections, guests, surroundings);
     dialer =
-        new Dialer(transport, gater, upgrader, connections, surroundings, book, options.dialling());
+        new Dialer(transport, gater, upgrader, connections, guests, surroundings, book, options.dialling());
     identify =
         new Identify(
             this,
@@ -275,6 +278,7 @@ public final class PeerHost implements Host, Connections.Watcher {
 
   @Override
   public void disconnect(PeerId peer, String reason) {
+    guests.close(guest -> guest.remotePeer().equals(peer), reason);
     connections.of(peer).forEach(connection -> connection.close(reason));
   }
 
@@ -287,9 +291,15 @@ public final class PeerHost implements Host, Connections.Watcher {
   @Override
   public void rules(ConnectionRules rules) {
     gater.rules(rules);
+    guests.close(guest -> !gater.allows(guest), "the rules deny the peer");
     connections().stream()
         .filter(connection -> !gater.allows(connection))
         .forEach(connection -> connection.close("the rules deny the peer"));
+  }
+
+  @Override
+  public void reception(Reception reception) {
+    guests.reception(reception);
   }
 
   @Override
@@ -362,6 +372,7 @@ public final class PeerHost implements Host, Connections.Watcher {
       identify.close();
       ping.close();
       dialer.close();
+      guests.close(guest -> true, "the host closes");
       Loop.Timer timeoutTimer = loop.schedule(GOODBYE_MILLIS, closed::tryComplete);
       Future.join(inbound.close(), connections.closeAll("the host closes"))
           .onComplete(

@@ -32,7 +32,7 @@ final class Upgrader {
   }
 
   /** A link with a proven peer and a muxer. */
-  record Upgraded(Link link, boolean initiator, PublicKey remoteKey, YamuxSession session) {}
+  record Upgraded(CountedLink link, boolean initiator, PublicKey remoteKey, YamuxSession session) {}
 
   private final Loop loop;
   private final Security security;
@@ -50,7 +50,7 @@ final class Upgrader {
   }
 
   /** Upgrades a link; closes it on failure or timeout. */
-  Future<Upgraded> upgrade(Link link, boolean initiator, PeerId expected, long timeoutMillis) {
+  Future<Upgraded> upgrade(CountedLink link, boolean initiator, PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();
     Loop.Timer timeout =
         loop.schedule(
@@ -77,7 +77,7 @@ final class Upgrader {
     return promise.future();
   }
 
-  private void finish(Link link, boolean initiator, Secured secured, Promise<Upgraded> promise) {
+  private void finish(CountedLink link, boolean initiator, Secured secured, Promise<Upgraded> promise) {
     if (promise.future().isComplete()) {
       return;
     }

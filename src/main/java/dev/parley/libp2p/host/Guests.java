@@ -1,0 +1,128 @@
+package dev.parley.libp2p.host;
+
+import dev.parley.libp2p.Connection;
+import dev.parley.libp2p.HostStats.Refusal;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.Reception;
+import dev.parley.libp2p.host.Upgrader.Upgraded;
+import io.vertx.core.Future;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Turns upgraded links into connections: at once, or as guests if the host has a {@link Reception}.
+ * Guests count against no limit of the peers, and a new one replaces the oldest of its kind.
+ */
+final class Guests {
+
+  /** Guests that have dialled this host and that the reception does not expect. */
+  static final int MAX_STRANGERS = 32;
+
+  /** Such guests from one machine, and any guests with one peer id. */
+  static final int MAX_ALIKE = 4;
+
+  private final HostContext context;
+  private final Connections connections;
+  private final ConnectionGater gater;
+
+  /** The oldest comes first. */
+  private final Set<GuestConnection> guests = new LinkedHashSet<>();
+
+  private Reception reception;
+
+  Guests(HostContext context, Connections connections, ConnectionGater gater) {
+    this.context = context;
+    this.connections = connections;
+    this.gater = gater;
+  }
+
+  void reception(Reception reception) {
+    this.reception = reception;
+  }
+
+  /** Returns why the host must not dial; null if it may. */
+  Libp2pException dialRefusal() {
+    String reason = reception == null ? null : reception.whyNotDial();
+    return reason == null ? null : new Libp2pException(Reason.DENIED, reason);
+  }
+
+  /** Takes a link that the gater counts; the future succeeds when its peer is connected. */
+  Future<Connection> add(Upgraded upgraded) {
+    PeerConnection connection = new PeerConnection(upgraded, context);
+    if (reception != null) {
+      return receive(connection, upgraded.link());
+    }
+    if (!connections.makeRoom()) {
+      upgraded.session().close(tooMany());
+      gater.leave(connection.remoteAddress());
+      return Future.failedFuture(tooMany());
+    }
+    connections.add(connection);
+    return Future.succeededFuture(connection);
+  }
+
+  private static Libp2pException tooMany() {
+    return new Libp2pException(Reason.LIMIT, "too many connections");
+  }
+
+  private Future<Connection> receive(PeerConnection connection, CountedLink link) {
+    GuestConnection guest =
+        new GuestConnection(this, connection, link, context.loop(), reception.protocol());
+    PeerId peer = connection.remotePeer();
+    makeRoom(MAX_ALIKE, other -> other.connection().remotePeer().equals(peer));
+    if (isStranger(guest)) {
+      makeRoom(
+          MAX_ALIKE,
+          other -> isStranger(other) && Objects.equals(other.machine(), guest.machine()));
+      makeRoom(MAX_STRANGERS, this::isStranger);
+    }
+    guests.add(guest);
+    guest.admitted().onComplete(done -> guests.remove(guest));
+    connection.restrictTo(guest);
+    reception.arrived(guest);
+    connection.start(
+        (closed, cause) -> {
+          gater.leave(closed.remoteAddress());
+          guest.closed();
+        });
+    return guest.admitted();
+  }
+
+  private boolean isStranger(GuestConnection guest) {
+    Connection connection = guest.connection();
+    return !connection.isInitiator() && !reception.expects(connection.remotePeer());
+  }
+
+  private void makeRoom(int limit, Predicate<GuestConnection> kind) {
+    List<GuestConnection> ofKind = guests.stream().filter(kind).toList();
+    if (ofKind.size() >= limit) {
+      context.counters().refused(Refusal.CONNECTIONS);
+      ofKind.get(0).close(Reason.LIMIT, "too many guests");
+    }
+  }
+
+  /** Returns why a guest cannot be admitted now; null if it can. */
+  Libp2pException refusal(GuestConnection guest) {
+    PeerId peer = guest.connection().remotePeer();
+    if (guest.connection().isClosed() || !reception.expects(peer)) {
+      return new Libp2pException(Reason.DENIED, "the peer is no longer expected: " + peer);
+    }
+    return connections.makeRoom() ? null : tooMany();
+  }
+
+  void admit(GuestConnection guest) {
+    guest.connection().restrictTo(null);
+    connections.add(guest.connection());
+  }
+
+  void close(Predicate<Connection> which, String reason) {
+    List.copyOf(guests).stream()
+        .filter(guest -> which.test(guest.connection()))
+        .forEach(guest -> guest.close(Reason.CLOSED, reason));
+  }
+}
