@@ -8,6 +8,8 @@ import java.util.List;
  * @param addresses the addresses of this node, each with its peer id
  * @param catchingUp whether there are peers, but none was found to have the same records yet
  * @param peers the connected peers
+ * @param contacts the peers that are or were connected since the start, as far as they are
+ *     remembered
  * @param gossip counters since the start
  * @param sync counters since the start
  */
@@ -15,18 +17,30 @@ public record NetworkState(
     List<String> addresses,
     boolean catchingUp,
     List<Peer> peers,
+    List<Contact> contacts,
     Gossip gossip,
     Sync sync,
     Discovery discovery) {
 
   /** The state of a node without peers. */
   public static final NetworkState ALONE =
-      new NetworkState(List.of(), false, List.of(), Gossip.NONE, Sync.NONE, Discovery.NONE);
+      new NetworkState(
+          List.of(), false, List.of(), List.of(), Gossip.NONE, Sync.NONE, Discovery.NONE);
 
   public NetworkState {
     addresses = List.copyOf(addresses);
     peers = List.copyOf(peers);
+    contacts = List.copyOf(contacts);
   }
+
+  /**
+   * A peer that is or was connected.
+   *
+   * @param lastSeen when it was last connected; the present if it still is
+   * @param bytes of the new records that it has brought in the last day
+   * @param strangerBytes the part of them whose authors have no add in the roster
+   */
+  public record Contact(String id, long lastSeen, long bytes, long strangerBytes) {}
 
   /**
    * A connected peer.

@@ -120,8 +120,14 @@ final class RecordValidator {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
       return Validation.REJECT;
     }
+    String peer = received.receivedFrom().toString();
+    if (verifier.debtMillis(peer) > 0) {
+      // Sync brings them later, as fast as the limit allows.
+      counters.dropped += records.size();
+      return Validation.IGNORE;
+    }
     verifier
-        .store(records)
+        .store(records, peer, received.data().length())
         .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
         .onFailure(
             failure -> {

@@ -30,6 +30,7 @@ public final class Peers {
   private final RecordGossip gossip;
   private final Sync sync;
   private final RecordVerifier verifier;
+  private final Contacts contacts;
 
   private Peers(Host host, PubSub pubsub, RecordGossip gossip, Sync sync, RecordVerifier verifier) {
     this.host = host;
@@ -37,6 +38,7 @@ public final class Peers {
     this.gossip = gossip;
     this.sync = sync;
     this.verifier = verifier;
+    this.contacts = new Contacts(host, verifier);
   }
 
   /** Must be called before the host listens: peers ask once which protocols it supports. */
@@ -76,7 +78,13 @@ public final class Peers {
     List<String> addresses =
         reachable().stream().sorted(widestFirst).map(Multiaddr::toString).toList();
     return new NetworkState(
-        addresses, sync.isCatchingUp(), peerStates(), gossip.state(), sync.state(), discovery);
+        addresses,
+        sync.isCatchingUp(),
+        peerStates(),
+        contacts.list(),
+        gossip.state(),
+        sync.state(),
+        discovery);
   }
 
   private List<NetworkState.Peer> peerStates() {

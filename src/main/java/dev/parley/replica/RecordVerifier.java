@@ -12,7 +12,10 @@ import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /**
  * Verifies the records of other nodes and submits the valid ones to the store. Gossip and sync
@@ -26,8 +29,17 @@ public final class RecordVerifier implements Replica {
   private final RecordStore store;
   private final SignatureCache signatures;
   private final WorkerPool workers;
+  private final PeerBytes peerBytes;
+  private final PeerByteLimit limit;
 
   public RecordVerifier(RecordStore store, Signatures signatures, WorkerPool workers) {
+    this(store, signatures, workers, PeerByteLimit.none());
+  }
+
+  public RecordVerifier(
+      RecordStore store, Signatures signatures, WorkerPool workers, PeerByteLimit limit) {
+    this.peerBytes = new PeerBytes(store::nowMs);
+    this.limit = limit;
     this.store = store;
     this.signatures = new SignatureCache(signatures);
     this.workers = workers;
@@ -85,9 +97,70 @@ public final class RecordVerifier implements Replica {
     return valid.isEmpty() ? Future.succeededFuture(List.of()) : store.submit(valid);
   }
 
-  /** Verifies on all cores. */
+  /**
+   * Stores the valid records of a peer, and counts the new ones for it.
+   *
+   * @param bytes the encoded size of all these records
+   */
+  public Future<List<Outcome>> store(List<Verified> records, String peer, long bytes) {
+    return store(records, peer, bytes, limit.accountOf(peer));
+  }
+
+  private Future<List<Outcome>> store(
+      List<Verified> records, String peer, long bytes, LongConsumer account) {
+    return store(records)
+        .andThen(
+            done -> {
+              if (done.succeeded()) {
+                account.accept(countNew(records, done.result(), peer, bytes));
+              }
+            });
+  }
+
+  /** A record has the size of its content, and an equal part of all other bytes. */
+  private long countNew(List<Verified> records, List<Outcome> outcomes, String peer, long bytes) {
+    long rest = bytes;
+    for (Verified one : records) {
+      rest -= one.record() == null ? 0 : one.record().contentBytes();
+    }
+    long sum = 0;
+    Iterator<Outcome> outcome = outcomes.iterator();
+    for (Verified one : records) {
+      if (one.verdict() == Verdict.VALID && outcome.next().status() == Outcome.Status.STORED) {
+        long size = one.record().contentBytes() + rest / records.size();
+        peerBytes.add(peer, one.record().author(), size);
+        sum += size;
+      }
+    }
+    return sum;
+  }
+
   @Override
   public Future<Stored> store(Domain domain, List<byte[]> records) {
+    return verifyAndStore(domain, records, this::store);
+  }
+
+  @Override
+  public Future<Stored> store(Domain domain, List<byte[]> records, String peer, boolean limited) {
+    long bytes = records.stream().mapToLong(record -> record.length).sum();
+    LongConsumer account = limited ? limit.accountOf(peer) : stored -> {};
+    return verifyAndStore(domain, records, verified -> store(verified, peer, bytes, account));
+  }
+
+  @Override
+  public long debtMillis(String peer) {
+    return limit.debtMillis(peer);
+  }
+
+  public PeerBytes peerBytes() {
+    return peerBytes;
+  }
+
+  /** Verifies on all cores. */
+  private Future<Stored> verifyAndStore(
+      Domain domain,
+      List<byte[]> records,
+      Function<List<Verified>, Future<List<Outcome>>> storing) {
     List<Future<List<Verified>>> chunks = new ArrayList<>(1 + records.size() / CHUNK);
     for (int from = 0; from < records.size(); from += CHUNK) {
       List<byte[]> chunk = records.subList(from, Math.min(records.size(), from + CHUNK));
@@ -98,7 +171,7 @@ public final class RecordVerifier implements Replica {
             done -> {
               List<Verified> verified = new ArrayList<>(records.size());
               chunks.forEach(chunk -> verified.addAll(chunk.result()));
-              return store(verified).map(outcomes -> count(verified, outcomes));
+              return storing.apply(verified).map(outcomes -> count(verified, outcomes));
             });
   }
 

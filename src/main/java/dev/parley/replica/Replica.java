@@ -14,6 +14,20 @@ public interface Replica {
   /** Verifies encoded records of a peer and stores those that are valid and new. */
   Future<Stored> store(Domain domain, List<byte[]> records);
 
+  /**
+   * The same, and counts the new records for the peer.
+   *
+   * @param limited whether they also add to its {@linkplain #debtMillis debt}
+   */
+  default Future<Stored> store(Domain domain, List<byte[]> records, String peer, boolean limited) {
+    return store(domain, records);
+  }
+
+  /** How long a peer's next records must wait, because it has brought too many bytes. */
+  default long debtMillis(String peer) {
+    return 0;
+  }
+
   /** Messages from before this time are deleted. */
   long cutoffMs();
 

@@ -7,6 +7,7 @@ import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -67,6 +68,10 @@ final class StreamChannel implements SyncChannel {
   private void closed(Throwable cause) {
     fail(cause == null ? new Libp2pException(Reason.CLOSED, "the peer ended the session") : cause);
     frames.reset();
+  }
+
+  PeerId peer() {
+    return frames.stream().connection().remotePeer();
   }
 
   String protocol() {

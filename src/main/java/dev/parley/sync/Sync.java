@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +58,7 @@ public final class Sync implements PeerListener {
   /** Whether the first of {@link #peers} is next, before all urgent ones. */
   private boolean tickDue;
 
+  private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
   private boolean active;
 
   /** Starts answering peers; must be called before the host listens. */
@@ -68,6 +70,11 @@ public final class Sync implements PeerListener {
     this.penalties = new PeerPenalties(host, options);
     this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::punish);
     host.addListener(this);
+  }
+
+  /** Sets a step that comes first in each session; if it fails, the session does. */
+  public void beforeEachSession(Function<PeerId, Future<Void>> step) {
+    preparation = step;
   }
 
   /** Begins to open sessions. */
@@ -181,7 +188,13 @@ public final class Sync implements PeerListener {
   private boolean mayBeAsked(PeerSync peer) {
     return !sessions.containsKey(peer.peer())
         && peer.mayBeAsked(loop.now())
+        && (isUnlimited(peer) || verifier.debtMillis(peer.peer().toString()) == 0)
         && !protocol.isServing(peer.peer());
+  }
+
+  /** A new node must be able to fetch everything from the peers that it chose. */
+  private boolean isUnlimited(PeerSync peer) {
+    return peer.isDialled() && isCatchingUp();
   }
 
   /**
@@ -204,7 +217,7 @@ public final class Sync implements PeerListener {
     SyncSession session = new SyncSession(loop, peer, counters, this::punish);
     sessions.put(peer.peer(), session);
     session
-        .run(protocol)
+        .run(protocol, preparation.apply(peer.peer()), isUnlimited(peer))
         .onComplete(
             done -> {
               sessions.remove(peer.peer());

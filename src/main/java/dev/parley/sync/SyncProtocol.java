@@ -116,7 +116,8 @@ final class SyncProtocol {
   }
 
   private Future<Void> serve(Stream stream, PeerId peer) {
-    SyncServer server = new SyncServer(replica, peer, host.loop().random(), shared);
+    Replica pushed = replicaFor(peer, PeerReplica.Use.PUSHED);
+    SyncServer server = new SyncServer(pushed, peer, host.loop().random(), shared);
     return Requests.answer(
             stream,
             host.loop(),
@@ -124,6 +125,10 @@ final class SyncProtocol {
             budget,
             request -> server.answer(FramedStream.bytes(request)).map(FramedStream::wrap))
         .onComplete(closed -> server.close());
+  }
+
+  private PeerReplica replicaFor(PeerId peer, PeerReplica.Use use) {
+    return new PeerReplica(replica, host.loop(), peer.toString(), use);
   }
 
   /** Whether a peer has opened a session with this node. */
@@ -142,10 +147,12 @@ final class SyncProtocol {
   }
 
   /** Prepares the comparison of a domain, in the version of the stream. */
-  DomainSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
+  DomainSync sync(
+      StreamChannel channel, Domain domain, PeerReplica.Use use, SessionStats.Listener listener) {
+    Replica fetched = replicaFor(channel.peer(), use);
     return channel.protocol().equals(RANGES)
-        ? new RangeSync(replica, channel, domain, host.loop().random(), workers, listener)
-        : new TreeSync(replica, channel, domain, listener);
+        ? new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener)
+        : new TreeSync(fetched, channel, domain, listener);
   }
 
   /** Compares this node with a connected peer, and stores nothing. */

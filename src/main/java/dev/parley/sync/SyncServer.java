@@ -3,6 +3,7 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
+import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
@@ -116,6 +117,9 @@ final class SyncServer {
   private static byte[] error(Throwable failure) {
     if (failure instanceof UnknownDomain) {
       return SyncCodec.encode(new SyncAnswer.Error(UnknownDomain.CODE, failure.getMessage()));
+    }
+    if (failure instanceof Libp2pException limit) {
+      return SyncCodec.encode(new SyncAnswer.Error("unavailable", limit.getMessage()));
     }
     return SyncCodec.encode(
         failure instanceof Malformed

@@ -38,6 +38,7 @@ final class SyncSession implements SessionStats.Listener {
   private final Deque<Domain> domains = new ArrayDeque<>();
   private final Promise<Void> result = Promise.promise();
   private StreamChannel channel;
+  private PeerReplica.Use use;
   private long domainStartedAt;
 
   /** The first failure; null if there is none. */
@@ -68,14 +69,22 @@ final class SyncSession implements SessionStats.Listener {
     return peer;
   }
 
-  /** Fails after all domains were tried, if one of them has failed. */
-  Future<Void> run(SyncProtocol protocol) {
+  /**
+   * Fails after all domains were tried, if one of them has failed.
+   *
+   * @param prepared what must succeed first
+   * @param unlimited whether the peer's limit of bytes does not apply
+   */
+  Future<Void> run(SyncProtocol protocol, Future<Void> prepared, boolean unlimited) {
+    use = unlimited ? PeerReplica.Use.CATCHING_UP : PeerReplica.Use.FETCHED;
     // A domain that failed last time comes last, since it may use up the time of the session.
     Domain.SENDING_ORDER.stream()
         .sorted(Comparator.comparing(peer::hasFailed))
         .forEach(domains::add);
     Loop.Timer timeout = loop.schedule(MAX_MILLIS, () -> abort("it took too long"));
-    compareNext(protocol).onComplete(done -> result.tryComplete(), result::tryFail);
+    prepared
+        .compose(ready -> compareNext(protocol))
+        .onComplete(done -> result.tryComplete(), result::tryFail);
     return result.future().onComplete(done -> timeout.cancel());
   }
 
@@ -103,7 +112,7 @@ final class SyncSession implements SessionStats.Listener {
       return Future.succeededFuture();
     }
     domainStartedAt = loop.now();
-    DomainSync sync = protocol.sync(channel, domain, this);
+    DomainSync sync = protocol.sync(channel, domain, use, this);
     return sync.run()
         .transform(
             done -> {

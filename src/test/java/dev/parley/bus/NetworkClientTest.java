@@ -154,6 +154,7 @@ class NetworkClientTest {
         List.of(address),
         catchingUp,
         List.of(),
+        List.of(),
         NetworkState.Gossip.NONE,
         NetworkState.Sync.NONE,
         NetworkState.Discovery.NONE);

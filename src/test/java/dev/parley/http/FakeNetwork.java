@@ -66,6 +66,7 @@ public final class FakeNetwork {
         List.of("/ip4/192.0.2.1/tcp/4001"),
         catchingUp,
         List.of(peers),
+        List.of(),
         new NetworkState.Gossip(10, 25, 40, 90, 3, 2, 1, 6, 900, 4_800),
         new NetworkState.Sync(30, 4, 118, 2, 5, 6, 7, 8, 51_200, 61, 92),
         new NetworkState.Discovery(

@@ -38,6 +38,7 @@ class PublicMetricsAttackTest {
             List.of(),
             false,
             List.of(),
+            List.of(),
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
             new NetworkState.Discovery(

@@ -88,6 +88,7 @@ class IntegrityVerticleTest {
               List.of(),
               false,
               List.of(behind, early, equal),
+              List.of(),
               NetworkState.Gossip.NONE,
               NetworkState.Sync.NONE,
               NetworkState.Discovery.NONE);

@@ -151,7 +151,8 @@ final class Dialer implements Dial.Attempts {
         .start(options.timeoutMillis())
         .compose(guests::add)
         .onComplete(
-            connection -> succeeded(key, wanted, connection), failure -> failed(key, wanted, failure));
+            connection -> succeeded(key, wanted, connection),
+            failure -> failed(key, wanted, failure));
   }
 
   private int waiting() {

@@ -207,7 +207,8 @@ final class PeerConnection implements Connection {
   }
 
   private void accept(Duplex duplex) {
-    int limit = guest == null ? context.limits().streamsPerConnection() : GuestConnection.MAX_STREAMS;
+    int limit =
+        guest == null ? context.limits().streamsPerConnection() : GuestConnection.MAX_STREAMS;
     if (inboundOpen >= limit) {
       refuse(duplex, Refusal.STREAMS, tooMany("the peer has too many open streams"));
       return;
@@ -215,8 +216,7 @@ final class PeerConnection implements Connection {
     inboundOpen++;
     Slot slot = new Slot(false);
     Duplex watched = new WatchedDuplex(duplex, slot::gone);
-    Multistream.answer(
-            watched, this::speaks, this::protocols, context.loop(), NEGOTIATION_MILLIS)
+    Multistream.answer(watched, this::speaks, this::protocols, context.loop(), NEGOTIATION_MILLIS)
         .onSuccess(agreed -> serve(watched, agreed, slot))
         .onFailure(failure -> refuse(watched, Refusal.PROTOCOL, failure));
   }

@@ -77,9 +77,18 @@ public final class PeerHost implements Host, Connections.Watcher {
     HostBudget buffers = new HostBudget(options.limits().hostMemory());
     Upgrader upgrader = new Upgrader(loop, security, yamux(), buffers, this::refusal);
     Upgrader accepting = new Upgrader(loop, security, yamux(), buffers, this::inboundRefusal);
-    inbound = new InboundConnections(transport, gater, accepting, connections, guests, surroundings);
+    inbound =
+        new InboundConnections(transport, gater, accepting, connections, guests, surroundings);
     dialer =
-        new Dialer(transport, gater, upgrader, connections, guests, surroundings, book, options.dialling());
+        new Dialer(
+            transport,
+            gater,
+            upgrader,
+            connections,
+            guests,
+            surroundings,
+            book,
+            options.dialling());
     identify =
         new Identify(
             this,

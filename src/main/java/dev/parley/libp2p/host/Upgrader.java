@@ -50,7 +50,8 @@ final class Upgrader {
   }
 
   /** Upgrades a link; closes it on failure or timeout. */
-  Future<Upgraded> upgrade(CountedLink link, boolean initiator, PeerId expected, long timeoutMillis) {
+  Future<Upgraded> upgrade(
+      CountedLink link, boolean initiator, PeerId expected, long timeoutMillis) {
     Promise<Upgraded> promise = Promise.promise();
     Loop.Timer timeout =
         loop.schedule(
@@ -77,7 +78,8 @@ final class Upgrader {
     return promise.future();
   }
 
-  private void finish(CountedLink link, boolean initiator, Secured secured, Promise<Upgraded> promise) {
+  private void finish(
+      CountedLink link, boolean initiator, Secured secured, Promise<Upgraded> promise) {
     if (promise.future().isComplete()) {
       return;
     }

@@ -265,6 +265,7 @@ class HealthMonitorTest {
                 List.of(address),
                 catchingUp,
                 peers,
+                List.of(),
                 NetworkState.Gossip.NONE,
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
