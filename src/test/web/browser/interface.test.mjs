@@ -6,6 +6,7 @@ import './interface/details.test.mjs';
 import './interface/files.test.mjs';
 import './interface/keyboard.test.mjs';
 import './interface/large-text.test.mjs';
+import './interface/links.test.mjs';
 import './interface/list.test.mjs';
 import './interface/log.test.mjs';
 import './interface/notifications.test.mjs';

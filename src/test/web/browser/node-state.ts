@@ -2,8 +2,8 @@ import { signal } from '@preact/signals';
 import { Refusal } from 'model';
 import type { NodeState, Operator, Peer, View } from 'operator';
 
-const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
-const PEERS = [
+export const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
+export const PEERS = [
   '16Uiu2HAm7QkbUn1q8pxPuhBPDPeEvEs4GDhXvTYrxd1bN6YdVvqP',
   '16Uiu2HAkyKZzXjS5oyyUt9xpTLjE1KLXBSQJJSmBXxVvWq8TnR2u',
   '16Uiu2HAm3pF7h1oMm4dJwZ1sPu5nSEp2ZsG8b8aTNw6D5hLx9cKe',

@@ -23,6 +23,7 @@ import {
   type Settings,
 } from 'model';
 import { club, ROWERS } from './club';
+import { type SampleNetwork, sampleNetwork } from './network-state';
 import { operatorOf } from './node-state';
 import {
   ada,
@@ -60,7 +61,7 @@ const isKnownAtOnce = ({ content, delivery }: Message): boolean =>
   ['member', 'title'].includes(content.type) || ['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
 /** An engine in memory, without keys and network. Tests look through `Sample` at what the page asked for. */
-export interface Sample extends Parley {
+export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork {
   readonly phase: Signal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: Signal<Me | undefined>;
   readonly connection: Signal<Connection>;
@@ -512,25 +513,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     chats,
     people,
     groups,
-    access: signal(undefined),
-    network: signal(undefined),
-    joining: {
-      pending: signal(undefined),
-      readCode: () => undefined,
-      look: noNetwork,
-      join: noNetwork,
-      dismiss: () => undefined,
-    },
-    links: {
-      forPerson: noNetwork,
-      forGroup: noNetwork,
-      forNetwork: noNetwork,
-      forNode: noNetwork,
-      list: noNetwork,
-      revoke: noNetwork,
-    },
-    colleagues: { find: noNetwork, report: noNetwork, dismissNotice: () => undefined },
-    admin: noNetwork,
+    ...sampleNetwork({ called, begin }),
     operate: async () => node,
     node,
     get offer() {
@@ -603,5 +586,3 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
   };
 }
-
-const noNetwork = (): Promise<never> => Promise.reject(new Error('the sample has no private network'));

@@ -45,13 +45,15 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
 }
 
 /**
- * Routes by the URL fragment: the operator's page, an invitation, or a device code. It only navigates, and changes no
- * data.
+ * Routes by the URL fragment: the operator's page, a reported message, an invitation, or a device code. It only
+ * navigates, and changes no data. The engine takes the code of a link for joining.
  */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.hash);
+  const purge = /^#purge=([0-9a-f]{64})$/.exec(location.hash)?.[1];
   if (location.hash === '#operator') replace({ at: 'operator' });
+  else if (purge) replace({ at: 'operator', purge });
   else if (location.hash.startsWith('#device=') && !parley.me.value) replace({ at: 'joining', link: location.href });
   else if (by && by !== parley.me.value?.address) replace({ at: 'invited', by });
   else replace({ at: 'list' });

@@ -4,6 +4,7 @@ import { ChatPane } from './chat/chat';
 import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
+import { isCreatingAccount, openedLink } from './links/opened-link';
 import { List } from './list/list';
 import { ConnectionAnnouncer } from './list/strips';
 import { FirstChat } from './new-chat/first-chat';
@@ -19,6 +20,7 @@ import { t } from './shared/texts';
 const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
 const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
 const Invited = lazy(async () => (await import('./new-chat/invited')).Invited);
+const JoinSheet = lazy(async () => (await import('./links/join-sheet')).JoinSheet);
 const Details = lazy(async () => (await import('./details/details')).Details);
 const Settings = lazy(async () => (await import('./settings/settings')).Settings);
 const Operator = lazy(async () => (await import('./operator')).Operator);
@@ -38,10 +40,16 @@ export function MainLayout(): JSX.Element {
   return (
     <>
       {route.value.at === 'operator' ? <Operator /> : <Panes />}
+      <OpenedLink />
       <Announcer />
       <ConnectionAnnouncer />
     </>
   );
+}
+
+function OpenedLink(): JSX.Element | null {
+  const link = openedLink(useParley());
+  return link && !isCreatingAccount.value ? <JoinSheet key={link.code} link={link} /> : null;
 }
 
 /** The list, the chat and its details. Where they do not fit side by side, each covers the one before it. */

@@ -2,13 +2,14 @@
 import chat from './chat.mjs';
 import details from './details.mjs';
 import files from './files.mjs';
+import links from './links.mjs';
 import list from './list.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
 import settings from './settings.mjs';
 import welcome from './welcome.mjs';
 
-const AREAS = { welcome, list, chat, files, details, settings, notifications, operator };
+const AREAS = { welcome, links, list, chat, files, details, settings, notifications, operator };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
 export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>

@@ -32,3 +32,6 @@ export const press = name => page => page.getByRole('button', { name }).last().c
 export const see = text => page => page.getByText(text).last().waitFor();
 
 export const dialog = page => page.locator('dialog[open]').last().waitFor();
+
+/** Makes the sample's node private, with the user in its network. */
+export const inNetwork = more => page => page.evaluate(more => window.parley.roster.enter(more), more);

@@ -6,6 +6,7 @@ import { Icon } from '../components/icon';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
 import { ErrorMessage } from '../shared/action';
+import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage } from '../shared/focus';
 import { lazy } from '../shared/lazy';
@@ -30,7 +31,7 @@ interface Props {
 export function Composer({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
   const conversation = chat.conversation.value;
-  const reason = whyReadOnly(conversation);
+  const reason = isOutside(parley) ? 'outside' : whyReadOnly(conversation);
   if (!reason) return <Form chat={chat} onSend={onSend} />;
   return (
     <p class="read-only centered quiet">

@@ -1,4 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
+import { openLinkIn } from '../links/opened-link';
+import { useParley } from '../shared/context';
 import type { Span } from '../shared/find-words';
 
 /** Ends at spaces, quotes and characters that change the direction of text. */
@@ -30,6 +32,19 @@ function withoutPunctuation(written: string): string {
   return written.slice(0, end);
 }
 
+/** An invite link opens in this page, where the user's account is. */
+function InviteLink({ href, children }: { href: string; children: ComponentChildren }): JSX.Element {
+  const parley = useParley();
+  const open = (event: MouseEvent): void => {
+    if (!event.ctrlKey && !event.metaKey && openLinkIn(parley, href)) event.preventDefault();
+  };
+  return (
+    <a href={href} target="_blank" rel="noopener noreferrer" onClick={open}>
+      {children}
+    </a>
+  );
+}
+
 interface Props {
   text: string;
   /** The text goes on, so a link at its end may be incomplete. */
@@ -50,11 +65,16 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
     const written = withoutPunctuation(match);
     const target = link(written);
     if (!target || (isCut && index + match.length === text.length)) continue;
+    const label = target.text === written ? piece(index, index + written.length) : target.text;
     parts.push(
       piece(end, index),
-      <a href={target.href} target="_blank" rel="noopener noreferrer">
-        {target.text === written ? piece(index, index + written.length) : target.text}
-      </a>,
+      target.href.includes('#join=') ? (
+        <InviteLink href={target.href}>{label}</InviteLink>
+      ) : (
+        <a href={target.href} target="_blank" rel="noopener noreferrer">
+          {label}
+        </a>
+      ),
     );
     end = index + written.length;
   }

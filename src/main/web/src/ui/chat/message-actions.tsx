@@ -4,6 +4,8 @@ import type { Chat, Message, MessageId, Parley } from '../../model';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { fileActions } from '../files/file-actions';
+import { isOutside } from '../network/membership';
+import { moderateMessage } from '../network/moderation';
 import { copyText } from '../shared/clipboard';
 import { describeDelivery } from '../shared/descriptions';
 import { focusComposer } from '../shared/focus';
@@ -28,7 +30,7 @@ export interface MessageContext {
 }
 
 export const canReply = ({ parley, chat }: Pick<MessageContext, 'parley' | 'chat'>): boolean =>
-  !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id);
+  !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
 
 export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message): void {
   replyTarget.value = { chat: chat.id, message };
@@ -61,6 +63,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       key: shortcut('I'),
       select: () => present(close => <MessageInfo chat={chat} message={message} onClose={close} />),
     },
+    ...moderateMessage(parley, chat.conversation.value, message),
     delivery?.state === 'failed' && {
       icon: 'trash',
       label: t('delete'),

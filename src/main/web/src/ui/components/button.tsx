@@ -4,8 +4,11 @@ import { Icon, type IconName } from './icon';
 type Attributes = Omit<ButtonHTMLAttributes<HTMLButtonElement>, 'class' | 'icon' | 'label' | 'role'>;
 
 interface Props extends Attributes {
-  /** A screen has at most one filled button: `main`, or `danger` if it destroys something. `link` is part of a text. */
-  look?: 'main' | 'danger' | 'soft' | 'plain' | 'link';
+  /**
+   * A screen has at most one filled button: `main`, or `danger` if it destroys something. `destructive` is a plain red
+   * one. `link` is part of a text.
+   */
+  look?: 'main' | 'danger' | 'soft' | 'plain' | 'destructive' | 'link';
   icon?: IconName;
   /** As wide as its label, for a place beside other things. */
   compact?: boolean;

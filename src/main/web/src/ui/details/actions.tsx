@@ -7,6 +7,7 @@ import { Icon, type IconName } from '../components/icon';
 import { type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
+import { moderateChat } from '../network/moderation';
 import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
@@ -69,6 +70,7 @@ function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
     ...(peer ? [blockAction(parley, peer)] : []),
     ...(role ? [leaveAction(parley, chat)] : []),
     deleteAction(parley, conversation),
+    ...moderateChat(parley, conversation),
   ];
 }
 

@@ -4,6 +4,7 @@ import type { Chat } from '../../model';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
 import { present } from '../components/modal';
+import { GroupLinkRow } from '../links/group-link-row';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
 import { back } from '../shared/route';
@@ -50,6 +51,7 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
       <div class="page-content stack" onScroll={event => setScrolled(event.currentTarget.scrollTop > BAR_APPEARS_PX)}>
         <Profile conversation={conversation} />
         <Tiles chat={chat} />
+        {role === 'admin' && <GroupLinkRow conversation={conversation} />}
         {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
         <ActionRows chat={chat} />
       </div>

@@ -5,9 +5,11 @@ import { Confirm } from '../components/confirm';
 import { FlagOf } from '../components/flag';
 import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
+import { useManyJoins } from '../links/use-many-joins';
 import { useParley } from '../shared/context';
 import { Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
 
 /** An admin of a channel may have added thousands. Reverting that admin's changes removes them all. */
 const MAX_LISTED = 100;
@@ -32,16 +34,29 @@ interface Props {
   onClose: () => void;
 }
 
-/** Removes a member. The people whom this member added stay, unless the user selects them too. */
+/**
+ * Removes a member. The people whom this member added stay, unless the user selects them too. It offers to turn off
+ * the group's links, with which the member could come back under another name.
+ */
 export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
-  const { groups } = useParley();
+  const { groups, links } = useParley();
   const members = chat.members.value;
   const others = useMemo(() => membersAddedBy(members, person.address).filter(other => other.can.remove), [members]);
   const [selected, setSelected] = useState<readonly Address[]>([]);
   // After a failure, those who were already removed must not be removed again.
   const also = others.map(other => other.person.address).filter(address => selected.includes(address));
   const name = nameOf(person);
+  const known = useLoad(() => links.list(chat.id), []);
+  // The member's own links end with the removal.
+  const live = known.value?.filter(({ state, maker }) => state === 'live' && maker?.address !== person.address) ?? [];
+  const [withLinks, setWithLinks] = useState(false);
+  const { confirmed, attempt } = useManyJoins();
   const remove = async (): Promise<void> => {
+    try {
+      if (withLinks) for (const link of live) await attempt(links.revoke(link, { confirmed }));
+    } finally {
+      known.reload();
+    }
     for (const address of [...also, person.address]) await groups.remove(chat.id, address);
   };
   return (
@@ -53,6 +68,16 @@ export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
       onConfirm={remove}
       onClose={onClose}
     >
+      {live.length > 0 && (
+        <Card>
+          <CheckRow
+            label={t('remove.links', { count: live.length })}
+            detail={t('remove.links.text')}
+            checked={withLinks}
+            onChange={setWithLinks}
+          />
+        </Card>
+      )}
       {others.length > 0 && (
         <Card
           label={t('remove.also', { name })}

@@ -4,6 +4,8 @@ import type { Problem } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Strip } from '../components/strip';
+import { showPasteSheet } from '../links/show-sheets';
+import { NetworkStrips } from '../network/strips';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
@@ -66,6 +68,7 @@ export function Notices(): JSX.Element {
           {describeProblem(problem)}
         </Strip>
       ))}
+      <NetworkStrips />
       {update && (
         <Strip
           icon="download"
@@ -88,6 +91,12 @@ export function Notices(): JSX.Element {
 }
 
 function remedy({ code }: Problem): JSX.Element | undefined {
+  if (code === 'not_invited')
+    return (
+      <Button look="link" onClick={showPasteSheet}>
+        {t('paste')}
+      </Button>
+    );
   if (code !== 'keys_replaced' && code !== 'keys_unknown') return undefined;
   return (
     <Button look="link" onClick={() => present(close => <RenewKeys onClose={close} />)}>

@@ -1,38 +1,85 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address } from '../../model';
+import type { Network } from '../../network';
 import { Button } from '../components/button';
 import { FlagRow } from '../components/flag';
-import { present } from '../components/modal';
+import { PasteField } from '../links/paste-field';
+import { copyLink, opensElsewhere, shareLink } from '../links/share-link';
+import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
+import { isOutside, mayInvite } from '../network/membership';
 import { useParley } from '../shared/context';
-import { lazy } from '../shared/lazy';
+import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { PasteLink } from './start-chat';
-import { useInvitation } from './use-invitation';
 
-const InviteSheet = lazy(async () => (await import('./invite-sheet')).InviteSheet);
-
-export const showInviteSheet = (): void => present(close => <InviteSheet onClose={close} />);
-
-/** For a user without chats: the two ways to get one. */
+/** For a user without chats: the ways to get one. */
 export function FirstChat(): JSX.Element {
+  const parley = useParley();
+  const network = parley.network.value;
+  if (!isOutside(parley)) return network ? <InNetwork network={network} /> : <OwnLink />;
+  return (
+    <Frame title={t('private.title')} text={t('private.text')}>
+      <PasteField />
+    </Frame>
+  );
+}
+
+function Frame({ title, text, children }: { title: string; text: string; children: ComponentChildren }): JSX.Element {
   const me = useParley().me.value;
-  const { opensInBrowser, copy, share } = useInvitation();
-  const [pasted, setPasted] = useState<Address>();
   return (
     <div class="first-chat stack">
       <div class="first-chat-head stack centered">
         {me && <FlagRow address={me.address} size={32} />}
-        <h2>{t('invite.title')}</h2>
-        <p class="quiet">{t('invite.text')}</p>
+        <h2>{title}</h2>
+        <p class="quiet">{text}</p>
       </div>
-      <Button look={pasted ? 'soft' : 'main'} icon="link" onClick={copy}>
+      {children}
+    </div>
+  );
+}
+
+function InNetwork({ network }: { network: Network }): JSX.Element {
+  const isAdmin = network.role === 'admin';
+  const isAlone = network.people <= 1;
+  return (
+    <Frame title={t('network.welcome', { network: network.name })} text={t(isAlone ? 'network.alone' : 'network.find')}>
+      {!isAlone && (
+        <Button look="main" icon="edit" onClick={() => go({ at: 'begin' })}>
+          {t('network.start')}
+        </Button>
+      )}
+      {mayInvite(network) && (
+        <Button
+          look={isAlone ? 'main' : 'soft'}
+          icon="addPerson"
+          onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}
+        >
+          {t(isAdmin ? 'network.invite' : 'invite.friend')}
+        </Button>
+      )}
+      {isAlone && (
+        <Button look="soft" icon="group" onClick={() => go({ at: 'create', kind: 'group' })}>
+          {t('create.group')}
+        </Button>
+      )}
+      {isAdmin && <Button onClick={() => go({ at: 'operator' })}>{t('network.manage')}</Button>}
+    </Frame>
+  );
+}
+
+function OwnLink(): JSX.Element {
+  const text = useParley().me.value?.invitation ?? '';
+  const [pasted, setPasted] = useState<Address>();
+  return (
+    <Frame title={t('invite.title')} text={t('invite.text')}>
+      <Button look={pasted ? 'soft' : 'main'} icon="link" onClick={() => copyLink(text)}>
         {t('invite.copy')}
       </Button>
-      {opensInBrowser ? (
+      {opensElsewhere(text) ? (
         <div class="button-pair">
-          {share && (
-            <Button look="soft" icon="share" onClick={share}>
+          {shareLink && (
+            <Button look="soft" icon="share" onClick={() => shareLink?.(text)}>
               {t('invite.share')}
             </Button>
           )}
@@ -45,6 +92,6 @@ export function FirstChat(): JSX.Element {
       )}
       <p class="first-chat-or">{t('paste.or')}</p>
       <PasteLink address={pasted} onChange={setPasted} />
-    </div>
+    </Frame>
   );
 }

@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { Address } from '../../model';
+import type { Address, Person } from '../../model';
 import { SearchField } from '../components/field';
 import { FlagOf } from '../components/flag';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
+import { showInviteSheet } from '../links/show-sheets';
+import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { filterPeople } from '../shared/filter-people';
@@ -12,23 +14,40 @@ import { Name } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePaging } from '../shared/use-paging';
-import { showInviteSheet } from './first-chat';
 import { PasteLink, useStartChat } from './start-chat';
 
-/** The page for starting a chat: with a contact, by an invite link, or as a new group or channel. */
+/** The page for starting a chat: with a contact or a colleague, by an invite link, or as a new group or channel. */
 export function NewChat(): JSX.Element {
-  const contacts = useParley().contacts.value;
+  const parley = useParley();
+  const contacts = parley.contacts.value;
+  const network = parley.network.value;
   const [text, setText] = useState('');
   const [pasted, setPasted] = useState<Address>();
   const [shown, end] = usePaging(useMemo(() => filterPeople(contacts, text), [contacts, text]));
+  const colleagues = useColleagues(text);
+  const all = [...shown, ...colleagues.people];
   const { problem, start } = useStartChat();
   const press = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && !event.isComposing && text && shown.length === 1) start(shown[0]!.address);
+    if (event.key === 'Enter' && !event.isComposing && text && !colleagues.searching && all.length === 1)
+      start(all[0]!.address);
   };
+  const row = (person: Person): JSX.Element => (
+    <Row
+      key={person.address}
+      picture={<FlagOf address={person.address} size={36} />}
+      label={<Name person={person} marks />}
+      onClick={() => start(person.address)}
+    />
+  );
   return (
     <Page title={t('newChat')}>
-      {contacts.length > 0 && (
-        <SearchField label={t('contacts.search')} value={text} onInput={setText} onKeyDown={press} />
+      {(network || contacts.length > 0) && (
+        <SearchField
+          label={t(network ? 'network.search' : 'contacts.search')}
+          value={text}
+          onInput={setText}
+          onKeyDown={press}
+        />
       )}
       {!text && (
         <>
@@ -40,7 +59,7 @@ export function NewChat(): JSX.Element {
               arrow
               onClick={() => go({ at: 'create', kind: 'channel' })}
             />
-            <Row icon="link" label={t('invite')} arrow onClick={showInviteSheet} />
+            <Row icon="link" label={t(network ? 'invite.friend' : 'invite')} arrow onClick={showInviteSheet} />
           </Card>
           <PasteLink address={pasted} onChange={setPasted} />
         </>
@@ -48,19 +67,20 @@ export function NewChat(): JSX.Element {
       <ErrorMessage of={problem} />
       {shown.length > 0 && (
         <Card label={t('contacts')}>
-          {shown.map(person => (
-            <Row
-              key={person.address}
-              picture={<FlagOf address={person.address} size={36} />}
-              label={<Name person={person} marks />}
-              onClick={() => start(person.address)}
-            />
-          ))}
+          {shown.map(row)}
           {end}
         </Card>
       )}
+      {network && !end && (
+        <div>
+          {colleagues.people.length > 0 && (
+            <Card label={t('network.others', { network: network.name })}>{colleagues.people.map(row)}</Card>
+          )}
+          {colleagues.end}
+        </div>
+      )}
       <p class="no-match quiet centered" role="status">
-        {text && shown.length === 0 && t('search.nothing', { text })}
+        {text && all.length === 0 && !colleagues.searching && t('search.nothing', { text })}
       </p>
     </Page>
   );

@@ -40,7 +40,7 @@ export function PasteLink({ address, onChange }: Props): JSX.Element {
   useEffect(() => void card.current?.scrollIntoView({ block: 'nearest' }), [address]);
   return (
     <div>
-      <LinkField onInput={onChange} onEnter={() => address && start(address)} />
+      <LinkField joins onInput={onChange} onEnter={() => address && start(address)} />
       <div aria-live="polite">
         {address && (
           <div ref={card} class="pasted-person card stack">

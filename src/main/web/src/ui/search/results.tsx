@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Conversation, Found, Message, Person } from '../../model';
 import { FlagOf } from '../components/flag';
 import { ChatList } from '../list/chat-list';
+import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { focusHit } from '../shared/focus';
@@ -15,7 +16,7 @@ import { Outcome } from './outcome';
 /** A section shows no more, so that the sections below it can be reached. Typing on narrows it. */
 const MAX_ROWS = 20;
 
-/** What a search found on this device: chats, people without a chat, and messages. */
+/** What a search found on this device: chats, people without a chat, and messages. Colleagues come from the server. */
 export function Results({ found }: { found: Found }): JSX.Element {
   const parley = useParley();
   // The results are a snapshot, but the menu of a row changes or deletes its chat.
@@ -23,21 +24,28 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id }) => ids.has(id)),
   );
+  const colleagues = useColleagues(found.text);
+  const peers = new Set(chats.map(({ peer }) => peer?.address));
+  const people = [...found.people, ...colleagues.people.filter(({ address }) => !peers.has(address))];
   const hits = [...found.messages].sort((a, b) => b.message.time - a.message.time);
   return (
     <div class="search-results">
       {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
       <ChatList chats={chats.slice(0, MAX_ROWS)} />
       <Rest count={chats.length - MAX_ROWS} />
-      {found.people.length > 0 && <People people={found.people.slice(0, MAX_ROWS)} />}
-      <Rest count={found.people.length - MAX_ROWS} />
+      {people.length > 0 && <People people={people.slice(0, MAX_ROWS)} />}
+      {colleagues.end ? (
+        <small class="card-hint">{t('search.keepTyping')}</small>
+      ) : (
+        <Rest count={people.length - MAX_ROWS} />
+      )}
       {hits.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
       <ul>
         {hits.map(({ chat, message }) => (
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>
-      <Outcome found={found} />
+      <Outcome found={{ ...found, people, searching: found.searching || colleagues.searching }} />
     </div>
   );
 }

@@ -7,7 +7,8 @@ import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
-import { InviteSheet } from '../new-chat/invite-sheet';
+import { showInviteSheet } from '../links/show-sheets';
+import { NetworkCard } from '../network/settings-card';
 import { InstallRow } from '../notifications/install-row';
 import { NotificationRows } from '../notifications/settings-rows';
 import { useParley } from '../shared/context';
@@ -42,6 +43,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('settings')}>
       <Profile me={me} />
+      <NetworkCard />
       <Card>
         <NotificationRows />
         <SettingSwitch icon="checks" setting="tellReads" />
@@ -91,8 +93,8 @@ function Profile({ me }: { me: Me }): JSX.Element {
       </button>
       <IconButton
         icon="qr"
-        label={t('settings.invite')}
-        onClick={() => present(close => <InviteSheet onClose={close} />)}
+        label={t(parley.network.value ? 'invite.friend' : 'settings.invite')}
+        onClick={showInviteSheet}
       />
     </div>
   );

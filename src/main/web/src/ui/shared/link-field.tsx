@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address } from '../../model';
 import { Field } from '../components/field';
+import { openLinkIn } from '../links/opened-link';
 import { useParley } from './context';
 import { t } from './texts';
 
@@ -9,15 +10,21 @@ interface Props {
   /** Gets the person whose link was pasted, or undefined for any other text. */
   onInput: (address: Address | undefined) => void;
   onEnter?: () => void;
+  /** A link to a group or a network is opened, instead of being refused. */
+  joins?: boolean;
   /** People whose links are refused, because they are members already. */
   members?: ReadonlySet<Address>;
 }
 
 /** The field for somebody's invite link. A link does not stay in it: the caller shows the person instead. */
-export function LinkField({ onInput, onEnter, members }: Props): JSX.Element {
+export function LinkField({ onInput, onEnter, joins, members }: Props): JSX.Element {
   const parley = useParley();
   const [{ text, error }, setState] = useState<{ text: string; error?: 'invalid' | 'own' | 'member' }>({ text: '' });
   const read = (typed: string): void => {
+    if (joins && openLinkIn(parley, typed)) {
+      setState({ text: '' });
+      return onInput(undefined);
+    }
     const address = parley.people.readInvitation(typed);
     if (!address) {
       setState({ text: typed, error: typed.trim() ? 'invalid' : undefined });

@@ -6,6 +6,7 @@ import { FlagOf } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Card, Row } from '../components/row';
 import { CheckRow } from '../components/switch';
+import { useColleagues } from '../network/use-colleagues';
 import { useParley } from './context';
 import { filterPeople } from './filter-people';
 import { LinkField } from './link-field';
@@ -20,10 +21,11 @@ interface Props {
   without?: readonly Address[];
 }
 
-/** Selects people from the user's contacts, or by their invite links. */
+/** Selects people from the user's contacts, and from the private network or else by their invite links. */
 export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element {
   const parley = useParley();
   const contacts = parley.contacts.value;
+  const inNetwork = parley.network.value !== undefined;
   const picker = useRef<HTMLDivElement>(null);
   const [text, setText] = useState('');
   const [pasted, setPasted] = useState<readonly Person[]>([]);
@@ -33,8 +35,16 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
     [pasted, contacts, members],
   );
   const matches = useMemo(() => filterPeople([...byAddress.values()], text), [byAddress, text]);
-  const [shown, end] = usePaging(matches);
-  const [showsLinkField, setShowsLinkField] = useState(byAddress.size === 0);
+  const [firstMatches, matchesEnd] = usePaging(matches);
+  const colleagues = useColleagues(text);
+  const shown = matchesEnd
+    ? firstMatches
+    : [...matches, ...colleagues.people.filter(({ address }) => !members.has(address))];
+  /** A chosen colleague keeps the name when the search moves on. */
+  const seen = useRef(new Map<Address, Person>()).current;
+  for (const person of colleagues.people) seen.set(person.address, person);
+  const [showsLinkField, setShowsLinkField] = useState(!inNetwork && byAddress.size === 0);
+  const offersLink = !inNetwork && !showsLinkField;
 
   const choose = (address: Address, isChosen: boolean): void => {
     const others = chosen.filter(other => other !== address);
@@ -55,9 +65,9 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
 
   return (
     <div ref={picker} class="people-picker stack" role="group" aria-label={t('picker')} tabIndex={-1}>
-      {byAddress.size > 0 && (
+      {(inNetwork || byAddress.size > 0) && (
         <SearchField
-          label={t('contacts.search')}
+          label={t(inNetwork ? 'network.search' : 'contacts.search')}
           value={text}
           onInput={setText}
           // Enter would submit a form around the picker.
@@ -66,14 +76,14 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
       )}
       {chosen.length > 0 && (
         <Chips
-          people={chosen.map(address => byAddress.get(address) ?? { address, name: '' })}
+          people={chosen.map(address => byAddress.get(address) ?? seen.get(address) ?? { address, name: '' })}
           onRemove={address => choose(address, false)}
         />
       )}
       {showsLinkField && <LinkField members={members} onInput={addPasted} />}
-      {(shown.length > 0 || !showsLinkField) && (
+      {(shown.length > 0 || offersLink || colleagues.end) && (
         <Card>
-          {!showsLinkField && <Row icon="link" label={t('picker.byLink')} onClick={openLinkField} />}
+          {offersLink && <Row icon="link" label={t('picker.byLink')} onClick={openLinkField} />}
           {shown.map(person => (
             <CheckRow
               key={person.address}
@@ -83,11 +93,11 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
               onChange={isChosen => choose(person.address, isChosen)}
             />
           ))}
-          {end}
+          {matchesEnd ?? colleagues.end}
         </Card>
       )}
       <p class="no-match quiet centered" role="status">
-        {text && shown.length === 0 && t('search.nothing', { text })}
+        {text && shown.length === 0 && !colleagues.searching && t('search.nothing', { text })}
       </p>
     </div>
   );

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { Address, ChatId } from '../../model';
+import type { Address, ChatId, MessageId } from '../../model';
 
 /**
  * The current route. It is kept in `history.state` and not in the URL, which would record who talks with whom. Only the
@@ -13,7 +13,8 @@ export type Route =
   | { readonly at: 'create'; readonly kind: 'group' | 'channel' }
   | { readonly at: 'invited'; readonly by: Address }
   | { readonly at: 'settings'; readonly page?: SettingsPage }
-  | { readonly at: 'operator' }
+  /** The page of admins and operators. `purge` is a reported message, which the page offers to remove. */
+  | { readonly at: 'operator'; readonly purge?: MessageId }
   /** The link that another device of the user shows. */
   | { readonly at: 'joining'; readonly link: string };
 

@@ -7,10 +7,10 @@ const STEP = 20;
 export function usePaging<T>(items: readonly T[]): [shown: readonly T[], end: JSX.Element | null] {
   const [limit, setLimit] = useState(STEP);
   if (items.length <= limit) return [items, null];
-  return [items.slice(0, limit), <End key={limit} onReached={() => setLimit(limit + STEP)} />];
+  return [items.slice(0, limit), <PagingEnd key={limit} onReached={() => setLimit(limit + STEP)} />];
 }
 
-function End({ onReached }: { onReached: () => void }): JSX.Element {
+export function PagingEnd({ onReached }: { onReached: () => void }): JSX.Element {
   const end = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const observer = new IntersectionObserver(entries => entries.at(-1)!.isIntersecting && onReached());

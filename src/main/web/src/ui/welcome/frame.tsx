@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { IconButton } from '../components/button';
 import { Logo } from '../components/flag';
 import { Icon, type IconName } from '../components/icon';
+import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Bunting } from './bunting';
 
@@ -26,6 +27,8 @@ interface Props {
   icon?: IconName;
   /** A flag of 80 pixels, in place of the icon. */
   picture?: ComponentChildren;
+  /** A line above the title. */
+  lead?: ComponentChildren;
   title: ComponentChildren;
   text?: ComponentChildren;
   onBack?: () => void;
@@ -34,7 +37,7 @@ interface Props {
   children?: ComponentChildren;
 }
 
-export function Step({ icon, picture, title, text, onBack, footer, children }: Props): JSX.Element {
+export function Step({ icon, picture, lead, title, text, onBack, footer, children }: Props): JSX.Element {
   const step = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const find = (selector: string) => step.current!.querySelector<HTMLElement>(selector);
@@ -45,11 +48,24 @@ export function Step({ icon, picture, title, text, onBack, footer, children }: P
       {onBack && <IconButton icon="back" label={t('back')} onClick={onBack} />}
       <div class="welcome-picture">{icon ? <Icon name={icon} /> : picture}</div>
       <div class="welcome-heading stack centered">
-        <h1 tabIndex={-1}>{title}</h1>
+        {lead}
+        <h1 tabIndex={-1} dir="auto">
+          {title}
+        </h1>
         {text && <p class="quiet">{text}</p>}
       </div>
       {children}
       {footer && <div class="welcome-footer stack centered">{footer}</div>}
     </div>
+  );
+}
+
+/** Over plain HTTP, others could change the page, so it promises nothing. */
+export function Encrypted(): JSX.Element | null {
+  if (useParley().connection.value.origin === 'exposed') return null;
+  return (
+    <small>
+      <Icon name="lock" inline /> {t('welcome.encrypted')}
+    </small>
   );
 }

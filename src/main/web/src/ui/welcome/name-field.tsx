@@ -1,6 +1,15 @@
 import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { Field } from '../components/field';
 import { t } from '../shared/texts';
+
+/** The name of a new account. While the user types it, the rest of the page is loaded. */
+export function useNewName(): [string, (name: string) => void] {
+  const [name, setName] = useState('');
+  // A failure is shown when the script is needed.
+  useEffect(() => void (name && import('../main-layout').catch(() => undefined)), [name === '']);
+  return [name, setName];
+}
 
 export function NameField(props: { value: string; onInput: (name: string) => void }): JSX.Element {
   return (

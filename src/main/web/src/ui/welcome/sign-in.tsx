@@ -5,6 +5,7 @@ import { Form } from '../components/form';
 import { useLayer } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Strip } from '../components/strip';
+import { openedLink } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Step } from './frame';
@@ -31,6 +32,8 @@ export function SignIn({ onBack }: { onBack: () => void }): JSX.Element {
   const exposed = parley.connection.value.origin === 'exposed';
   return (
     <Step picture={<Logo size={80} />} title={t('signIn.title')} text={!exposed && t('signIn.text')} onBack={onBack}>
+      {/* A link may lead to a stranger's server, whose page would get the account. */}
+      {!exposed && openedLink(parley) && <Strip>{t('signIn.trust', { host: location.host })}</Strip>}
       {exposed ? (
         <Strip>{t('problem.exposed')}</Strip>
       ) : (

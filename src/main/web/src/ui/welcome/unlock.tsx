@@ -5,6 +5,7 @@ import { Confirm } from '../components/confirm';
 import { present } from '../components/modal';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
+import { openedLink } from '../links/opened-link';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { Step } from './frame';
@@ -28,7 +29,7 @@ export function Unlock(): JSX.Element {
     <Step
       icon="lock"
       title={t('unlock.title')}
-      text={t('unlock.text')}
+      text={t(openedLink(parley) ? 'unlock.link' : 'unlock.text')}
       footer={<Button onClick={offerLogOut}>{t('unlock.forgot')}</Button>}
     >
       <Form action={t('unlock.go')} onSubmit={() => parley.account.unlock(passphrase)}>

@@ -1,12 +1,13 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { pageBase } from '../../base-url';
 import type { Address } from '../../model';
 import { Button } from '../components/button';
 import { FlagOf, FlagRow, Logo } from '../components/flag';
 import { Form } from '../components/form';
-import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
+import { openedLink } from '../links/opened-link';
+import { PasteField } from '../links/paste-field';
 import { isHomeScreenApp } from '../notifications/install';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
@@ -15,24 +16,30 @@ import { Name } from '../shared/person';
 import { replace, route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { usePerson } from '../shared/use-person';
-import { Step } from './frame';
-import { NameField } from './name-field';
+import { Encrypted, Step } from './frame';
+import { Join } from './join';
+import { NameField, useNewName } from './name-field';
 
 const SignIn = lazy(async () => (await import('./sign-in')).SignIn);
 const FromDevice = lazy(async () => (await import('./from-device')).FromDevice);
 
-/** The first screen: a name is enough. */
+/** The first screen: a name is enough, or in a private network a name and a link. */
 export function Welcome(): JSX.Element {
+  const parley = useParley();
   const at = route.value;
+  const link = openedLink(parley);
+  const isPrivate = parley.access.value === 'private';
   const [signingIn, setSigningIn] = useState(false);
-  if (at.at === 'invited') return <Invitation by={at.by} />;
+  if (at.at === 'invited' && !isPrivate && !link) return <Invitation by={at.by} />;
   if (at.at === 'joining') return <FromDevice link={at.link} onBack={() => replace({ at: 'list' })} />;
   if (signingIn) return <SignIn onBack={() => setSigningIn(false)} />;
+  if (link) return <Join key={link.code} link={link} onSignIn={() => setSigningIn(true)} />;
   return (
     <Step
+      key={isPrivate}
       picture={<Logo size={80} />}
-      title={t('welcome.title')}
-      text={at.at === 'operator' && t('welcome.operator')}
+      title={t(isPrivate ? 'private.title' : 'welcome.title')}
+      text={isPrivate ? t('private.text') : at.at === 'operator' && t('welcome.operator')}
       footer={
         <>
           <Button onClick={() => setSigningIn(true)}>{t('welcome.signIn')}</Button>
@@ -52,7 +59,7 @@ export function Welcome(): JSX.Element {
           {t('welcome.fromSafari')}
         </Strip>
       )}
-      <NewAccount />
+      {isPrivate ? <PasteField /> : <NewAccount />}
     </Step>
   );
 }
@@ -90,9 +97,7 @@ function Invitation({ by }: { by: Address }): JSX.Element {
 
 function NewAccount(): JSX.Element {
   const parley = useParley();
-  const [name, setName] = useState('');
-  // Loads the rest of the page while the user types. A failure is shown when the script is needed.
-  useEffect(() => void (name && import('../main-layout').catch(() => undefined)), [name === '']);
+  const [name, setName] = useNewName();
   const start = async (): Promise<void> => {
     await parley.account.start(name.trim());
     const at = route.peek();
@@ -107,15 +112,5 @@ function NewAccount(): JSX.Element {
       </Form>
       <p class="welcome-note quiet centered">{t('welcome.text')}</p>
     </>
-  );
-}
-
-/** Over plain HTTP, others could change the page, so it promises nothing. */
-function Encrypted(): JSX.Element | null {
-  if (useParley().connection.value.origin === 'exposed') return null;
-  return (
-    <small>
-      <Icon name="lock" inline /> {t('welcome.encrypted')}
-    </small>
   );
 }

@@ -1,0 +1,107 @@
+/** The sheets that invite people: to a group, to the user, and to a private network. */
+import type { JSX } from 'preact';
+import type { Conversation } from '../../model';
+import type { Network } from '../../network';
+import { Button } from '../components/button';
+import { QrCode } from '../components/qr-code';
+import { Sheet } from '../components/sheet';
+import { mayInvite } from '../network/membership';
+import { useParley } from '../shared/context';
+import { t } from '../shared/texts';
+import { LinkSheet } from './link-sheet';
+import { PasteField } from './paste-field';
+import { opensElsewhere, ShareButtons } from './share-link';
+
+interface Props {
+  onClose: () => void;
+}
+
+const DAYS = [1, 7, 30];
+/** A node signs no longer links for the members of its network. */
+const MEMBERS_DAYS = [1, 7];
+const USES = [1, 25, 100];
+
+export function GroupInviteSheet({
+  conversation: { id, title },
+  onClose,
+}: Props & { conversation: Conversation }): JSX.Element {
+  const parley = useParley();
+  const network = parley.network.value;
+  return (
+    <LinkSheet
+      title={t('link.title', { title })}
+      text={!network || mayInvite(network) ? t('link.anyone') : t('link.membersOnly', { network: network.name })}
+      source={{ chat: id, create: options => parley.links.forGroup(id, options) }}
+      days={network?.role === 'member' ? MEMBERS_DAYS : DAYS}
+      isAdmin
+      onClose={onClose}
+    />
+  );
+}
+
+export function NetworkInviteSheet({ network, onClose }: Props & { network: Network }): JSX.Element {
+  const { links } = useParley();
+  return (
+    <LinkSheet
+      title={t('link.title', { title: network.name })}
+      text={t('link.anyone')}
+      source={{
+        includes: link => link.leadsTo === 'people' && link.url !== undefined,
+        create: options => links.forNetwork({ uses: 25, ...options }),
+      }}
+      days={DAYS}
+      uses={USES}
+      isAdmin
+      onClose={onClose}
+    />
+  );
+}
+
+/** The user's own invite link. In a private network, each friend needs a new one. */
+export function InviteSheet({ onClose }: Props): JSX.Element {
+  const parley = useParley();
+  const network = parley.network.value;
+  const me = parley.me.value!;
+  if (!network) {
+    return (
+      <Sheet title={t('invite')} text={t('invite.text')} onClose={onClose}>
+        {opensElsewhere(me.invitation) ? (
+          <QrCode text={me.invitation} label={t('invite.qr')} />
+        ) : (
+          <small class="centered">{t('invite.local')}</small>
+        )}
+        <ShareButtons text={me.invitation} />
+      </Sheet>
+    );
+  }
+  if (!mayInvite(network)) {
+    return (
+      <Sheet title={t('invite.friend')} text={t('invite.adminsOnly', { network: network.name })} onClose={onClose}>
+        <Button look="soft" onClick={onClose}>
+          {t('history.ok')}
+        </Button>
+      </Sheet>
+    );
+  }
+  return (
+    <LinkSheet
+      title={t('invite.friend')}
+      text={t('invite.friend.text', { network: network.name })}
+      source={{
+        includes: link => link.leadsTo === 'people' && link.uses === 1 && link.maker?.address === me.address,
+        create: () => parley.links.forPerson(),
+      }}
+      isAdmin={network.role === 'admin'}
+      onClose={onClose}
+    />
+  );
+}
+
+/** For an account that is outside the private network. */
+export function PasteSheet({ onClose }: Props): JSX.Element {
+  return (
+    <Sheet title={t('private.title')} text={t('private.text')} onClose={onClose}>
+      <PasteField onOpened={onClose} />
+    </Sheet>
+  );
+}

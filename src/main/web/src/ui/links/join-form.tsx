@@ -1,0 +1,74 @@
+import { effect } from '@preact/signals';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Parley } from '../../model';
+import type { LinkPreview } from '../../network';
+import { Field } from '../components/field';
+import { Form } from '../components/form';
+import { Strip } from '../components/strip';
+import { showToast } from '../components/toast';
+import { useParley } from '../shared/context';
+import { startOver } from '../shared/route';
+import { t } from '../shared/texts';
+import { NameField, useNewName } from '../welcome/name-field';
+import { closeLink, isCreatingAccount, type OpenedLink } from './opened-link';
+
+export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
+
+/** The button that joins, below the fields that a newcomer or a network's first admin fills in. */
+export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPreview }): JSX.Element {
+  const parley = useParley();
+  const isNewcomer = parley.phase.value === 'welcome';
+  const isFirst = isForFirstAdmin(preview);
+  const [name, setName] = useNewName();
+  const [networkName, setNetworkName] = useState('');
+  const join = async (): Promise<void> => {
+    isCreatingAccount.value = isNewcomer;
+    try {
+      const chat = await parley.joining.join(link.code, isNewcomer ? name.trim() : undefined);
+      closeLink(parley);
+      startOver(chat ? { at: 'chat', chat } : { at: 'list' });
+      if (isFirst) nameNetwork(parley, networkName.trim());
+      else if (!chat && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
+    } finally {
+      isCreatingAccount.value = false;
+    }
+  };
+  return (
+    <Form action={actionOf(preview)} onSubmit={join}>
+      {isNewcomer && <NameField value={name} onInput={setName} />}
+      {isFirst && (
+        <Field
+          label={t('join.first.name')}
+          required
+          maxLength={64}
+          value={networkName}
+          onInput={typed => setNetworkName(typed.trimStart())}
+        />
+      )}
+      {isNewcomer && parley.connection.value.origin === 'exposed' && <Strip>{t('welcome.exposed')}</Strip>}
+    </Form>
+  );
+}
+
+/** A longer title would make the button several lines high. */
+const SHORT_TITLE = 24;
+
+function actionOf(preview: LinkPreview): string {
+  const { leadsTo, title, joined } = preview;
+  if (isForFirstAdmin(preview)) return t('join.first.go');
+  if (leadsTo === 'person') return t('paste.start');
+  if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
+  return title && title.length <= SHORT_TITLE ? t('join.go', { title }) : t('join.goShort');
+}
+
+/** The server makes the first user an admin a moment after the join. Only then can the user rename the network. */
+function nameNetwork(parley: Parley, name: string): void {
+  effect(function (this: { dispose(): void }) {
+    if (parley.network.value?.role !== 'admin') return;
+    this.dispose();
+    void Promise.resolve()
+      .then(async () => (await parley.admin()).rename(name))
+      .catch(() => showToast(t('join.first.failed')));
+  });
+}

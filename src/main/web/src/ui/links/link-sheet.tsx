@@ -1,0 +1,124 @@
+import type { JSX } from 'preact';
+import type { Link } from '../../network';
+import { Button } from '../components/button';
+import { present } from '../components/modal';
+import { QrCode } from '../components/qr-code';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { Choice } from '../components/switch';
+import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
+import { nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+import { describeState } from './describe';
+import { opensElsewhere, ShareButtons } from './share-link';
+import { TurnOff, whoJoined } from './turn-off';
+import { daysOf, type LinkSource, useLink } from './use-link';
+
+interface Props {
+  title: string;
+  text: string;
+  source: LinkSource;
+  /** The terms that the user can choose from. */
+  days?: readonly number[];
+  uses?: readonly number[];
+  isAdmin: boolean;
+  onClose: () => void;
+}
+
+/** One of the user's invite links to share, and below it the other links of its kind. */
+export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }: Props): JSX.Element {
+  const { link, others, busy, problem, create, change, markShared, drop } = useLink(source);
+  const turnOff = (chosen: Link): void =>
+    present(close => (
+      <TurnOff
+        link={chosen}
+        isAdmin={isAdmin}
+        onDone={() => (chosen === link ? onClose() : drop(chosen))}
+        onClose={close}
+      />
+    ));
+  return (
+    <Sheet title={title} text={text} onClose={onClose}>
+      {link ? (
+        <>
+          {opensElsewhere(link.url) ? (
+            <QrCode text={link.url} label={t('invite.qr')} />
+          ) : (
+            <small class="centered">{t('invite.local')}</small>
+          )}
+          <small class="centered link-summary" role="status">
+            {link.used > 0 && `${t('link.joined', { count: link.used })} · `}
+            {link.uses === 1 && `${t('link.once')} · `}
+            {describeState(link)}
+          </small>
+          <ShareButtons text={link.url} disabled={busy} onShared={markShared} />
+        </>
+      ) : (
+        busy && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
+      )}
+      <ErrorMessage of={problem} />
+      {!link && !busy && (
+        <Button look="main" icon="link" onClick={() => create()}>
+          {t('link.create')}
+        </Button>
+      )}
+      {link && (days || link.uses === 1) && (
+        <Card hint={days && others.length > 0 && t('link.hint')}>
+          {days && (
+            <Row label={t('link.days')}>
+              <Choice
+                label={t('link.days')}
+                options={days.map(count => [count, count === 7 ? t('link.week') : t('link.dayCount', { count })])}
+                value={daysOf(link)}
+                onChange={days => change({ days })}
+              />
+            </Row>
+          )}
+          {uses && (
+            <Row label={t('link.uses')}>
+              <Choice
+                label={t('link.uses')}
+                options={uses.map(count => [count, String(count)])}
+                value={link.uses}
+                onChange={uses => change({ uses })}
+              />
+            </Row>
+          )}
+          {link.used > 0 && <Row label={t('link.who')} detail={whoJoined(link)} />}
+          {link.uses === 1 && (
+            <Row icon="add" label={t('link.another')} onClick={() => create({ days: daysOf(link), uses: 1 })} />
+          )}
+        </Card>
+      )}
+      {link && (
+        <Button look="destructive" onClick={() => turnOff(link)}>
+          {t('link.off')}
+        </Button>
+      )}
+      {others.length > 0 && (
+        <Card label={t('link.others')}>
+          {others.map(other => (
+            <OtherLink key={other.id} link={other} onTurnOff={() => turnOff(other)} />
+          ))}
+        </Card>
+      )}
+    </Sheet>
+  );
+}
+
+function OtherLink({ link, onTurnOff }: { link: Link; onTurnOff: () => void }): JSX.Element {
+  const { maker, used } = link;
+  const isOwn = maker?.address === useParley().me.value?.address;
+  return (
+    <Row
+      label={isOwn ? t('link.own') : maker ? t('link.by', { name: nameOf(maker) }) : t('invited')}
+      detail={[describeState(link), used > 0 && t('link.joinedNames', { names: whoJoined(link) || used })]
+        .filter(Boolean)
+        .join(' · ')}
+      onClick={onTurnOff}
+    >
+      <b class="alarm">{t('link.off.go')}</b>
+    </Row>
+  );
+}

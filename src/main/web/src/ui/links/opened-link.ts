@@ -1,0 +1,38 @@
+/** The invite link that the user is looking at: the one that opened the page, or one that was pasted or tapped. */
+import { signal } from '@preact/signals';
+import { pageBase } from '../../base-url';
+import type { Parley } from '../../model';
+
+export interface OpenedLink {
+  readonly code: string;
+  readonly url: URL;
+}
+
+const chosen = signal<OpenedLink | undefined>(undefined);
+
+/** Set while a newcomer joins. The account opens before the link is done with, which must not show the link again. */
+export const isCreatingAccount = signal(false);
+
+const linkHere = (code: string): OpenedLink => ({ code, url: new URL(`#join=${code}`, pageBase()) });
+
+export function openedLink({ joining }: Parley): OpenedLink | undefined {
+  const code = joining.pending.value;
+  return chosen.value ?? (code === undefined ? undefined : linkHere(code));
+}
+
+/** Shows where the link in `text` leads. Returns false if there is no such link. */
+export function openLinkIn({ joining }: Parley, text: string): boolean {
+  const code = joining.readCode(text);
+  if (code === undefined) return false;
+  const written = /https?:\/\/\S+/i.exec(text)?.[0] ?? '';
+  chosen.value = URL.canParse(written) ? { code, url: new URL(written) } : linkHere(code);
+  return true;
+}
+
+export function closeLink({ joining }: Parley): void {
+  chosen.value = undefined;
+  joining.dismiss();
+}
+
+/** Whether the link names another server. It works here too if both are in the same network. */
+export const isElsewhere = ({ url }: OpenedLink): boolean => new URL('.', url).href !== pageBase().href;

@@ -1,0 +1,111 @@
+/** What the user sees of an invite link before joining. The first screen and the sheet show the same. */
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Problem } from '../../model';
+import type { LinkPreview } from '../../network';
+import { FlagOf, FlagRow, Logo } from '../components/flag';
+import { Icon, type IconName } from '../components/icon';
+import { useParley } from '../shared/context';
+import { describeProblem, describeRemedy } from '../shared/descriptions';
+import { Name, nameOf } from '../shared/person';
+import { ELEMENT, richText, t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
+import { JoinForm, isForFirstAdmin } from './join-form';
+import { NodeCommand } from './node-command';
+import { isElsewhere, type OpenedLink } from './opened-link';
+
+const RETRY_MS = 5_000;
+
+export interface LinkView {
+  /** Changes when the view does, so that its heading or its field takes the focus. */
+  readonly kind: 'loading' | 'waiting' | 'refused' | 'ready';
+  readonly picture: JSX.Element;
+  /** The line above the title. */
+  readonly lead?: JSX.Element;
+  readonly title: string;
+  readonly text?: ComponentChildren;
+  readonly body?: JSX.Element;
+  readonly preview?: LinkPreview;
+}
+
+const isFinal = ({ code }: Problem): boolean => code === 'link_invalid' || code === 'link_ended';
+
+/** Asks the server about a link, until it answers. `size` is that of the picture. */
+export function useLinkView(link: OpenedLink, size: number): LinkView {
+  const { joining } = useParley();
+  const { value: preview, problem, reload } = useLoad(() => joining.look(link.code), []);
+  useEffect(() => {
+    if (!problem || isFinal(problem)) return undefined;
+    const timer = setTimeout(reload, RETRY_MS);
+    addEventListener('online', reload);
+    return () => {
+      clearTimeout(timer);
+      removeEventListener('online', reload);
+    };
+  }, [problem]);
+  if (preview) return { kind: 'ready', preview, ...describeLink(link, preview, size) };
+  if (!problem) return { kind: 'loading', picture: <Logo size={size} />, title: t('join.loading') };
+  if (isFinal(problem)) return { kind: 'refused', picture: icon('link'), ...describeRefusal(link, problem) };
+  const isOffline = problem.code === 'offline';
+  return {
+    kind: 'waiting',
+    picture: icon(isOffline ? 'offline' : 'alert'),
+    title: t(isOffline ? 'join.offline' : 'join.failed'),
+    text: `${isOffline ? t('join.offline.text') : describeProblem(problem)} ${t('join.retrying')}`,
+  };
+}
+
+const icon = (name: IconName): JSX.Element => <Icon name={name} />;
+
+function describeRefusal(link: OpenedLink, problem: Problem): Pick<LinkView, 'title' | 'text' | 'body'> {
+  if (problem.code === 'link_ended') {
+    return { title: t(`linkEnd.${problem.reason}`).replace(/\.$/, ''), text: describeRemedy(problem) };
+  }
+  if (!isElsewhere(link)) return { title: t('join.invalid'), text: t('join.invalid.text') };
+  return {
+    title: t('join.elsewhere'),
+    text: t('join.elsewhere.text'),
+    body: (
+      <a class="button main" href={link.url.href} target="_blank" rel="noopener noreferrer">
+        {t('join.elsewhere.open', { host: link.url.host })}
+      </a>
+    ),
+  };
+}
+
+function describeLink(link: OpenedLink, preview: LinkPreview, size: number): Omit<LinkView, 'kind'> {
+  const { leadsTo, title, members, chat, inviter, joined } = preview;
+  const logo = <Logo size={size} />;
+  if (leadsTo === 'node') {
+    const body = <NodeCommand url={link.url.href} />;
+    return { picture: icon('disk'), title: t('join.server', { title }), text: t('join.server.text'), body };
+  }
+  const body = <JoinForm link={link} preview={preview} />;
+  if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
+  if (leadsTo === 'person' && inviter) {
+    return {
+      picture: <FlagOf address={inviter.address} size={size} />,
+      title: t('join.person', { name: nameOf(inviter) }),
+      text: <FlagRow address={inviter.address} />,
+      body,
+    };
+  }
+  const who = inviter && <Name person={inviter} />;
+  return {
+    picture:
+      chat && (leadsTo === 'group' || leadsTo === 'channel') ? (
+        <FlagOf address={chat} shape={leadsTo} size={size} />
+      ) : (
+        logo
+      ),
+    lead: (
+      <p class="join-lead quiet">
+        {inviter && <FlagOf address={inviter.address} size={20} />}
+        <span>{who ? richText(t('join.invites', { name: ELEMENT }), who) : t('join.invited')}</span>
+      </p>
+    ),
+    title,
+    text: joined ? t('join.member') : t('member.count', { count: members }),
+    body,
+  };
+}

@@ -1,0 +1,40 @@
+import type { JSX } from 'preact';
+import { Button } from '../components/button';
+import { copyText } from '../shared/clipboard';
+import { t } from '../shared/texts';
+
+export const copyLink = (text: string): void => void copyText(text, t('invite.copied'));
+
+/** Opens the system's dialog for sharing, if there is one. It rejects if the user cancels, which is no error. */
+export const shareLink =
+  'share' in navigator ? (text: string): void => void navigator.share({ text }).catch(() => undefined) : undefined;
+
+/** False for a link to this machine, and for a text that is no URL: it can be pasted into Parley, but not opened. */
+export const opensElsewhere = (text: string): boolean =>
+  /^https?:\/\/(?!(localhost|127\.[\d.]+|\[::1\])[:/])/.test(text);
+
+interface Props {
+  text: string;
+  disabled?: boolean;
+  onShared?: () => void;
+}
+
+/** The buttons that copy and share a link. */
+export function ShareButtons({ text, disabled, onShared }: Props): JSX.Element {
+  const press = (action: (text: string) => void) => (): void => {
+    action(text);
+    onShared?.();
+  };
+  return (
+    <div class="button-pair">
+      <Button look={shareLink ? 'soft' : 'main'} icon="copy" disabled={disabled} onClick={press(copyLink)}>
+        {t('invite.copyShort')}
+      </Button>
+      {shareLink && (
+        <Button look="main" icon="share" disabled={disabled} onClick={press(shareLink)}>
+          {t('invite.share')}
+        </Button>
+      )}
+    </div>
+  );
+}

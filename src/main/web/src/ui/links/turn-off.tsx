@@ -1,0 +1,58 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Link } from '../../network';
+import { Confirm } from '../components/confirm';
+import { Card } from '../components/row';
+import { CheckRow } from '../components/switch';
+import { showToast } from '../components/toast';
+import { useParley } from '../shared/context';
+import { names } from '../shared/descriptions';
+import { t } from '../shared/texts';
+import { useManyJoins } from './use-many-joins';
+
+/** So many of the people who came by a link are named. */
+const NAMED = 5;
+
+/** "Ada, Ken and 7 more". */
+export function whoJoined({ joined, used }: Link): string {
+  const named = joined.slice(0, NAMED);
+  return used > named.length && named.length > 0
+    ? t('link.more', { names: named.map(person => names([person])).join(', '), count: used - named.length })
+    : names(named);
+}
+
+interface Props {
+  link: Link;
+  /** The user may remove the people who came by the link. */
+  isAdmin: boolean;
+  onDone: () => void;
+  onClose: () => void;
+}
+
+/** Asks before a link is turned off, and offers to remove everybody who came by it. */
+export function TurnOff({ link, isAdmin, onDone, onClose }: Props): JSX.Element {
+  const { links } = useParley();
+  const [throwOut, setThrowOut] = useState(false);
+  const { confirmed, attempt } = useManyJoins();
+  const revoke = async (): Promise<void> => {
+    await attempt(links.revoke(link, { throwOut, confirmed }));
+    showToast(t('link.off.done'));
+    onDone();
+  };
+  return (
+    <Confirm
+      title={t('link.off.title')}
+      text={t('link.off.text')}
+      action={t(throwOut ? 'link.off.remove' : confirmed ? 'link.off.anyway' : 'link.off.go')}
+      danger
+      onConfirm={revoke}
+      onClose={onClose}
+    >
+      {isAdmin && link.used > 0 && (
+        <Card>
+          <CheckRow label={t('link.off.all')} detail={whoJoined(link)} checked={throwOut} onChange={setThrowOut} />
+        </Card>
+      )}
+    </Confirm>
+  );
+}

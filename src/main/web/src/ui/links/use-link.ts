@@ -1,0 +1,74 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ChatId } from '../../model';
+import type { Link, LinkOptions } from '../../network';
+import { type Action, useAction } from '../shared/action';
+import { useParley } from '../shared/context';
+import { DAY, isListed, isShareable } from './describe';
+
+/** A kind of link: those of one group, those to the user, or those to the network. */
+export interface LinkSource {
+  readonly chat?: ChatId;
+  /** Which of the group's or network's links belong to this kind. */
+  readonly includes?: (link: Link) => boolean;
+  readonly create: (options: LinkOptions) => Promise<Link>;
+}
+
+interface State extends Omit<Action, 'run'> {
+  /** The link to share. */
+  readonly link?: Link & { url: string };
+  readonly others: readonly Link[];
+  readonly create: (options?: LinkOptions) => void;
+  /** Shows a link with other terms, since those of a link cannot change. */
+  readonly change: (options: LinkOptions) => void;
+  readonly markShared: () => void;
+  readonly drop: (link: Link) => void;
+}
+
+export const daysOf = ({ created, expires }: Link): number => Math.round((expires - created) / DAY);
+
+/** The user's newest live link of a kind. If nobody has a link of that kind, it creates one. */
+export function useLink(source: LinkSource): State {
+  const { links } = useParley();
+  const { run, ...action } = useAction();
+  const [all, setAll] = useState<readonly Link[]>([]);
+  const [shownId, setShownId] = useState<string>();
+  /** A link that was created here, and has been neither copied nor shared. */
+  const unshared = useRef<Link>(undefined);
+  const link = all.filter(isShareable).find(({ id }) => id === shownId);
+  const drop = (dropped: Link): void => setAll(known => known.filter(({ id }) => id !== dropped.id));
+  const create = async (options: LinkOptions): Promise<void> => {
+    const created = (unshared.current = await source.create(options));
+    setAll(known => [created, ...known.filter(({ id }) => id !== created.id)]);
+    setShownId(created.id);
+  };
+  const load = async (): Promise<void> => {
+    const listed = (await links.list(source.chat)).filter(isListed).filter(source.includes ?? (() => true));
+    setAll(listed);
+    setShownId(listed.find(isShareable)?.id);
+    // Somebody who came to turn off another admin's link wants no new one.
+    if (!listed.some(one => isShareable(one) || (one.state === 'live' && source.chat))) await create({});
+  };
+  const change = async (options: LinkOptions): Promise<void> => {
+    const wanted = { days: daysOf(link!), uses: link!.uses, ...options };
+    const replaced = unshared.current?.id === link!.id ? link : undefined;
+    const existing = all.find(one => isShareable(one) && daysOf(one) === wanted.days && one.uses === wanted.uses);
+    if (existing) setShownId(existing.id);
+    else await create(wanted);
+    // If this fails, the link stays in the list, where it can be turned off.
+    if (replaced)
+      await links.revoke(replaced).then(
+        () => drop(replaced),
+        () => undefined,
+      );
+  };
+  useEffect(() => void run(load), []);
+  return {
+    ...action,
+    link,
+    others: all.filter(one => one !== link),
+    create: options => void run(() => create(options ?? {})),
+    change: options => void run(() => change(options)),
+    markShared: () => (unshared.current = undefined),
+    drop,
+  };
+}

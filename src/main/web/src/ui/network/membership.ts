@@ -1,0 +1,8 @@
+import type { Parley } from '../../model';
+import type { Network } from '../../network';
+
+/** Whether the user may bring new people into the network. */
+export const mayInvite = ({ role, settings }: Network): boolean => role === 'admin' || settings.membersInvite;
+
+/** Whether the server has a private network that this account is not, or no longer, in. */
+export const isOutside = ({ problems }: Parley): boolean => problems.value.some(({ code }) => code === 'not_invited');

@@ -1,0 +1,47 @@
+import type { JSX } from 'preact';
+import { useMemo, useState } from 'preact/hooks';
+import type { Person } from '../../model';
+import { useParley } from '../shared/context';
+import { useLoad } from '../shared/use-load';
+import { PagingEnd } from '../shared/use-paging';
+
+const STEP = 30;
+
+export interface Colleagues {
+  readonly people: readonly Person[];
+  /** To put after them. When it scrolls into view, more follow. */
+  readonly end: JSX.Element | null;
+  /** There is no answer for this text yet. */
+  readonly searching: boolean;
+}
+
+/** The people of the private network whose names contain `text`, without the user's contacts. None on other servers. */
+export function useColleagues(text: string): Colleagues {
+  const parley = useParley();
+  const size = parley.network.value?.people;
+  const contacts = parley.contacts.value;
+  const me = parley.me.value?.address;
+  const [paging, setPaging] = useState({ text, limit: STEP });
+  const limit = paging.text === text ? paging.limit : STEP;
+  const { value, problem } = useLoad(
+    async () => (size ? { text, ...(await parley.colleagues.find({ text: text.trim(), limit })) } : undefined),
+    [text, limit, size],
+  );
+  const known = useMemo(() => new Set(contacts.map(({ address }) => address)), [contacts]);
+  const isCurrent = value?.text === text;
+  const people = useMemo(
+    () =>
+      // Without a connection, the answer for an earlier text would stay.
+      (problem && !isCurrent ? [] : (value?.colleagues ?? []))
+        .map(({ person }) => person)
+        .filter(({ address, blocked }) => address !== me && !blocked && !known.has(address)),
+    [value, problem, known],
+  );
+  const loaded = value?.colleagues.length ?? 0;
+  const hasMore = isCurrent && loaded < value.total;
+  return {
+    people,
+    end: hasMore ? <PagingEnd key={loaded} onReached={() => setPaging({ text, limit: loaded + STEP })} /> : null,
+    searching: !!size && !isCurrent && !problem,
+  };
+}

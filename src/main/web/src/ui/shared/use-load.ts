@@ -1,0 +1,25 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { Problem } from '../../model';
+import { problemOf } from './action';
+
+export interface Loaded<T> {
+  /** The latest result. It stays while the next one loads, and after a failure. */
+  readonly value?: T;
+  readonly problem: Problem | null;
+  readonly reload: () => void;
+}
+
+/** Loads something, and again when one of `inputs` changes. An answer that comes too late is dropped. */
+export function useLoad<T>(load: () => Promise<T>, inputs: readonly unknown[]): Loaded<T> {
+  const [state, setState] = useState<Omit<Loaded<T>, 'reload'>>({ problem: null });
+  const [attempt, setAttempt] = useState(0);
+  useEffect(() => {
+    let wanted = true;
+    load().then(
+      value => wanted && setState({ value, problem: null }),
+      error => wanted && setState(({ value }) => ({ value, problem: problemOf(error) })),
+    );
+    return () => void (wanted = false);
+  }, [...inputs, attempt]);
+  return { ...state, reload: () => setAttempt(count => count + 1) };
+}

@@ -1,0 +1,217 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { groupLink, groupLinks, offline, privateServer, removed } from '../screens/links.mjs';
+import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
+import { calls, visit } from './visit.mjs';
+
+const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
+const sheet = (page, name) => page.getByRole('dialog', { name });
+const paste = (page, text) => page.getByRole('textbox', { name: 'Paste an invite link' }).last().fill(text);
+const linkTo = (page, code) => `${new URL(page.url()).origin}/#join=${code}`;
+
+test('a newcomer opens a group link, types a name, and is in the chat', () =>
+  visit('?welcome#join=group', {}, async page => {
+    await heading(page, 'Rowing club');
+    assert.equal(new URL(page.url()).hash, '');
+    assert.deepEqual(await calls(page), []);
+    await page.locator('input:focus').fill('Mara');
+    await page.keyboard.press('Enter');
+    await page.locator('.log').waitFor();
+    assert.deepEqual(await calls(page).then(all => all.slice(0, 2)), ['join group', 'start Mara']);
+    assert.equal(await page.getByRole('dialog').count(), 0);
+  }));
+
+test('the field and the button for joining stay above the keyboard of a small phone', () =>
+  visit('?welcome#join=group', { phone: true }, async page => {
+    await page.setViewportSize({ width: 360, height: 320 });
+    const { y, height } = await page.getByRole('button', { name: /^Join/ }).boundingBox();
+    assert.ok(y + height <= 320, `the button ends at ${y + height}`);
+  }));
+
+test('the first admin names the network', () =>
+  visit('?welcome#join=first', {}, async page => {
+    await page.getByLabel('Your name').fill('Ada');
+    await page.getByLabel('Name of your team or club').fill('Riverside');
+    await press('Create network')(page);
+    await page.waitForFunction(() => window.parley.network.value?.name === 'Riverside');
+    await page.evaluate(() => (window.parley.conversations.value = []));
+    await press('Invite people')(page);
+    await page.getByRole('img', { name: 'QR code' }).waitFor();
+    assert.deepEqual(await calls(page), ['join first', 'start Ada', 'renameNetwork Riverside', 'forNetwork 7 25']);
+  }));
+
+test('a private server asks for a link, and a link that does not work says why and whom to ask', () =>
+  visit('?welcome', {}, async page => {
+    await privateServer(page);
+    await heading(page, 'This is a private network');
+    assert.equal(await page.getByRole('button', { name: 'Continue' }).count(), 0);
+    for (const [code, title, text] of [
+      ['expired', 'This link has expired', /Ask .Ada Ferreira. for a new link/],
+      ['revoked', 'This link was turned off', 'Ask the sender'],
+      ['wrong', 'This link doesn’t work', 'copied all of it'],
+    ]) {
+      await paste(page, linkTo(page, code));
+      await heading(page, title);
+      await see(text)(page);
+      await press('Continue without this link')(page);
+    }
+    await paste(page, linkTo(page, 'full'));
+    await page.getByLabel('Your name').fill('Mara');
+    await page.keyboard.press('Enter');
+    await see('This group is full.')(page);
+  }));
+
+test('a link that was opened offline loads when the connection is back', () =>
+  visit('?welcome', {}, async page => {
+    await offline(page);
+    await heading(page, 'Can’t reach the server');
+    await page.evaluate(() => (window.parley.roster.offline = false));
+    await page.evaluate(() => dispatchEvent(new Event('online')));
+    await heading(page, 'Rowing club');
+  }));
+
+test('a link waits until its user has signed in or unlocked, and joins only after a press', async () => {
+  await visit('?welcome#join=group', {}, async page => {
+    await press('I already use Parley')(page);
+    await press('Enter recovery words')(page);
+    await page.getByRole('textbox', { name: 'Recovery words' }).fill('able '.repeat(48));
+    await press('Restore account')(page);
+    await sheet(page, 'Rowing club').waitFor();
+  });
+  await visit('?locked#join=group', {}, async page => {
+    await page.locator('input:focus').fill('right');
+    await page.keyboard.press('Enter');
+    await sheet(page, 'Rowing club').waitFor();
+    assert.deepEqual(await calls(page), ['start Mara']);
+    await press(/^Join/)(page);
+    await page.locator('.log').waitFor();
+  });
+});
+
+test('a link in a message opens in the page, and one for another server offers a new tab', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const links = [linkTo(page, 'group'), 'https://other.example/#join=unknown'];
+    await page.evaluate(
+      text => window.parley.arrive(window.people.ada, window.chatNamed('Ada'), text),
+      links.join(' '),
+    );
+    await page.getByRole('link', { name: links[0] }).click();
+    await sheet(page, 'Rowing club').getByRole('button', { name: 'Cancel' }).click();
+    await page.getByRole('link', { name: links[1] }).click();
+    assert.equal(await page.getByRole('link', { name: /^Open .other.example/ }).getAttribute('href'), links[1]);
+    assert.equal(page.context().pages().length, 1);
+  }));
+
+test('a hostile link for a node cannot add to the command', () =>
+  visit('', {}, async page => {
+    await goTo({ at: 'begin' })(page);
+    await paste(page, "https://club.example/';reboot;'/#join=node");
+    const command = await page.getByRole('dialog').locator('code').textContent();
+    assert.equal(command, "parley node --join 'https://club.example/%27;reboot;%27/#join=node'");
+  }));
+
+test('somebody who was removed reads on, cannot write, and can paste a new link', () =>
+  visit('', {}, async page => {
+    await removed(page);
+    await chat('Ada')(page);
+    await see('no longer in this network')(page);
+    await press('Paste an invite link')(page);
+    await paste(page, linkTo(page, 'network'));
+    await press(/^Join/)(page);
+    await see('You joined')(page);
+  }));
+
+test('a group’s link is reused, and another expiry replaces only a link that was not shared', () =>
+  visit('', {}, async page => {
+    await groupLink(page);
+    await see('9 people have joined with it')(page);
+    const choose = async (name, text) => {
+      await page.getByRole('radio', { name }).click();
+      await see(text)(page);
+      await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
+    };
+    await choose(/^1 day/, 'in 24 hours');
+    await choose(/^30 days/, 'in 30 days');
+    await press('Copy link')(page);
+    await choose('1 week', /with it · Expires .in 6 days/);
+    const changes = (await calls(page)).filter(call => !call.startsWith('file'));
+    assert.deepEqual(changes, ['forGroup 1 100', 'forGroup 30 100', 'revoke']);
+  }));
+
+test('an admin turns off another admin’s flooded link, and gets no link of their own', () =>
+  visit('', {}, async page => {
+    await groupLinks([{ used: 5000 }, { used: 300, state: 'used_up' }])(page);
+    await groupLink(page);
+    await press(/Used up/)(page);
+    await press(/^Turn off$/)(page);
+    await see('This keeps 300 people')(page);
+    await press('Turn off and keep them')(page);
+    await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
+    await press(/Link from/)(page);
+    await page.getByLabel('Also remove everyone').check();
+    await press('Turn off and remove')(page);
+    await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
+    const changes = (await calls(page)).filter(call => !call.startsWith('file'));
+    assert.deepEqual(changes, ['revoke confirmed', 'revoke throwOut']);
+  }));
+
+test('a member of a network gets no long links, and removing somebody offers to turn off the links', () =>
+  visit('', {}, async page => {
+    await inNetwork()(page);
+    await groupLink(page);
+    await page.getByRole('radio', { name: '1 week' }).waitFor();
+    assert.equal(await page.getByRole('radio').count(), 2);
+    await page.keyboard.press('Escape');
+    await page.locator('.details').getByRole('button', { name: 'Tom Becker' }).click();
+    await press(/^Remove$/)(page);
+    await page.getByLabel('Also turn off the invite link').check();
+    await sheet(page, /^Remove/)
+      .getByRole('button', { name: 'Remove' })
+      .click();
+    await page.waitForFunction(() => window.parley.calls.at(-1).startsWith('remove '));
+    assert.equal((await calls(page)).at(-2), 'revoke');
+  }));
+
+test('10 000 colleagues are paged, and found in New chat, in the search and in the picker', () =>
+  visit('', {}, async page => {
+    await inNetwork({ people: 10_000 })(page);
+    await page.getByRole('searchbox', { name: 'Search', exact: true }).fill('9001');
+    await page.getByRole('button', { name: 'Cem Novak 9001' }).waitFor();
+    await goTo({ at: 'begin' })(page);
+    await see('People in')(page);
+    const rows = page.locator('.page .with-picture');
+    const shown = await rows.count();
+    assert.ok(shown < 100, `${shown} rows`);
+    await rows.last().scrollIntoViewIfNeeded();
+    await rows.nth(shown).waitFor();
+    await press('New group')(page);
+    await page.getByLabel('Group name').waitFor();
+    await page.getByLabel('Search people').fill('9001');
+    await page.getByRole('checkbox', { name: 'Cem Novak 9001' }).check();
+    await page.getByLabel('Search people').fill('Ada');
+    await page.getByRole('button', { name: /Remove .Cem Novak 9001/ }).waitFor();
+  }));
+
+test('a reader reports a channel’s message, and an admin removes it or its chat from the server', () =>
+  visit('', {}, async page => {
+    const choose = async (item, button) => {
+      await page.locator('.log .message').last().locator('.bubble').click({ button: 'right' });
+      await page.getByRole('menuitem', { name: item }).click();
+      await page.getByRole('dialog').getByRole('button', { name: button }).click();
+      await page.getByRole('dialog').waitFor({ state: 'detached' });
+    };
+    await inNetwork()(page);
+    const title = await page.evaluate(
+      () => window.parley.conversations.value.find(one => one.kind === 'channel').title,
+    );
+    await chat(title)(page);
+    const id = await page.locator('.log .message').last().getAttribute('id');
+    await choose('Report', 'Report');
+    await inNetwork({ role: 'admin' })(page);
+    await choose('Remove from the server…', 'Remove from the server');
+    assert.deepEqual((await calls(page)).slice(-2), [`report ${id}`, `purge {"messages":["${id}"]}`]);
+    await details(title)(page);
+    await press('Remove from the server…')(page);
+    await see('nobody can ever write in it again')(page);
+  }));

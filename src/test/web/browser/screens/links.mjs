@@ -1,0 +1,67 @@
+import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
+
+export const privateServer = page => page.evaluate(() => (window.parley.access.value = 'private'));
+export const removed = page => page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited' }]));
+export const offline = page =>
+  page.evaluate(() => {
+    window.parley.roster.offline = true;
+    window.parley.joining.pending.value = 'group';
+  });
+export const groupLink = steps(details('Rowing club'), press('Invite with a link'), dialog);
+
+/** Changes the links of the sample: each of `changes` gives a copy of its group link. */
+export const groupLinks = changes => page =>
+  page.evaluate(changes => {
+    const { roster } = window.parley;
+    const others = { maker: window.people.ada, url: undefined };
+    roster.links = changes.map(({ own, ...more }, i) => ({
+      ...roster.links[0],
+      id: `${i}`,
+      ...(!own && others),
+      ...more,
+    }));
+  }, changes);
+
+const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
+const qr = page => page.locator('svg.qr').waitFor();
+const ADMINS_ONLY = { settings: { messageDays: 365, quota: 0, membersInvite: false } };
+
+export default [
+  ['join a group', '?welcome#join=group', see('Join ')],
+  ['join with hostile names', '?welcome#join=hostile', see('14 members')],
+  ['join a person', '?welcome#join=person', see('Start chat')],
+  ['join a network', '?welcome#join=network', see('42 members')],
+  ['first admin', '?welcome#join=first', see('Create network')],
+  ['link for a node', '?welcome#join=node', see('Copy command')],
+  ['expired link', '?welcome#join=expired', see('has expired')],
+  ['wrong link', '?welcome#join=wrong', see('doesn’t work')],
+  ['offline', '?welcome', steps(offline, see('keeps trying'))],
+  ['sign in to join', '?welcome#join=group', steps(press('I already use Parley'), see('if you trust'))],
+  ['private server', '?welcome', steps(privateServer, see('private network'))],
+  ['join with an account', '#join=group', see('14 members')],
+  ['used link with an account', '#join=used', see('for a new link')],
+  ['removed', '', steps(removed, press('Paste an invite link'), dialog)],
+  ['alone in the network', '', steps(inNetwork({ people: 1, role: 'admin' }), noChats, see('only one here'))],
+  ['group link', '', steps(groupLink, qr)],
+  [
+    'links of other admins',
+    '',
+    steps(groupLinks([{}, { state: 'used_up', used: 100 }]), groupLink, see('Other links')),
+  ],
+  ['turn off a link', '', steps(groupLink, press('Turn off this link'), see('Also remove everyone'))],
+  ['invite a friend', '', steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), qr)],
+  ['only admins invite', '', steps(inNetwork(ADMINS_ONLY), goTo({ at: 'begin' }), press('Invite a friend'), dialog)],
+  [
+    'colleagues',
+    '',
+    steps(inNetwork(), goTo({ at: 'begin' }), page => page.getByLabel('Search people').fill('ha'), see('Hana')),
+  ],
+  ['settings', '', steps(inNetwork({ role: 'admin' }), goTo({ at: 'settings' }), see('Your storage'))],
+  ['strips', '', steps(inNetwork({ stored: 472e6, shortened: { from: 365, to: 30 } }), see('almost full'))],
+  ['chat after a removal', '', steps(removed, chat('Rowing club'), see('no longer in this network'))],
+  [
+    'purge a chat',
+    '',
+    steps(inNetwork({ role: 'admin' }), details('Rowing club'), press('Remove from the server'), dialog),
+  ],
+];
