@@ -11,7 +11,7 @@ public enum Refusal {
   EXISTS,
   /** The op names ops that the node lacks, or does not name all required ops. */
   STALE_PREV,
-  /** The op is stored, but waits for a replay of its group: submit it again to learn the result. */
+  /** The op waits for a replay of its group: submit it again to learn the result. */
   GROUP_BUSY,
   /** The group has too many ops for a replay, so this node applies no more of them. */
   GROUP_FROZEN,

@@ -8,16 +8,18 @@ package dev.parley.protocol;
  * @param by the op's author
  * @param from the time at which it took effect
  * @param until the time at which another op revoked it, {@link #OPEN} if none did
+ * @param removed whether somebody else revoked it
  * @param power whether ops that its target signs can still count by it. An admin who has left keeps
  *     this power until a more senior admin acts, because another device may not know of the leave
  */
-public record Grant(Seniority place, Role role, Address by, long from, long until, boolean power) {
+public record Grant(
+    Seniority place, Role role, Address by, long from, long until, boolean removed, boolean power) {
 
   public static final long OPEN = Long.MAX_VALUE;
 
   /** The grant of a new Add. */
   public static Grant of(Seniority place, GroupOp op, long from) {
-    return new Grant(place, op.role(), op.author(), from, OPEN, op.makesAdmin());
+    return new Grant(place, op.role(), op.author(), from, OPEN, false, op.makesAdmin());
   }
 
   public boolean isOpen() {
@@ -28,12 +30,12 @@ public record Grant(Seniority place, Role role, Address by, long from, long unti
     return role == Role.ADMIN;
   }
 
-  /** This grant, revoked at {@code time} unless it was revoked earlier. */
-  public Grant revokedAt(long time) {
-    return time < until ? new Grant(place, role, by, from, time, power) : this;
+  /** This grant, revoked by an op at {@code time} unless it was revoked earlier. */
+  public Grant revokedAt(long time, GroupOp op) {
+    return time < until ? new Grant(place, role, by, from, time, !op.isGivingUp(), power) : this;
   }
 
   public Grant withoutPower() {
-    return power ? new Grant(place, role, by, from, until, false) : this;
+    return power ? new Grant(place, role, by, from, until, removed, false) : this;
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.protocol;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class GroupGraph {
 
   private final List<GroupOp> ops = new ArrayList<>();
   private final List<GroupOp> waiting = new ArrayList<>();
+  private final Map<Hash, Integer> indexes = new HashMap<>();
   private final Seniority[] places;
   private final long[] times;
   private final int[][] prev;
@@ -33,6 +35,7 @@ public final class GroupGraph {
       int from = order[i];
       position[from] = i;
       ops.add(placing.ops[from]);
+      indexes.put(placing.ops[from].id(), i);
       places[i] = placing.places[from];
       times[i] = placing.times[from];
       prev[i] = placing.prev[from];
@@ -54,6 +57,22 @@ public final class GroupGraph {
 
   public GroupOp op(int index) {
     return ops.get(index);
+  }
+
+  /** The index of an op, -1 if it has no place. */
+  public int indexOf(Hash id) {
+    return indexes.getOrDefault(id, -1);
+  }
+
+  /** These ops and all their ancestors. */
+  public BitSet withAncestors(BitSet ops) {
+    BitSet all = (BitSet) ops.clone();
+    for (int op = all.length() - 1; op > 0; op = all.previousSetBit(op - 1)) {
+      for (int named : prev[op]) {
+        all.set(named);
+      }
+    }
+    return all;
   }
 
   public Seniority place(int index) {

@@ -15,6 +15,7 @@ public record GroupOp(
     ChatKind kind,
     String title,
     List<Hash> prev,
+    Terms terms,
     long hlc) {
 
   public static GroupOp of(MemberOp op) {
@@ -27,6 +28,7 @@ public record GroupOp(
         op.kind(),
         op.title(),
         op.prev(),
+        op.terms(),
         op.hlc());
   }
 
@@ -36,16 +38,16 @@ public record GroupOp(
 
   /** Whether it makes its target a member or admin. */
   public boolean isAdd() {
-    return type == OpType.ADD || isCreate();
+    return type == OpType.ADD && !role.isLimited() || isCreate();
   }
 
   public boolean makesAdmin() {
     return isAdd() && role == Role.ADMIN;
   }
 
-  /** Whether it can revoke a role of its target: a Remove, or an Add as member. */
+  /** Whether it can revoke its target's role as member or admin: a Remove, or an Add as member. */
   public boolean isRevoking() {
-    return type == OpType.REMOVE || type == OpType.ADD && role == Role.MEMBER;
+    return type == OpType.REMOVE && !role.isLimited() || type == OpType.ADD && role == Role.MEMBER;
   }
 
   /** Whether its author gives up a role: by leaving, or by an Add of themselves as member. */
@@ -53,8 +55,13 @@ public record GroupOp(
     return isRevoking() && target.equals(author);
   }
 
+  /** Whether its author steps down, or gives up a limited role. */
+  public boolean isGivingUp() {
+    return (isRevoking() || type == OpType.REMOVE) && target.equals(author);
+  }
+
   /** Whether it can revoke {@code grant} of its target. */
   public boolean canRevoke(Grant grant) {
-    return type == OpType.REMOVE || isRevoking() && grant.isAdmin();
+    return isRevoking() && (type == OpType.REMOVE || grant.isAdmin());
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.protocol.Revocations.Revoker;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -9,22 +10,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Computes a {@link GroupState} from all ops of a group. The rules are in the documentation of the
  * protocol, under "Groups and channels"; the names here are those of the rules. The "past" of an op
  * is the set of its ancestors.
  *
- * <p>Ops are identified by their index in the graph. One pass over the graph checks ancestry for 64
- * ops at once, with one bit for each.
+ * <p>Ops are identified by their index in the graph. The admins' ops are decided first, since they
+ * depend on nothing else; then the limited ops; then which Adds are revoked.
  */
 final class GroupResolver {
 
   private static final int CREATE = 0;
   private static final int NONE = -1;
-  private static final int AT_ONCE = Long.SIZE;
 
   // Flags of an op, used while deciding which ops count by one Add of an admin.
   private static final int AFTER_ADD = 1;
@@ -51,24 +53,16 @@ final class GroupResolver {
   /** For each Add: whether it has an end. */
   private final BitSet ended = new BitSet();
 
-  /** For each Add: the earliest op that revokes it, or {@link #NONE}. */
-  private final int[] revokedBy;
-
-  /** Ops that count, and all their ancestors. */
-  private final BitSet used = new BitSet();
-
   private final byte[] known;
-  private final long[] bits;
+  private final Pasts pasts;
 
   GroupResolver(GroupGraph graph) {
     this.graph = graph;
     size = graph.size();
     power = new int[size];
-    revokedBy = new int[size];
     known = new byte[size];
-    bits = new long[size];
+    pasts = new Pasts(graph);
     Arrays.fill(power, NONE);
-    Arrays.fill(revokedBy, NONE);
     int creates = 0;
     while (creates < size && graph.op(creates).isCreate()) {
       creates++;
@@ -91,22 +85,35 @@ final class GroupResolver {
         judgeOpsBy(op);
       }
     }
-    markUsed();
-    List<Hash> heads = revoke();
+    BitSet byAdmins = select(this::counts);
+    LimitedResolver limited = new LimitedResolver(graph, byAdmins);
+    BitSet counting = (BitSet) byAdmins.clone();
+    counting.or(limited.counting());
+    Map<Integer, Revoker> revoked = revoke(byAdmins, counting, limited);
+    Set<Hash> countingIds = ids(counting);
+    Map<Hash, Hash> revokers = new HashMap<>();
+    revoked.forEach((add, revoker) -> revokers.put(graph.op(add).id(), revoker.op().id()));
+    Set<Hash> leaves = new HashSet<>(revokers.values());
+    leaves.removeIf(countingIds::contains);
+    int titled = titled();
     return new GroupState(
-        new Group(graph.op(CREATE).kind(), graph.op(titled()).title()),
-        graph.place(titled()),
-        heads,
-        counting(),
-        leaves(),
-        users());
+        new Group(graph.op(CREATE).kind(), graph.op(titled).title()),
+        graph.place(titled),
+        heads(byAdmins),
+        countingIds,
+        ids(limited.counting()),
+        revokers,
+        leaves,
+        users(counting, revoked),
+        limitedAdds(limited, revoked));
   }
 
+  /** Whether it is an admin's op that counts. */
   private boolean counts(int op) {
     return power[op] != NONE;
   }
 
-  // Which ops count.
+  // Which ops of admins count.
 
   /** Decides which ops of an admin count by one Add, and notes whether the Add has an end. */
   private void judgeOpsBy(int add) {
@@ -117,10 +124,10 @@ final class GroupResolver {
     }
     List<Integer> ends = findEnds(add, admin, lastThatMatters(own, byTarget.get(admin)));
     own.removeIf(op -> (known[op] & (AFTER_ADD | AFTER_STEPPING_DOWN)) != AFTER_ADD);
-    for (int from = 0; from < ends.size() && !own.isEmpty(); from += AT_ONCE) {
-      List<Integer> some = ends.subList(from, Math.min(ends.size(), from + AT_ONCE));
-      long all = markPasts(some, add);
-      own.removeIf(op -> bits[op] != all);
+    for (int from = 0; from < ends.size() && !own.isEmpty(); from += Pasts.AT_ONCE) {
+      List<Integer> some = ends.subList(from, Math.min(ends.size(), from + Pasts.AT_ONCE));
+      pasts.mark(some, add);
+      own.removeIf(op -> !pasts.isBeforeAll(op));
     }
     if (!ends.isEmpty()) {
       ended.set(add);
@@ -186,145 +193,57 @@ final class GroupResolver {
     return ends;
   }
 
-  /**
-   * Sets bit i on the i-th op of {@code some} and on its ancestors, down to {@code lowest}. Returns
-   * the mask of all bits used.
-   */
-  private long markPasts(List<Integer> some, int lowest) {
-    int last = some.get(some.size() - 1);
-    Arrays.fill(bits, lowest, size, 0);
-    for (int i = 0; i < some.size(); i++) {
-      bits[some.get(i)] = 1L << i;
-    }
-    for (int op = last; op > lowest; op--) {
-      if (bits[op] != 0) {
-        for (int prev : graph.prev(op)) {
-          bits[prev] |= bits[op];
-        }
-      }
-    }
-    return some.size() == AT_ONCE ? -1L : (1L << some.size()) - 1;
-  }
-
   // Which Adds are revoked.
 
-  private void markUsed() {
-    used.set(CREATE);
-    for (int op = size - 1; op >= first; op--) {
-      if (counts(op)) {
-        used.set(op);
-      }
-      if (used.get(op)) {
-        for (int prev : graph.prev(op)) {
-          used.set(prev);
-        }
-      }
-    }
+  private Map<Integer, Revoker> revoke(BitSet byAdmins, BitSet counting, LimitedResolver limited) {
+    Map<Integer, LimitedAdd> limitedAdds = limited.adds();
+    Revocations revocations = new Revocations(graph, graph.withAncestors(counting), byAdmins);
+    limited.firstEnds().forEach(revocations::revoke);
+    revocations.find(
+        select(op -> counting.get(op) && (graph.op(op).isAdd() || limitedAdds.containsKey(op))),
+        (revoker, add) ->
+            limitedAdds.containsKey(add)
+                ? limitedAdds.get(add).isRemovedBy(revoker.op())
+                : revokesRole(revoker, add));
+    return revocations.first();
   }
 
-  /**
-   * Finds the op that revokes each Add, and returns the heads. Shortcut: if an op names all heads,
-   * all earlier Adds are ancestors of it and of its descendants. That decides nearly all cases.
-   */
-  private List<Hash> revoke() {
-    int[] complete = new int[size];
-    TreeSet<Integer> heads = new TreeSet<>(Set.of(CREATE));
-    BitSet doubtful = new BitSet();
-    for (int op = first; op < size; op++) {
-      int named = 0;
-      for (int prev : graph.prev(op)) {
-        complete[op] = Math.max(complete[op], complete[prev]);
-        named += heads.contains(prev) ? 1 : 0;
-      }
-      if (named == heads.size() || heads.first() == CREATE) {
-        complete[op] = op;
-      }
-      for (int add : addsThatMayEndBy(op)) {
-        if (add <= complete[op]) {
-          revoke(add, op);
-        } else {
-          doubtful.set(add);
-        }
-      }
-      if (used.get(op)) {
-        for (int prev : graph.prev(op)) {
-          heads.remove(prev);
-        }
-        heads.remove(CREATE);
-        heads.add(op);
-      }
-    }
-    List<Integer> adds = doubtful.stream().boxed().toList();
-    for (int from = 0; from < adds.size(); from += AT_ONCE) {
-      revoke(adds.subList(from, Math.min(adds.size(), from + AT_ONCE)));
-    }
-    return heads.stream().map(head -> graph.op(head).id()).sorted().toList();
-  }
-
-  /** The Adds of an op's target that the op may revoke if they are its ancestors. */
-  private List<Integer> addsThatMayEndBy(int op) {
-    GroupOp it = graph.op(op);
-    if (!it.isRevoking() || !counts(op) && !it.isSteppingDown()) {
-      return List.of();
-    }
-    List<Integer> adds = new ArrayList<>();
-    if (it.target().equals(graph.op(CREATE).target())) {
-      adds.add(CREATE);
-    }
-    for (int add : byTarget.get(it.target())) {
-      if (add >= op) {
-        break;
-      }
-      if (counts(add) && graph.op(add).isAdd()) {
-        adds.add(add);
-      }
-    }
-    return adds;
-  }
-
-  /** Finds the revoking ops of Adds that the shortcut could not decide, by checking ancestry. */
-  private void revoke(List<Integer> adds) {
-    Map<Address, Long> ofUser = new HashMap<>();
-    int lowest = adds.get(0);
-    Arrays.fill(bits, 0);
-    for (int i = 0; i < adds.size(); i++) {
-      bits[adds.get(i)] = 1L << i;
-      ofUser.merge(graph.op(adds.get(i)).target(), 1L << i, (one, other) -> one | other);
-    }
-    for (int op = lowest + 1; op < size; op++) {
-      long past = 0;
-      for (int prev : graph.prev(op)) {
-        past |= bits[prev];
-      }
-      GroupOp it = graph.op(op);
-      if (past != 0 && it.isRevoking() && (counts(op) || it.isSteppingDown())) {
-        long ends = past & ofUser.getOrDefault(it.target(), 0L);
-        for (; ends != 0; ends &= ends - 1) {
-          revoke(adds.get(Long.numberOfTrailingZeros(ends)), op);
-        }
-      }
-      bits[op] |= past;
-    }
-  }
-
-  /** Revokes an Add by one of its descendants, if that op is allowed to. */
-  private void revoke(int add, int op) {
-    GroupOp it = graph.op(op);
+  /** Whether an op revokes an earlier Add as member or admin. Notes if it also ends the Add. */
+  private boolean revokesRole(Revoker revoker, int add) {
+    GroupOp op = revoker.op();
     boolean ofAdmin = graph.op(add).makesAdmin();
-    if (it.type() == OpType.ADD && !ofAdmin) {
-      return;
+    if (!op.isRevoking() || op.type() == OpType.ADD && !ofAdmin) {
+      return false;
     }
-    boolean overrules = counts(op) && (!ofAdmin || power[op] < add);
+    int index = revoker.index();
+    boolean overrules =
+        index != Revocations.OUTSIDE && counts(index) && (!ofAdmin || power[index] < add);
     if (overrules) {
       ended.set(add);
     }
-    boolean earlier = revokedBy[add] == NONE || graph.time(op) < graph.time(revokedBy[add]);
-    if (earlier && (overrules || it.isSteppingDown())) {
-      revokedBy[add] = op;
-    }
+    return overrules || op.isSteppingDown();
   }
 
   // The resulting state.
+
+  private BitSet select(IntPredicate wanted) {
+    BitSet ops = new BitSet(size);
+    IntStream.range(0, size).filter(wanted).forEach(ops::set);
+    return ops;
+  }
+
+  private Set<Hash> ids(BitSet ops) {
+    return ops.stream().mapToObj(op -> graph.op(op).id()).collect(Collectors.toSet());
+  }
+
+  private List<Hash> heads(BitSet byAdmins) {
+    BitSet heads = (BitSet) byAdmins.clone();
+    heads.set(CREATE, byAdmins.cardinality() == 1);
+    graph.withAncestors(byAdmins).stream()
+        .flatMap(op -> Arrays.stream(graph.prev(op)))
+        .forEach(heads::clear);
+    return ids(heads).stream().sorted().toList();
+  }
 
   private int titled() {
     for (int op = size - 1; op >= first; op--) {
@@ -335,43 +254,33 @@ final class GroupResolver {
     return CREATE;
   }
 
-  private Set<Hash> counting() {
-    Set<Hash> counting = new HashSet<>();
-    for (int op = 0; op < size; op++) {
-      if (counts(op)) {
-        counting.add(graph.op(op).id());
+  private Map<Address, Membership> users(BitSet counting, Map<Integer, Revoker> revoked) {
+    Map<Address, List<Grant>> grants = new HashMap<>();
+    for (int add : counting.stream().filter(op -> graph.op(op).isAdd()).toArray()) {
+      Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
+      Revoker revoker = revoked.get(add);
+      if (revoker != null) {
+        grant = grant.revokedAt(revoker.time(), revoker.op());
       }
-    }
-    return counting;
-  }
-
-  private Set<Hash> leaves() {
-    Set<Hash> leaves = new HashSet<>();
-    for (int end : revokedBy) {
-      if (end != NONE && !counts(end)) {
-        leaves.add(graph.op(end).id());
-      }
-    }
-    return leaves;
-  }
-
-  private Map<Address, Membership> users() {
-    Map<Address, List<Grant>> grants = new LinkedHashMap<>();
-    for (int op = 0; op < size; op++) {
-      GroupOp it = graph.op(op);
-      if (counts(op) && it.isAdd()) {
-        boolean open = revokedBy[op] == NONE;
-        long until = open ? Grant.OPEN : graph.time(revokedBy[op]);
-        boolean hasPower = it.makesAdmin() && !ended.get(op);
-        grants
-            .computeIfAbsent(it.target(), user -> new ArrayList<>(1))
-            .add(
-                new Grant(
-                    graph.place(op), it.role(), it.author(), graph.time(op), until, hasPower));
-      }
+      grants
+          .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))
+          .add(ended.get(add) ? grant.withoutPower() : grant);
     }
     Map<Address, Membership> users = new HashMap<>();
     grants.forEach((user, all) -> users.put(user, new Membership(all)));
     return users;
+  }
+
+  private static Map<Hash, LimitedAdd> limitedAdds(
+      LimitedResolver limited, Map<Integer, Revoker> revoked) {
+    Map<Hash, LimitedAdd> adds = new LinkedHashMap<>();
+    limited
+        .adds()
+        .forEach(
+            (index, add) -> {
+              Revoker revoker = revoked.get(index);
+              adds.put(add.id(), revoker == null ? add : add.revokedAt(revoker.time(), false));
+            });
+    return adds;
   }
 }

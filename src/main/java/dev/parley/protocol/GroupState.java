@@ -11,21 +11,28 @@ import java.util.Set;
  *
  * @param group null without a Create
  * @param titled the place of the op that set the title
- * @param heads the ops that count and are not an ancestor of another op that counts
- * @param counting the ops that count
- * @param leaves ops that do not count, but by which their author left or stepped down
+ * @param heads the admins' ops that are not an ancestor of another one
+ * @param counting the ops that count: those of admins, and limited ops
+ * @param limitedOps the ops that count because an invitation or a node may sign them
+ * @param revokers for each revoked Add: the op that revokes it first
+ * @param leaves those of the revokers that do not count: their author left or stepped down
  * @param users everybody who was ever a member
+ * @param limited the Adds of invitations and nodes that count, by id, oldest first
  */
 public record GroupState(
     Group group,
     Seniority titled,
     List<Hash> heads,
     Set<Hash> counting,
+    Set<Hash> limitedOps,
+    Map<Hash, Hash> revokers,
     Set<Hash> leaves,
-    Map<Address, Membership> users) {
+    Map<Address, Membership> users,
+    Map<Hash, LimitedAdd> limited) {
 
   private static final GroupState NOTHING =
-      new GroupState(null, null, List.of(), Set.of(), Set.of(), Map.of());
+      new GroupState(
+          null, null, List.of(), Set.of(), Set.of(), Map.of(), Set.of(), Map.of(), Map.of());
 
   public static GroupState of(Collection<MemberOp> ops) {
     return of(new GroupGraph(ops.stream().map(GroupOp::of).toList()));

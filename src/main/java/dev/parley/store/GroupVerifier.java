@@ -1,6 +1,9 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.store.db.Database;
@@ -47,8 +50,7 @@ final class GroupVerifier {
       case GroupKeys.MEMBER -> member(key, MemberRow.decode(value));
       case GroupKeys.LISTED -> {
         OpPlace place = rows.place(chat, Hash.of(value));
-        verifier.expect(
-            place != null && place.listed(), Column.MEMBERS, key, "is not of a listed op");
+        verifier.expect(place != null, Column.MEMBERS, key, "is not of a listed op");
       }
       default -> {}
     }
@@ -58,11 +60,19 @@ final class GroupVerifier {
     MemberOp op = GroupRows.decode(value);
     boolean inPlace = Arrays.equals(key, GroupKeys.op(op.chat(), op.key()));
     verifier.expect(inPlace, Column.MEMBERS, key, "is under the wrong key");
+    for (byte[] index : GroupKeys.indexOf(op.chat(), GroupOp.of(op))) {
+      verifier.expect(
+          database.get(Column.MEMBERS, index) != null,
+          Column.MEMBERS,
+          key,
+          "is not in the group's index");
+    }
     verifier.record(op, Column.MEMBERS, key, op.chat().view());
   }
 
   private void member(byte[] key, MemberRow member) {
-    if (member.isMember()) {
+    Group group = rows.group(chat);
+    if (member.isMember() && (group == null || group.kind() != ChatKind.NETWORK)) {
       Address user = GroupKeys.userOf(key);
       byte[] row = verifier.inboxRow(user, InboxKeys.GROUPS, member.since(), chat);
       verifier.expect(
@@ -96,7 +106,8 @@ final class GroupVerifier {
       List<GroupReplay.Change> differences = GroupReplay.of(database, chat);
       if (differences != null) {
         for (GroupReplay.Change row : differences) {
-          verifier.report(row.column(), row.key(), "is not what the group's ops lead to");
+          verifier.expect(
+              row.isAboutWaiting(), row.column(), row.key(), "is not what the group's ops lead to");
         }
       }
     } catch (RuntimeException e) {

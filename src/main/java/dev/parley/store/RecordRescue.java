@@ -8,6 +8,7 @@ import dev.parley.store.db.Database;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.Rescue;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.RecentMessagesCache;
@@ -52,7 +53,13 @@ final class RecordRescue implements Rescue {
     // Nothing expires here. The node deletes old messages itself, when its time is confirmed.
     Retention keepAll = Retention.unlimited(database);
     writes =
-        new RecordWrites(database, index, recentMessages, new HybridClock(() -> LATEST), keepAll);
+        new RecordWrites(
+            database,
+            index,
+            recentMessages,
+            new HybridClock(() -> LATEST),
+            keepAll,
+            new RosterTracker(database, 0));
   }
 
   @Override

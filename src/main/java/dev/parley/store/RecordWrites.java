@@ -12,6 +12,7 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.store.RecordTable.WriteContext;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.MemberWrites;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.RecentMessagesCache;
@@ -31,6 +32,7 @@ public final class RecordWrites implements AutoCloseable {
   private final RecentMessagesCache recentMessages;
   private final HybridClock clock;
   private final Retention retention;
+  private final RosterTracker roster;
   private final InboxRows inbox;
   private final MemberWrites members;
   private final ReadMarkWrites reads;
@@ -41,13 +43,15 @@ public final class RecordWrites implements AutoCloseable {
       SyncIndex index,
       RecentMessagesCache recentMessages,
       HybridClock clock,
-      Retention retention) {
+      Retention retention,
+      RosterTracker roster) {
     this.batch = new Batch(database, index, recentMessages);
     this.recentMessages = recentMessages;
     this.clock = clock;
     this.retention = retention;
+    this.roster = roster;
     inbox = new InboxRows(database, batch);
-    members = new MemberWrites(database, batch, clock, inbox);
+    members = new MemberWrites(database, batch, clock, inbox, roster);
     reads = new ReadMarkWrites(database, batch, clock, inbox);
     WriteContext context = new WriteContext(database, batch, clock, retention, inbox, members);
     for (Domain domain : Domain.values()) {
@@ -90,6 +94,7 @@ public final class RecordWrites implements AutoCloseable {
   /** Writes the applied records and returns those that changed the store. */
   List<SignedRecord> write() throws RocksDBException {
     batch.write();
+    roster.publish();
     return batch.takeCommitted();
   }
 

@@ -14,6 +14,7 @@ import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.store.db.Workers;
 import dev.parley.store.events.EventVerticle;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.ArrivalLog;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.Keys;
@@ -48,6 +49,7 @@ public final class Store implements AutoCloseable {
   private final StoreHealth health;
   private final ExpiryClock expiryClock;
   private final AtomicInteger queued = new AtomicInteger();
+  private final RosterTracker roster;
   private final StoreReads reads;
   private final SyncReads sync;
   private final List<String> deployments = new ArrayList<>();
@@ -67,8 +69,9 @@ public final class Store implements AutoCloseable {
     this.health = health;
     this.expiryClock = expiryClock;
     this.clock = new HybridClock(time);
+    this.roster = new RosterTracker(database, time.millis());
     this.retention = new Retention(database, options.retention(), expiryClock);
-    this.reads = new StoreReads(database, trees, recent, queued, health);
+    this.reads = new StoreReads(database, trees, recent, queued, health, roster, time::millis);
     this.sync = new SyncReads(database, index, retention::cutoffMs, clock);
   }
 
@@ -144,6 +147,7 @@ public final class Store implements AutoCloseable {
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
     WriterVerticle writer =
         new WriterVerticle(options, addresses, database, writes(), queued, health);
+    roster.onChange(changed -> vertx.eventBus().publish(addresses.roster(), changed));
     clocks = expiryClock.listen(vertx, addresses);
     return vertx
         .deployVerticle(writer, Workers.options(addresses.writer(), 1))
@@ -175,7 +179,7 @@ public final class Store implements AutoCloseable {
   }
 
   private RecordWrites writes() {
-    return new RecordWrites(database, index, recent, clock, retention);
+    return new RecordWrites(database, index, recent, clock, retention, roster);
   }
 
   /** Undeploys the verticles, after the writer has finished accepted records. */
@@ -213,6 +217,10 @@ public final class Store implements AutoCloseable {
   /** Records that records are missing: the node has run before, but its database is empty. */
   public void markRecordsMissing() {
     database.damage().setMissing(0);
+  }
+
+  public RosterTracker roster() {
+    return roster;
   }
 
   Database database() {

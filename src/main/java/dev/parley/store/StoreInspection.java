@@ -6,6 +6,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.RecentMessagesCache;
@@ -39,7 +40,9 @@ public record StoreInspection(
                   trees,
                   new RecentMessagesCache(),
                   new AtomicInteger(),
-                  new StoreHealth())
+                  new StoreHealth(),
+                  new RosterTracker(database, 0),
+                  System::currentTimeMillis)
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));
     }

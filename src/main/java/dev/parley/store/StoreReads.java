@@ -5,6 +5,7 @@ import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Query;
+import dev.parley.bus.Standing;
 import dev.parley.bus.StoreStats;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
@@ -16,6 +17,8 @@ import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
+import dev.parley.store.group.Invitations;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
 import dev.parley.store.rows.AuthorBytes;
@@ -29,6 +32,7 @@ import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.NodeIdCache;
 import dev.parley.store.rows.ReadPositions;
 import dev.parley.store.rows.RecentMessagesCache;
+import dev.parley.store.rows.RosterRows;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -36,6 +40,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.rocksdb.RocksIterator;
 
@@ -53,6 +58,9 @@ public final class StoreReads {
   private final AtomicInteger queued;
   private final StoreHealth health;
   private final GroupRows groups;
+  private final RosterTracker roster;
+  private final RosterRows rosterRows;
+  private final Invitations invitations;
   private final ReadPositions positions;
   private final MessageReads messages;
   private final InboxReads inbox;
@@ -64,12 +72,17 @@ public final class StoreReads {
       MerkleTrees trees,
       RecentMessagesCache recentMessages,
       AtomicInteger queued,
-      StoreHealth health) {
+      StoreHealth health,
+      RosterTracker roster,
+      LongSupplier nowMs) {
     this.database = database;
     this.trees = trees;
     this.queued = queued;
     this.health = health;
     groups = new GroupRows(database);
+    this.roster = roster;
+    rosterRows = new RosterRows(database);
+    invitations = new Invitations(groups, roster, nowMs);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
@@ -88,6 +101,14 @@ public final class StoreReads {
       return members(asked);
     } else if (query instanceof Query.GroupOps asked) {
       return ops(asked);
+    } else if (query instanceof Query.Invitations asked) {
+      return invitations.page(asked);
+    } else if (query instanceof Query.InvitationOf asked) {
+      return invitations.offer(asked);
+    } else if (query instanceof Query.CurrentRoster) {
+      return roster.current();
+    } else if (query instanceof Query.StandingsOf asked) {
+      return new Standing.Page(asked.keys().stream().map(rosterRows::standing).toList());
     } else if (query instanceof Query.KindOf asked) {
       Group group = groups.group(asked.chat());
       return new OptionalAnswer.Kind(group == null ? null : group.kind());
@@ -166,7 +187,7 @@ public final class StoreReads {
                     row.role(),
                     row.since(),
                     row.by(),
-                    null,
+                    invitations.makerOfLink(chat, row),
                     ranks.getOrDefault(user, 0),
                     reads.next())));
     return new MembersPage(

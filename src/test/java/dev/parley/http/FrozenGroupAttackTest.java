@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stranger floods a group with ops, until the node cannot replay it. */
+/** An admin floods a group with ops that count, until the node cannot replay it. */
 class FrozenGroupAttackTest {
 
   private static final ChatKind GROUP = ChatKind.GROUP;
@@ -47,6 +47,7 @@ class FrozenGroupAttackTest {
   private TestUser mallory;
   private Hash chat;
   private Hash bobAdded;
+  private Hash flooded;
 
   @BeforeEach
   void createGroup() {
@@ -105,7 +106,7 @@ class FrozenGroupAttackTest {
     assertWarned();
 
     restart(2 * MAX_OPS);
-    title = op(alice, OpType.SET_TITLE, alice.address(), bobAdded);
+    title = op(alice, OpType.SET_TITLE, alice.address(), flooded);
     assertThat(alice.ops(chat, alice.json(title)).status()).isEqualTo(202);
     assertThat(members()).hasSize(1);
     assertThat(open("/health/ready").body()).doesNotContain("group_frozen");
@@ -181,9 +182,16 @@ class FrozenGroupAttackTest {
     return new JsonObject().put("ops", JsonArray.of(alice.json(removeBob()))).put("undo", true);
   }
 
-  /** Sends ops that name an op which does not exist. */
-  private void flood(int ops) {
-    node.store(junk(ops, chat), Source.REPLICA);
+  /** The creator signs a chain of ops. Nobody can make them void. */
+  private void flood(int count) {
+    List<SignedRecord> ops = new ArrayList<>();
+    flooded = bobAdded;
+    while (ops.size() < count) {
+      MemberOp op = op(alice, OpType.CONFIGURE, alice.address(), flooded);
+      ops.add(replicated(op));
+      flooded = op.key();
+    }
+    node.store(ops, Source.REPLICA);
   }
 
   private void forceReplay() {
@@ -196,7 +204,7 @@ class FrozenGroupAttackTest {
   private List<SignedRecord> junk(int count, Hash prev) {
     List<SignedRecord> ops = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      ops.add(replicated(op(mallory, OpType.ADD, mallory.address(), prev)));
+      ops.add(replicated(op(alice, OpType.CONFIGURE, alice.address(), prev)));
     }
     return ops;
   }

@@ -35,6 +35,7 @@ class GroupHistoriesTest {
         GroupHistoriesTest::isLocal);
     PROMISES.put(
         "whoever has no power left can do nothing but leave", GroupHistoriesTest::ignoresTheWeak);
+    PROMISES.put("void ops are not needed", GroupHistoriesTest::needsOnlyTheListedOps);
     PROMISES.put("no junior admin removes a senior one", GroupHistoriesTest::protectsSeniors);
     PROMISES.put("an add that no removal has seen stands", GroupHistoriesTest::letsAddsWin);
     PROMISES.put("other stamps change no membership", GroupHistoriesTest::ignoresStamps);
@@ -56,6 +57,31 @@ class GroupHistoriesTest {
     }
   }
 
+  @Test
+  @Tag("slow")
+  void links_and_nodes_follow_the_rules_in_random_histories() {
+    for (int seed = 0; seed < HISTORIES; seed++) {
+      GroupWorld world = GroupWorld.withLinks(seed, START, 10 + seed % 90);
+      GroupState state = GroupState.of(world.ops());
+      try {
+        isLiteral(world, state);
+        isOrderless(world, state);
+        needsOnlyTheListedOps(world, state);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("history " + seed, e);
+      }
+    }
+  }
+
+  private static void needsOnlyTheListedOps(GroupWorld world, GroupState state) {
+    GroupOracle oracle = new GroupOracle(world.ops());
+    List<MemberOp> listed =
+        world.ops().stream()
+            .filter(op -> oracle.trunk().contains(op.key()) || state.leaves().contains(op.key()))
+            .toList();
+    assertThat(GroupState.of(listed)).isEqualTo(state);
+  }
+
   private static void isLiteral(GroupWorld world, GroupState state) {
     assertThat(GroupOracle.describe(state)).isEqualTo(new GroupOracle(world.ops()).describe());
   }
@@ -71,7 +97,7 @@ class GroupHistoriesTest {
     Address author = world.pick(world.users());
     Address target = world.pick(world.users());
     OpType type = world.pick(List.of(OpType.ADD, OpType.REMOVE, OpType.SET_TITLE));
-    Role role = world.pick(List.of(Role.values()));
+    Role role = world.pick(List.of(Role.MEMBER, Role.ADMIN));
     MemberOp op = world.sign(author, type, target, role, "", new HashSet<>(state.heads()));
     GroupState next = GroupState.of(with(world.ops(), List.of(op)));
     assertThat(next.counting().contains(op.key())).isEqualTo(state.membership(author).isAdmin());
@@ -116,15 +142,12 @@ class GroupHistoriesTest {
 
   private static void letsAddsWin(GroupWorld world, GroupState state) {
     GroupOracle oracle = new GroupOracle(world.ops());
-    List<MemberOp> taking =
-        world.ops().stream()
-            .filter(op -> GroupOp.of(op).isRevoking() && oracle.past(op) != null)
-            .toList();
+    List<MemberOp> taking = world.ops().stream().filter(op -> GroupOp.of(op).isRevoking()).toList();
     for (MemberOp add : world.ops()) {
       if (GroupOp.of(add).isAdd()
           && state.counting().contains(add.key())
           && taking.stream()
-              .noneMatch(op -> op.target().equals(add.target()) && oracle.isAfter(op, add))) {
+              .noneMatch(op -> op.target().equals(add.target()) && oracle.sees(op, add))) {
         assertThat(state.membership(add.target()).isMember()).isTrue();
       }
     }

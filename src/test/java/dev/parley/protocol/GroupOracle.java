@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -45,27 +46,37 @@ public final class GroupOracle {
     if (create == null) {
       return "nothing";
     }
-    List<MemberOp> counting = ops.stream().filter(this::counts).toList();
+    List<MemberOp> admins = ops.stream().filter(this::counts).toList();
     MemberOp titled = create;
     Set<String> heads = new TreeSet<>();
-    List<String> adds = new ArrayList<>();
-    for (MemberOp op : counting) {
+    for (MemberOp op : admins) {
       titled = op.type() == OpType.SET_TITLE ? op : titled;
-      if (counting.stream().noneMatch(other -> isAfter(other, op))) {
+      if (admins.stream().noneMatch(other -> isAfter(other, op))) {
         heads.add(op.key().toString());
       }
+    }
+    List<String> adds = new ArrayList<>();
+    List<String> limited = new ArrayList<>();
+    for (MemberOp op : ops.stream().filter(op -> counts(op) || isLimitedOp(op)).toList()) {
       if (isAdd(op)) {
-        long until =
-            ops.stream()
-                .filter(end -> takesBack(end, op))
-                .mapToLong(this::time)
-                .min()
-                .orElse(Grant.OPEN);
         boolean power = makesAdmin(op) && ends(op).isEmpty();
-        adds.add(describe(op.target(), op.key(), time(op), until, power));
+        adds.add(describe(op.target(), op.key(), time(op), until(op), power));
+      } else if (isLimitedAdd(op)) {
+        long used =
+            ops.stream().filter(it -> isLimitedOp(it) && it.prev().contains(op.key())).count();
+        limited.add(
+            describe(op.target(), op.key(), time(op), until(op), limitedEnds(op).isEmpty()) + used);
       }
     }
-    return titled.title() + heads + adds;
+    return titled.title() + heads + adds + limited;
+  }
+
+  private long until(MemberOp add) {
+    return all.values().stream()
+        .filter(op -> takesBack(op, add))
+        .mapToLong(this::time)
+        .min()
+        .orElse(Grant.OPEN);
   }
 
   /** The same of a state. */
@@ -91,6 +102,12 @@ public final class GroupOracle {
                         add.grant().from(),
                         add.grant().until(),
                         add.grant().power()))
+            .toList()
+        + state.limited().values().stream()
+            .map(
+                add ->
+                    describe(add.key(), add.id(), add.from(), add.until(), !add.ended())
+                        + add.used())
             .toList();
   }
 
@@ -152,13 +169,11 @@ public final class GroupOracle {
         "time",
         op,
         null,
-        () ->
-            Math.max(
-                op.hlc(), op.prev().stream().mapToLong(id -> time(all.get(id))).max().orElse(0)));
+        () -> Math.max(op.hlc(), namedOfTrunk(op).stream().mapToLong(this::time).max().orElse(0)));
   }
 
   private static boolean isAdd(MemberOp op) {
-    return op.type() == OpType.CREATE || op.type() == OpType.ADD;
+    return op.type() == OpType.CREATE || op.type() == OpType.ADD && !op.role().isLimited();
   }
 
   private static boolean makesAdmin(MemberOp op) {
@@ -166,7 +181,8 @@ public final class GroupOracle {
   }
 
   private static boolean isRemovalOrAddAsMember(MemberOp op) {
-    return op.type() == OpType.REMOVE || op.type() == OpType.ADD && op.role() == Role.MEMBER;
+    return op.type() == OpType.REMOVE && !op.role().isLimited()
+        || op.type() == OpType.ADD && op.role() == Role.MEMBER;
   }
 
   private static boolean leavesOrStepsDown(MemberOp op) {
@@ -203,6 +219,7 @@ public final class GroupOracle {
                 && ends(add).stream().allMatch(end -> isAfter(end, op)));
   }
 
+  /** Whether it is an admin's op that counts. */
   boolean counts(MemberOp op) {
     return op == create
         || once("counts", op, null, () -> ops.stream().anyMatch(add -> countsBy(op, add)));
@@ -231,14 +248,119 @@ public final class GroupOracle {
                 .toList());
   }
 
-  /** The table "takes back". */
-  private boolean takesBack(MemberOp op, MemberOp add) {
-    if (!op.target().equals(add.target()) || !isAfter(op, add) || !isRemovalOrAddAsMember(op)) {
+  // Invitations and nodes.
+
+  private boolean isRoster() {
+    return create.kind() == ChatKind.NETWORK;
+  }
+
+  private boolean isLimitedAdd(MemberOp op) {
+    return op.type() == OpType.ADD
+        && (op.role() == Role.INVITATION || isRoster() && op.role() == Role.NODE);
+  }
+
+  private boolean isForNodes(MemberOp op) {
+    return isRoster() && op.terms().has(Term.FOR_NODES);
+  }
+
+  private boolean permits(MemberOp add, MemberOp op) {
+    if (op.type() != OpType.ADD || op.target().equals(op.author())) {
       return false;
     }
-    if (!makesAdmin(add)) {
-      return op.type() == OpType.REMOVE && (leavesOrStepsDown(op) || counts(op));
+    if (add.role() == Role.NODE) {
+      return op.role() == Role.INVITATION && !isForNodes(op);
     }
-    return leavesOrStepsDown(op) || countsByOlderThan(op, add);
+    return op.role() == (isForNodes(add) ? Role.NODE : Role.MEMBER);
+  }
+
+  private static boolean removesInItsRole(MemberOp op, MemberOp add) {
+    return op.type() == OpType.REMOVE
+        && op.role() == add.role()
+        && op.target().equals(add.target());
+  }
+
+  private List<MemberOp> limitedEnds(MemberOp add) {
+    Address inviter = isRoster() ? add.terms().address(Term.INVITER) : null;
+    Predicate<MemberOp> endsMaker =
+        op ->
+            op.type() == OpType.REMOVE
+                ? op.role() != Role.INVITATION
+                    && (op.target().equals(add.author()) || op.target().equals(inviter))
+                : op.type() == OpType.ADD
+                    && op.role() == Role.MEMBER
+                    && op.target().equals(add.author());
+    return once(
+        "limited ends",
+        add,
+        null,
+        () ->
+            ops.stream()
+                .filter(op -> counts(op) && isAfter(op, add))
+                .filter(
+                    op ->
+                        removesInItsRole(op, add)
+                            || add.role() == Role.INVITATION && endsMaker.test(op))
+                .toList());
+  }
+
+  private boolean isLimitedOp(MemberOp op) {
+    if (counts(op) || op.prev().size() != 1) {
+      return false;
+    }
+    MemberOp add = all.get(op.prev().get(0));
+    return isLimitedAdd(add)
+        && add.target().equals(op.author())
+        && (counts(add) || isLimitedOp(add))
+        && permits(add, op)
+        && limitedEnds(add).stream().allMatch(end -> isAfter(end, op));
+  }
+
+  // Who is in.
+
+  /** The ops that count, and their past. */
+  Set<Hash> trunk() {
+    return once(
+        "trunk",
+        null,
+        null,
+        () -> {
+          Set<Hash> trunk = new HashSet<>();
+          ops.stream()
+              .filter(op -> counts(op) || isLimitedOp(op))
+              .forEach(
+                  op -> {
+                    trunk.add(op.key());
+                    trunk.addAll(past(op));
+                  });
+          return trunk;
+        });
+  }
+
+  private List<MemberOp> namedOfTrunk(MemberOp op) {
+    return op.prev().stream().filter(trunk()::contains).map(all::get).toList();
+  }
+
+  /** Whether an op is after an Add, if it names only what it names of the trunk. */
+  boolean sees(MemberOp op, MemberOp add) {
+    return namedOfTrunk(op).stream().anyMatch(named -> named == add || isAfter(named, add));
+  }
+
+  /** The table "takes back". */
+  private boolean takesBack(MemberOp op, MemberOp add) {
+    if (!sees(op, add)) {
+      return false;
+    }
+    if (isLimitedAdd(add)) {
+      return limitedEnds(add).contains(op)
+          || removesInItsRole(op, add) && op.author().equals(op.target());
+    }
+    if (!op.target().equals(add.target()) || !isRemovalOrAddAsMember(op)) {
+      return false;
+    }
+    boolean isInTrunk = trunk().contains(op.key());
+    if (!makesAdmin(add)) {
+      return op.type() == OpType.REMOVE && (leavesOrStepsDown(op) || isInTrunk && counts(op));
+    }
+    return leavesOrStepsDown(op) || isInTrunk && countsByOlderThan(op, add);
   }
 }

@@ -21,6 +21,11 @@ public final class GroupWorld {
 
   private final Random random;
   private final Bytes nonce;
+  private final ChatKind kind;
+
+  /** The keys that are mostly links and nodes; empty in a history without these roles. */
+  private final List<Address> limited = new ArrayList<>();
+
   private final List<Address> users = new ArrayList<>();
   private final List<Address> hostile = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
@@ -44,13 +49,27 @@ public final class GroupWorld {
    * @param steps how often something happens
    */
   public GroupWorld(long seed, long start, int steps) {
+    this(seed, start, steps, false);
+  }
+
+  /** A history in which there are links too, and mostly nodes: then the group is a roster. */
+  public static GroupWorld withLinks(long seed, long start, int steps) {
+    return new GroupWorld(seed, start, steps, true);
+  }
+
+  private GroupWorld(long seed, long start, int steps, boolean hasLinks) {
     random = new Random(seed);
+    kind = hasLinks && seed % 4 != 0 ? ChatKind.NETWORK : ChatKind.GROUP;
     nonce = Bytes.of(ByteBuffer.allocate(Limits.NONCE_BYTES).putLong(seed).array());
     this.start = start;
     now = start;
     for (int i = 3 + random.nextInt(5); i > 0; i--) {
       users.add(user(users.size()));
     }
+    while (hasLinks && limited.size() < 4) {
+      limited.add(user(100 + limited.size()));
+    }
+    limited.stream().filter(key -> chance(40)).forEach(hostile::add);
     users.stream().skip(1).filter(user -> chance(35)).forEach(hostile::add);
     for (int i = 2 + random.nextInt(3); i > 0; i--) {
       nodes.add(new Node(random.nextInt(60) - 30));
@@ -73,6 +92,8 @@ public final class GroupWorld {
         } else if (chance(20)) {
           withheld.add(op);
         }
+      } else if (hasLinks && chance(65)) {
+        actOnLinks(pick(nodes));
       } else {
         act(pick(nodes));
       }
@@ -88,7 +109,7 @@ public final class GroupWorld {
   }
 
   public Hash chat() {
-    return Ids.groupChat(user(0), ChatKind.GROUP, nonce);
+    return Ids.groupChat(user(0), kind, nonce);
   }
 
   public List<Address> users() {
@@ -141,17 +162,60 @@ public final class GroupWorld {
     lastTs = Math.max(lastTs + 1, ms);
     Signed signed = new Signed(author, lastTs, NODE, SigningString.PLAIN, SIGNATURE, Hlc.of(ms, 0));
     return type == OpType.CREATE
-        ? MemberOp.create(ChatKind.GROUP, nonce, title, signed)
+        ? MemberOp.create(kind, nonce, title, signed)
         : MemberOp.of(
             chat(),
             target,
             type,
             role,
-            ChatKind.GROUP,
+            kind,
             Bytes.EMPTY,
             title,
             prev.stream().sorted().limit(Limits.PREV_OPS).toList(),
+            type == OpType.ADD && role == Role.INVITATION ? anyTerms() : Terms.NONE,
             signed);
+  }
+
+  private Terms anyTerms() {
+    Terms terms = chance(25) ? Terms.NONE.with(Term.FOR_NODES) : Terms.NONE;
+    return chance(40) ? terms.with(Term.INVITER, pick(users)) : terms;
+  }
+
+  private Address anyKey() {
+    return !limited.isEmpty() && chance(40) ? pick(limited) : pick(users);
+  }
+
+  /** An admin makes or revokes a link or a node, or one of these signs what its role allows. */
+  private void actOnLinks(Node node) {
+    GroupState state = GroupState.of(node.known);
+    List<Address> admins = users.stream().filter(user -> state.membership(user).isAdmin()).toList();
+    List<LimitedAdd> adds = List.copyOf(state.limited().values());
+    if (!adds.isEmpty() && chance(55)) {
+      LimitedAdd add = pick(adds);
+      Role role =
+          add.role() == Role.NODE ? Role.INVITATION : add.forNodes() ? Role.NODE : Role.MEMBER;
+      MemberOp op =
+          chance(10)
+              ? sign(add.key(), OpType.REMOVE, add.key(), add.role(), "", Set.of(add.id()))
+              : sign(
+                  add.key(),
+                  OpType.ADD,
+                  role == Role.MEMBER ? pick(users) : pick(limited),
+                  role,
+                  "",
+                  Set.of(add.id()));
+      ops.add(op);
+      node.known.add(op);
+    } else if (!admins.isEmpty()) {
+      Role role = chance(70) ? Role.INVITATION : Role.NODE;
+      act(
+          node,
+          state,
+          pick(admins),
+          chance(70) ? OpType.ADD : OpType.REMOVE,
+          chance(85) ? pick(limited) : pick(users),
+          role);
+    }
   }
 
   private void create(String title) {
@@ -175,13 +239,21 @@ public final class GroupWorld {
       int newest = Math.max(0, ops.size() - 1 - random.nextInt(4));
       prev.add((chance(50) ? pick(ops) : ops.get(newest)).key());
     }
-    Address target = chance(25) ? author : pick(users);
+    List<MemberOp> own =
+        ops.stream().filter(op -> op.role().isLimited() && op.target().equals(author)).toList();
+    if (!own.isEmpty() && chance(70)) {
+      prev = Set.of(pick(own).key());
+    }
+    Address target = chance(25) ? author : anyKey();
     OpType type =
         pick(List.of(OpType.ADD, OpType.ADD, OpType.REMOVE, OpType.REMOVE, OpType.SET_TITLE));
     String title = type == OpType.SET_TITLE ? "hostile " + ops.size() : "";
     long ms = start + random.nextInt((int) (now - start) + 1);
-    MemberOp op =
-        sign(author, type, target, chance(50) ? Role.ADMIN : Role.MEMBER, title, prev, ms);
+    Role role = chance(50) ? Role.ADMIN : Role.MEMBER;
+    if (!limited.isEmpty() && type != OpType.SET_TITLE && chance(40)) {
+      role = chance(60) ? Role.INVITATION : Role.NODE;
+    }
+    MemberOp op = sign(author, type, target, role, title, prev, ms);
     ops.add(op);
     return op;
   }
@@ -216,6 +288,9 @@ public final class GroupWorld {
   private void act(
       Node node, GroupState state, Address user, OpType type, Address target, Role role) {
     Set<Hash> prev = new TreeSet<>(state.heads());
+    if (!limited.isEmpty() && chance(70)) {
+      state.limitedOps().stream().sorted().filter(op -> chance(85)).limit(8).forEach(prev::add);
+    }
     // Some nodes tell their clients of old heads.
     if (chance(3)) {
       prev = new TreeSet<>(Set.of(pick(List.copyOf(node.known)).key()));

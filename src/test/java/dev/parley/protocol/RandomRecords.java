@@ -24,7 +24,7 @@ public final class RandomRecords {
   }
 
   public Message message() {
-    ChatKind kind = pick(ChatKind.values());
+    ChatKind kind = ChatKind.of(random.nextInt(ChatKind.NETWORK.ordinal()));
     String text = text(random.nextInt(10) == 0 ? 5_000 : 80);
     boolean withControl = text.isEmpty() || random.nextBoolean();
     Bytes control = withControl ? bytes(1 + random.nextInt(300)) : Bytes.EMPTY;
@@ -36,15 +36,28 @@ public final class RandomRecords {
 
   public MemberOp memberOp() {
     OpType type = pick(OpType.values());
-    ChatKind kind = random.nextBoolean() ? ChatKind.GROUP : ChatKind.CHANNEL;
+    ChatKind kind = ChatKind.of(1 + random.nextInt(3));
     if (type == OpType.CREATE) {
       return MemberOp.create(kind, bytes(Limits.NONCE_BYTES), text(20), signed());
     }
     String title = type == OpType.SET_TITLE ? text(20) : "";
     List<Hash> prev =
         Stream.generate(this::hash).limit(1 + random.nextInt(Limits.PREV_OPS)).sorted().toList();
+    Signed signed = signed();
+    boolean hasTarget = type == OpType.ADD || type == OpType.REMOVE;
+    Role role = hasTarget ? pick(Role.values()) : Role.MEMBER;
+    Terms terms = random.nextBoolean() ? Terms.NONE : Terms.NONE.with(Term.GROUP, hash());
     return MemberOp.of(
-        hash(), address(), type, pick(Role.values()), kind, Bytes.EMPTY, title, prev, signed());
+        hash(),
+        hasTarget ? address() : signed.author(),
+        type,
+        role,
+        kind,
+        Bytes.EMPTY,
+        title,
+        prev,
+        terms,
+        signed);
   }
 
   public Identity identity() {

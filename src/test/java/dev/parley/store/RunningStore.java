@@ -45,7 +45,14 @@ public final class RunningStore {
     verticle = new WriterVerticle(options, addresses, store.database, store.writes, queued, health);
     writer = await(vertx.deployVerticle(verticle, worker(addresses.writer())));
     StoreReads reads =
-        new StoreReads(store.database, store.trees, store.recentMessages, queued, health);
+        new StoreReads(
+            store.database,
+            store.trees,
+            store.recentMessages,
+            queued,
+            health,
+            store.roster,
+            () -> store.nowMs);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
     EventVerticle events = new EventVerticle(addresses, store.database);

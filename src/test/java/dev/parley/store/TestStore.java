@@ -24,6 +24,7 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.ArrivalLog;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupRow;
@@ -55,6 +56,7 @@ public final class TestStore implements AutoCloseable {
   final HybridClock clock;
   final RecentMessagesCache recentMessages = new RecentMessagesCache();
   public final RecordWrites writes;
+  public final RosterTracker roster;
   public final StoreReads reads;
   final SyncReads sync;
   final ExpiryClock expiryClock;
@@ -78,8 +80,12 @@ public final class TestStore implements AutoCloseable {
   }
 
   public TestStore(Path directory, long startMs) {
+    this(StoreOptions.at(directory), startMs);
+  }
+
+  public TestStore(StoreOptions options, long startMs) {
     nowMs = startMs;
-    options = StoreOptions.at(directory);
+    this.options = options;
     InstantSource time = () -> Instant.ofEpochMilli(nowMs);
     database = Database.open(options, Column.LAYOUT);
     ArrivalLog.begin(database);
@@ -93,14 +99,15 @@ public final class TestStore implements AutoCloseable {
             () -> (nowMs - jumpedMs) * 1_000_000,
             Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE)),
             health.warnings());
+    roster = new RosterTracker(database, startMs);
     retention = new Retention(database, options.retention(), expiryClock);
-    writes = new RecordWrites(database, index, recentMessages, clock, retention);
+    writes = new RecordWrites(database, index, recentMessages, clock, retention, roster);
     sync = new SyncReads(database, index, retention::cutoffMs, clock);
     reads = readsWith(recentMessages);
   }
 
   StoreReads readsWith(RecentMessagesCache cache) {
-    return new StoreReads(database, trees, cache, new AtomicInteger(), health);
+    return new StoreReads(database, trees, cache, new AtomicInteger(), health, roster, () -> nowMs);
   }
 
   /** Sets the wall clock ahead, or back if negative. */
@@ -163,6 +170,7 @@ public final class TestStore implements AutoCloseable {
         op.nonce(),
         op.title(),
         lastOps.containsKey(op.chat()) ? List.of(lastOps.get(op.chat())) : heads,
+        op.terms(),
         op.signed());
   }
 

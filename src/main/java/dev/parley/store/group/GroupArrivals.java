@@ -1,6 +1,7 @@
 package dev.parley.store.group;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
@@ -58,8 +59,10 @@ final class GroupArrivals {
       throws RocksDBException {
     // A removed member gets the removal event first, and no later events of the group.
     notifyRoleChanges(batch, cause, false);
+    // Thousands of members of a roster need no event for each newcomer.
+    long toMembers = group.kind() == ChatKind.NETWORK ? Tag.NONE : Tag.group(chat);
     for (Map.Entry<Hash, Address> op : ops.entrySet()) {
-      batch.arrived(Domain.MEMBERS, op.getKey(), Tag.user(op.getValue()), Tag.group(chat));
+      batch.arrived(Domain.MEMBERS, op.getKey(), Tag.user(op.getValue()), toMembers);
     }
     notifyRoleChanges(batch, cause, true);
     // Skips users who could already write: all their messages were visible.

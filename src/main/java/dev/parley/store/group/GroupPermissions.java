@@ -1,46 +1,69 @@
 package dev.parley.store.group;
 
+import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * Decides whether the node accepts an op from its own client. It accepts only ops that have the
- * effect which the client expects. Ops from other nodes are always stored.
+ * Decides whether the node accepts an op of a member or admin from its own client. It accepts only
+ * ops that have the effect which the client expects. Ops from other nodes are always stored.
  */
 final class GroupPermissions {
+
+  /** The most ops to name in a refusal. A chain of ops in one request can be after that many. */
+  private static final int MAX_UNSEEN = 1_400;
 
   private final GroupRows rows;
   private final Hash chat;
   private final GroupOp op;
   private final boolean undo;
+  private final boolean isReplaying;
+
+  /** The loose ops that the op must be after, and is not. */
+  private final Set<Hash> lacking = new LinkedHashSet<>();
+
+  private boolean lacksCovered;
+
+  /** Null if it is not known what the op has seen; then it is taken to have seen everything. */
+  private OpPast past;
 
   /**
    * @param undo whether the client deliberately undoes ops of other users
+   * @param isReplaying whether the rows do not reflect all stored ops yet
    */
-  GroupPermissions(GroupRows rows, Hash chat, GroupOp op, boolean undo) {
+  GroupPermissions(GroupRows rows, Hash chat, GroupOp op, boolean undo, boolean isReplaying) {
     this.rows = rows;
     this.chat = chat;
     this.op = op;
     this.undo = undo;
+    this.isReplaying = isReplaying;
   }
 
-  /**
-   * Why the op is refused, null if it is not.
-   *
-   * @param isKnown whether the node has an op and all its ancestors
-   */
-  Refusal refusal(Predicate<Hash> isKnown) {
+  /** The outcome if the op is refused, otherwise null. */
+  Outcome check() {
+    Refusal refusal = refusal();
+    if (refusal == Refusal.STALE_PREV) {
+      return Outcome.lacks(op.id(), List.copyOf(lacking));
+    }
+    return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  private Refusal refusal() {
     GroupRow group = rows.row(chat);
     if (op.isCreate()) {
       return group == null ? null : Refusal.EXISTS;
@@ -53,59 +76,120 @@ final class GroupPermissions {
     if (!leaves && !author.isAdmin()) {
       return Refusal.NOT_ADMIN;
     }
-    if (!op.prev().stream().allMatch(isKnown)) {
+    boolean isForRoster =
+        op.role() == Role.NODE
+            || op.type() == OpType.PURGE
+            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    if (isForRoster && group.group().kind() != ChatKind.NETWORK) {
+      return Refusal.INVALID;
+    }
+    // The present title could win against a new one.
+    if (!findPast(group) || op.type() == OpType.SET_TITLE && !isSeen(group.titled().op())) {
       return Refusal.STALE_PREV;
     }
-    Set<Hash> unseen = unseen(group);
-    if (unseen == null) {
-      return Refusal.STALE_PREV;
-    }
-    if (op.type() == OpType.SET_TITLE && unseen.contains(group.titled().op())) {
-      // The present title could win against it.
-      return Refusal.STALE_PREV;
-    }
-    return refusal(author, rows.member(chat, op.target()), unseen);
+    return refusal(author, rows.member(chat, op.target()));
   }
 
-  /** While the group is replayed, an op that the client names may have no place yet. */
-  private Set<Hash> unseen(GroupRow group) {
-    boolean walks = op.prev().stream().allMatch(id -> rows.place(chat, id) != null);
-    return walks ? UnseenOps.of(rows, chat, group.heads(), op.prev()) : Set.of();
+  /** Returns false if the node lacks a part of the op's past, or if the op is too far behind. */
+  private boolean findPast(GroupRow group) {
+    OpPast found = new OpPast(rows, chat, group.heads(), op.prev());
+    if (found.missing() != null) {
+      return false;
+    }
+    if (isReplaying && (found.isTooLarge() || !found.outside().isEmpty())) {
+      return true;
+    }
+    if (found.isTooLarge() || found.unseen() == null) {
+      return undo;
+    }
+    past = found;
+    return true;
   }
 
-  private Refusal refusal(MemberRow author, MemberRow target, Set<Hash> unseen) {
-    if (op.type() == OpType.REMOVE && !target.isMember()) {
+  private boolean isSeen(Hash id) {
+    return past == null || past.contains(id);
+  }
+
+  private Refusal refusal(MemberRow author, MemberRow target) {
+    if (op.type() == OpType.REMOVE && !hasRoleToRemove(target)) {
       return Refusal.NOT_FOUND;
     }
-    boolean changesAdmin = op.makesAdmin() || op.isRevoking() && target.isAdmin();
-    if (changesAdmin && !undo && !unseen.isEmpty()) {
+    // Such an op could outrank, or make void, what the client has not seen.
+    boolean needsAllHeads =
+        op.makesAdmin()
+            || op.isRevoking() && target.isAdmin()
+            || op.type() == OpType.CONFIGURE && !op.terms().isEmpty();
+    if (needsAllHeads && !undo && past != null && !past.unseen().isEmpty()) {
       return Refusal.STALE_PREV;
     }
     Seniority power = null;
     if (!op.isSteppingDown()) {
-      power = author.membership() == null ? author.rank() : seenPower(author.membership(), unseen);
+      power = author.membership() == null ? author.rank() : seenPower(author.membership());
       if (power == null) {
         return Refusal.STALE_PREV;
       }
     }
     for (Grant grant : open(target.membership())) {
-      if (op.isRevoking() && op.canRevoke(grant)) {
-        if (unseen.contains(grant.place().op())) {
-          return Refusal.STALE_PREV;
-        }
+      if (op.canRevoke(grant)) {
         if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
           return Refusal.NOT_ADMIN;
         }
+        require(grant.place().op());
       }
     }
-    return null;
+    if (author.isAdmin() && past != null) {
+      requireWhatItEnds();
+    }
+    return lacksCovered || !lacking.isEmpty() ? Refusal.STALE_PREV : null;
   }
 
-  private static Seniority seenPower(Membership author, Set<Hash> unseen) {
+  private boolean hasRoleToRemove(MemberRow target) {
+    return op.role().isLimited()
+        ? rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended())
+        : target.isMember();
+  }
+
+  /**
+   * The op must be after the invitations and nodes that it ends, and after what they have added.
+   */
+  private void requireWhatItEnds() {
+    if (undo) {
+      rows.limited(chat, op.target())
+          .filter(add -> add.isRemovedBy(op) && !add.ended())
+          .limit(MAX_UNSEEN)
+          .forEach(add -> require(add.id()));
+      return;
+    }
+    for (Iterator<LimitedAdd> adds = Invitations.endedBy(rows, chat, op);
+        adds.hasNext() && lacking.size() < MAX_UNSEEN; ) {
+      LimitedAdd add = adds.next();
+      int before = lacking.size();
+      rows.addedBy(chat, add.id())
+          .takeWhile(any -> lacking.size() < MAX_UNSEEN)
+          .forEach(added -> require(added.getKey()));
+      // An op that is after a limited op is after its Add too.
+      if (lacking.size() == before) {
+        require(add.id());
+      }
+    }
+  }
+
+  private void require(Hash id) {
+    if (isSeen(id)) {
+      return;
+    }
+    if (past.isCovered(id)) {
+      lacksCovered = true;
+    } else {
+      lacking.add(id);
+    }
+  }
+
+  private Seniority seenPower(Membership author) {
     return open(author).stream()
         .filter(Grant::isAdmin)
         .map(Grant::place)
-        .filter(place -> !unseen.contains(place.op()))
+        .filter(place -> isSeen(place.op()))
         .findFirst()
         .orElse(null);
   }

@@ -8,6 +8,7 @@ import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.Seniority;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Batch;
@@ -15,29 +16,40 @@ import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
-import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.OpPlace;
+import dev.parley.store.rows.OpPlace.Part;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Recomputes a group from all its ops, and finds the stored rows that differ from the result. It
- * only reads, so it can run on any thread as long as nobody changes these rows.
+ * Recomputes a group from its ops, and finds the stored rows that differ from the result. It only
+ * reads, so it can run on any thread as long as nobody changes these rows.
  */
 public final class GroupReplay {
 
   /** A row that is to be written, or deleted if the value is null. */
   public record Change(Column column, byte[] key, byte[] value) {
+
+    /** Whether the row only says what an op waits for. That depends on the order of arrival. */
+    public boolean isAboutWaiting() {
+      return column == Column.MEMBERS
+          && (key[GroupKeys.FORM] == GroupKeys.WAITING || key[GroupKeys.FORM] == GroupKeys.BLOCKED);
+    }
 
     void addTo(Batch batch) throws RocksDBException {
       if (value == null) {
@@ -49,89 +61,106 @@ public final class GroupReplay {
   }
 
   private final Database database;
+  private final GroupRows rows;
   private final Hash chat;
+  private final GroupGraph graph;
+  private final GroupState state;
   private final TreeMap<Bytes, byte[]> wanted = new TreeMap<>();
   private final List<Change> changes = new ArrayList<>();
-  private final Set<Hash> listed = new HashSet<>();
-  private GroupGraph graph;
-  private GroupState state;
-  private long lastNumber;
 
-  private GroupReplay(Database database, Hash chat) {
+  /** The ops that clients get and that have no number yet: the trunk, oldest first, then leaves. */
+  private final Set<Hash> unlisted = new LinkedHashSet<>();
+
+  /** The leaves that have an effect and are outside the trunk. */
+  private final Set<Hash> outside = new HashSet<>();
+
+  private GroupReplay(Database database, Hash chat, ReplayLoader loaded) {
     this.database = database;
+    this.rows = new GroupRows(database);
     this.chat = chat;
+    this.graph = loaded.graph();
+    this.state = loaded.state();
   }
 
   /**
-   * The rows to change, unordered; null if the group has too many ops to fit in memory. Only an
-   * attacker creates that many.
+   * The rows to change; null if the group has too many ops that count to fit in memory. Only an
+   * admin, or the holder of a link that is not revoked, can create that many.
    */
   public static List<Change> of(Database database, Hash chat) {
-    GroupReplay replay = new GroupReplay(database, chat);
-    List<GroupOp> ops = replay.readOps();
-    if (ops == null) {
+    ReplayLoader loader =
+        new ReplayLoader(new GroupRows(database), chat, database.options().maxReplayOps());
+    if (!loader.load()) {
       return null;
     }
-    replay.graph = new GroupGraph(ops);
-    replay.state = GroupState.of(replay.graph);
+    GroupReplay replay = new GroupReplay(database, chat, loader);
     replay.derive();
     replay.compare();
     return replay.changes;
   }
 
-  private List<GroupOp> readOps() {
-    List<GroupOp> ops = new ArrayList<>();
-    Map<Bytes, Bytes> known = new HashMap<>();
-    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.OP);
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      for (rows.seek(prefix); rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
-        if (ops.size() == database.options().maxReplayOps()) {
-          return null;
-        }
-        ops.add(compact(GroupOp.of(GroupRows.decode(rows.value())), known));
-      }
-    }
-    return ops;
-  }
-
-  /** A copy of the op with interned addresses and op ids, to save memory. */
-  private static GroupOp compact(GroupOp op, Map<Bytes, Bytes> known) {
-    return new GroupOp(
-        intern(op.id(), known),
-        intern(op.author(), known),
-        intern(op.target(), known),
-        op.type(),
-        op.role(),
-        op.kind(),
-        op.title(),
-        op.prev().stream().map(id -> intern(id, known)).toList(),
-        op.hlc());
-  }
-
-  @SuppressWarnings("unchecked")
-  private static <B extends Bytes> B intern(B value, Map<Bytes, Bytes> known) {
-    Bytes first = known.putIfAbsent(value, value);
-    return first == null ? value : (B) first;
-  }
-
   private void derive() {
     state.users().forEach((user, its) -> wanted.putAll(GroupRows.rowsOf(chat, user, its)));
-    Set<Hash> placed = new HashSet<>();
-    for (int i = 0; i < graph.size(); i++) {
-      Hash id = graph.op(i).id();
-      placed.add(id);
-      wanted.put(Bytes.of(GroupKeys.place(chat, id)), place(i).encode());
+    state.limited().values().forEach(add -> wanted.putAll(GroupRows.rowsOf(chat, add)));
+    BitSet counting = new BitSet();
+    BitSet byAdmins = new BitSet();
+    for (Hash id : state.counting()) {
+      int index = graph.indexOf(id);
+      boolean isLimited = state.limitedOps().contains(id);
+      counting.set(index);
+      byAdmins.set(index, !isLimited);
+      wanted.putAll(
+          GroupRows.rowsOf(
+              chat, state.group().kind(), graph.op(index), graph.place(index), isLimited));
     }
-    for (GroupOp op : graph.waiting()) {
-      Hash missing =
-          op.prev().stream().filter(id -> !placed.contains(id)).findFirst().orElseThrow();
-      wanted.put(Bytes.of(GroupKeys.waiting(chat, missing, op.id())), new byte[0]);
+    BitSet covered = graph.withAncestors(byAdmins);
+    Map<Hash, OpPlace> trunk = new LinkedHashMap<>();
+    for (int i : graph.withAncestors(counting).stream().toArray()) {
+      Part part = covered.get(i) ? Part.COVERED : Part.LOOSE;
+      trunk.put(
+          graph.op(i).id(),
+          new OpPlace(graph.place(i).depth(), graph.time(i), part, graph.op(i).prev()));
     }
+    trunk.forEach(this::place);
+    for (Hash id : new TreeSet<>(state.leaves())) {
+      if (!trunk.containsKey(id)) {
+        outside.add(id);
+        GroupOp leave = GroupOp.of(rows.op(chat, id));
+        List<OpPlace> named =
+            leave.prev().stream().map(trunk::get).filter(Objects::nonNull).toList();
+        place(id, OpPlace.after(named, leave, Part.LEAVE));
+      }
+    }
+    deriveWaiting();
   }
 
-  private OpPlace place(int index) {
-    GroupOp op = graph.op(index);
-    return new OpPlace(graph.place(index).depth(), graph.time(index), false, op.prev());
+  private void place(Hash op, OpPlace place) {
+    wanted.put(Bytes.of(GroupKeys.place(chat, op)), place.encode());
+    unlisted.add(op);
+  }
+
+  /** Lets each op that may count, and whose past is not complete, wait for a missing ancestor. */
+  private void deriveWaiting() {
+    Map<Hash, GroupOp> waiting = new HashMap<>();
+    graph.waiting().forEach(op -> waiting.put(op.id(), op));
+    Map<Hash, Hash> awaited = new HashMap<>();
+    for (GroupOp op : graph.waiting()) {
+      if (state.membership(op.author()).grants().stream().noneMatch(Grant::power)) {
+        continue;
+      }
+      List<Hash> path = new ArrayList<>();
+      Hash id = op.id();
+      while (waiting.containsKey(id) && !awaited.containsKey(id)) {
+        path.add(id);
+        id =
+            waiting.get(id).prev().stream()
+                .filter(named -> graph.indexOf(named) < 0)
+                .findFirst()
+                .orElseThrow();
+      }
+      Hash missing = awaited.getOrDefault(id, id);
+      path.forEach(step -> awaited.put(step, missing));
+      wanted.putAll(GroupRows.rowsOfWaiting(chat, op.id(), missing));
+    }
   }
 
   private void compare() {
@@ -139,72 +168,61 @@ public final class GroupReplay {
     if (!Arrays.equals(group, database.get(Column.CHATS_META, chat.view()))) {
       changes.add(new Change(Column.CHATS_META, chat.view(), group));
     }
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(GroupKeys.prefix(chat, GroupKeys.PLACE));
-      for (; rows.isValid() && Keys.startsWith(rows.key(), chat.view()); rows.next()) {
-        compare(rows.key(), rows.value());
-      }
-    }
-    list();
-    wanted.forEach((key, value) -> changes.add(new Change(Column.MEMBERS, key.view(), value)));
-  }
-
-  private void compare(byte[] key, byte[] value) {
-    byte form = key[GroupKeys.FORM];
-    if (form == GroupKeys.LISTED) {
-      lastNumber = GroupKeys.numberOf(key);
-      return;
-    }
-    Bytes row = Bytes.of(key);
-    byte[] next = wanted.get(row);
-    if (next != null && form == GroupKeys.PLACE && OpPlace.of(value).listed()) {
-      // A listed op stays listed even if it no longer counts, because clients rely on its number.
-      listed.add(GroupKeys.opOf(key));
-      next = OpPlace.of(next).asListed().encode();
-      wanted.put(row, next);
-    }
-    if (next == null) {
-      changes.add(new Change(Column.MEMBERS, key, null));
-    } else if (Arrays.equals(next, value)) {
-      wanted.remove(row);
-    }
-  }
-
-  /**
-   * Lists ops for clients: the ops that count, the leaves that now affect a member, and all their
-   * ancestors.
-   */
-  private void list() {
-    Set<Hash> relevant = new HashSet<>(state.counting());
-    List<Integer> unlisted = new ArrayList<>();
-    for (int i = graph.size() - 1; i >= 0; i--) {
-      GroupOp op = graph.op(i);
-      boolean leaves =
-          state.leaves().contains(op.id())
-              && wanted.containsKey(Bytes.of(GroupKeys.member(chat, op.author())));
-      if (leaves || relevant.contains(op.id())) {
-        relevant.addAll(op.prev());
-        if (!listed.contains(op.id())) {
-          unlisted.add(i);
+    byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
+    try (RocksIterator stored = database.within(Column.MEMBERS)) {
+      stored.seek(GroupKeys.prefix(chat, GroupKeys.PLACE));
+      for (; stored.isValid() && Arrays.compareUnsigned(stored.key(), end) < 0; stored.next()) {
+        if (isObsolete(stored.key(), stored.value())) {
+          changes.add(new Change(Column.MEMBERS, stored.key(), null));
         }
       }
     }
-    Collections.reverse(unlisted);
-    for (int i : unlisted) {
-      Hash id = graph.op(i).id();
-      wanted.put(Bytes.of(GroupKeys.place(chat, id)), place(i).asListed().encode());
-      wanted.put(Bytes.of(GroupKeys.listed(chat, ++lastNumber)), id.view());
+    long number = rows.lastListed(chat);
+    if (!unlisted.isEmpty()) {
+      // Before the rows that get the numbers, in case the node stops in between.
+      changes.add(
+          new Change(
+              Column.MEMBERS,
+              end,
+              ByteBuffer.allocate(Long.BYTES).putLong(number + unlisted.size()).array()));
     }
+    for (Hash id : unlisted) {
+      wanted.put(Bytes.of(GroupKeys.listed(chat, ++number)), id.view());
+    }
+    wanted.forEach((key, value) -> changes.add(new Change(Column.MEMBERS, key.view(), value)));
+  }
+
+  /** Whether a stored row must go. If it is right as it is, it is no longer wanted. */
+  private boolean isObsolete(byte[] key, byte[] value) {
+    if (key[GroupKeys.FORM] == GroupKeys.LISTED) {
+      return !unlisted.remove(Hash.of(value));
+    }
+    byte[] next = wanted.get(Bytes.of(key));
+    if (Arrays.equals(next, value)) {
+      wanted.remove(Bytes.of(key));
+    }
+    return next == null;
   }
 
   private GroupRow row() {
-    List<Hash> heads = state.heads();
-    Hash created = graph.op(0).id();
-    if (heads.size() <= Limits.PREV_OPS) {
-      return new GroupRow(state.group(), created, state.titled(), heads, false);
-    }
+    boolean hasMoreHeads = state.heads().size() > Limits.PREV_OPS;
+    List<Hash> heads = hasMoreHeads ? offered(new HashSet<>(state.heads())) : state.heads();
+    int members = (int) state.users().values().stream().filter(Membership::isMember).count();
     return new GroupRow(
-        state.group(), created, state.titled(), offered(new HashSet<>(heads)), true);
+        state.group(),
+        graph.op(0).id(),
+        state.titled(),
+        heads,
+        members,
+        hasMoreHeads || hasAdminLeftOutsideTrunk());
+  }
+
+  /** Such an admin keeps power, since no head is after the leave. */
+  private boolean hasAdminLeftOutsideTrunk() {
+    return state.users().values().stream()
+        .flatMap(membership -> membership.grants().stream())
+        .filter(grant -> grant.power() && !grant.isOpen())
+        .anyMatch(grant -> outside.contains(state.revokers().get(grant.place().op())));
   }
 
   /** If there are too many heads, chooses those of the most senior authors, deepest first. */

@@ -88,6 +88,9 @@ public final class GroupReplayQueue {
   /** Everybody can read the warning, so only the log names the group. */
   private void freeze(Hash chat) {
     int frozen = groups.freeze(chat);
+    if (frozen == 0) {
+      return;
+    }
     int max = database.options().maxReplayOps();
     LOG.warn("group {} is frozen: it has more than {} ops", chat, max);
     warnings.raise(
@@ -95,8 +98,8 @@ public final class GroupReplayQueue {
         (frozen == 1 ? "1 group has" : frozen + " groups have")
             + " more ops than fit in memory ("
             + max
-            + "), so nobody can be added or removed there on this node: restart it with a larger"
-            + " heap, or ask the members to create the group again");
+            + "), so nobody can be added there on this node: ask an admin of the group to undo the"
+            + " link or the admin that flooded it, or restart the node with a larger heap");
   }
 
   /** Stops all replays. Unfinished ones are repeated at the next start. */
@@ -157,7 +160,7 @@ public final class GroupReplayQueue {
                 long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
                 if (changes == null) {
                   freeze(chat);
-                  finishAndContinue();
+                  rest(chat, REST * tookMs, false);
                 } else {
                   write(chat, changes, 0, tookMs);
                 }
@@ -189,6 +192,9 @@ public final class GroupReplayQueue {
         LOG.error("cannot write the rows of group {}", chat, e);
         rest(chat, RETRY_MS, true);
         return;
+      }
+      if (!groups.hasFrozenGroups()) {
+        warnings.clear(Warning.Code.GROUP_FROZEN);
       }
       if (tookMs > SLOW_MS) {
         knownSlow.put(chat, true);

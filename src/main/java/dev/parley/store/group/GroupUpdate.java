@@ -1,34 +1,26 @@
 package dev.parley.store.group;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Seniority;
-import dev.parley.store.db.Database;
-import dev.parley.store.inbox.InboxRows;
-import dev.parley.store.rows.Batch;
-import dev.parley.store.rows.Column;
-import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
-import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.OpPlace;
+import dev.parley.store.rows.OpPlace.Part;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * Updates the rows of a group incrementally for one new op, reading only the few rows that it
@@ -36,123 +28,198 @@ import org.rocksdb.RocksIterator;
  * author had not seen, such as the removal of an admin who was active at the same time. Then the
  * group must be replayed.
  *
- * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no other op
- * names yet.
+ * <p>The rules are those of {@link dev.parley.protocol.GroupState}, for an op that no op of the
+ * trunk names yet. Each method that returns a boolean returns false if the group must be replayed.
  */
 final class GroupUpdate {
 
-  /** The most former admins whose power one op may end, and the most ops that it may list. */
+  /** The most former admins whose power one op may end, and the most leaves to look at. */
   private static final int MAX_CHANGED = 64;
 
-  private final Database database;
+  /** The most invitations that one op may end, and the most limited ops that it may keep. */
+  private static final int MAX_LIMITED = 10_000;
+
   private final GroupRows rows;
-  private final Batch batch;
-  private final InboxRows inbox;
+  private final GroupChange change;
   private final Hash chat;
   private final GroupOp op;
-  private final Map<Address, Membership> changed = new LinkedHashMap<>();
-  private final Map<Hash, OpPlace> listed = new LinkedHashMap<>();
+  private GroupRow group;
+  private OpPast past;
   private OpPlace place;
-  private Seniority seniority;
-  private Set<Hash> unseen;
+  private boolean empowers;
 
-  GroupUpdate(
-      Database database, GroupRows rows, Batch batch, InboxRows inbox, Hash chat, GroupOp op) {
-    this.database = database;
+  GroupUpdate(GroupRows rows, GroupChange change, Hash chat, GroupOp op) {
     this.rows = rows;
-    this.batch = batch;
-    this.inbox = inbox;
+    this.change = change;
     this.chat = chat;
     this.op = op;
   }
 
-  /** Updates the rows. Returns false, and changes nothing, if the group must be replayed. */
+  /** Updates the rows. If the group must be replayed, it changes none that matter. */
   boolean run() throws RocksDBException {
-    int depth = 0;
-    long time = op.hlc();
-    for (Hash id : op.prev()) {
-      OpPlace prev = rows.place(chat, id);
-      if (prev == null) {
-        batch.put(Column.MEMBERS, GroupKeys.waiting(chat, id, op.id()), new byte[0]);
-        return true;
-      }
-      depth = Math.max(depth, prev.depth() + 1);
-      time = Math.max(time, prev.time());
+    group = rows.row(chat);
+    if (op.isCreate()) {
+      return create();
     }
-    place = new OpPlace(depth, time, false, op.prev());
-    seniority = place.seniority(op.id());
-    GroupRow group = rows.row(chat);
-    return op.isCreate() ? create(group) : change(group);
+    OpPlace known = rows.place(chat, op.id());
+    if (group == null || known != null && known.isInTrunk()) {
+      return true;
+    }
+    MemberRow author = rows.member(chat, op.author());
+    if (author.mayHavePower()) {
+      past = new OpPast(rows, chat, group.heads(), op.prev());
+      if (past.missing() != null) {
+        change.waits(op.id(), past.missing());
+        return known != null || leave();
+      }
+      if (known != null || isInDoubt(author.membership())) {
+        return false;
+      }
+      Grant power = powerOf(author.membership());
+      if (power != null) {
+        return adminsOp(power);
+      }
+    }
+    // Anybody can sign thousands of ops without effect. They end here, and get no row.
+    LimitedAdd permit = permitOf(op);
+    return permit != null ? limitedOp(permit) : known != null || leave();
   }
 
-  private boolean create(GroupRow group) throws RocksDBException {
+  /** Whether the op has given its target a role in which stored ops of that key may count. */
+  boolean empowersTarget() {
+    return empowers;
+  }
+
+  private boolean create() throws RocksDBException {
     if (group != null) {
       // If there are several Creates, the one with the lowest id counts.
-      boolean counts = op.id().compareTo(group.created()) < 0;
-      return !counts && withoutEffect();
+      return op.id().compareTo(group.created()) >= 0;
     }
-    change(op.target(), List.of(Grant.of(seniority, op, place.time())));
-    list();
-    write(
-        new GroupRow(
-            new Group(op.kind(), op.title()), op.id(), seniority, List.of(op.id()), false));
+    place = OpPlace.after(List.of(), op, Part.COVERED);
+    Group created = new Group(op.kind(), op.title());
+    group = new GroupRow(created, op.id(), seniority(), List.of(op.id()), 0, false);
+    return count(group, false);
+  }
+
+  private Seniority seniority() {
+    return place.seniority(op.id());
+  }
+
+  /** Adds an op that counts to the trunk, gives its target the role, and writes all changes. */
+  private boolean count(GroupRow next, boolean isLimitedOp) throws RocksDBException {
+    ChatKind kind = group.group().kind();
+    LimitedAdd limited = LimitedAdd.of(op, kind, seniority(), place.time());
+    if (isNamedByLeave(op) || op.isAdd() && change.membership(op.target()) == null) {
+      return false;
+    }
+    if (limited != null) {
+      change.limited(limited);
+    } else if (op.isAdd()) {
+      List<Grant> grants = new ArrayList<>(change.membership(op.target()).grants());
+      grants.add(Grant.of(seniority(), op, place.time()));
+      grants.sort(Comparator.comparing(Grant::place));
+      change.membership(op.target(), grants);
+    }
+    empowers = limited != null || op.makesAdmin();
+    change.rows(GroupRows.rowsOf(chat, kind, op, seniority(), isLimitedOp));
+    change.place(op.id(), place);
+    change.list(op);
+    change.write(next, op.id());
     return true;
   }
 
-  private boolean change(GroupRow group) throws RocksDBException {
-    MemberRow author = rows.member(chat, op.author());
-    if (!author.mayHavePower() && !endsMembership(author)) {
-      // Anybody can sign thousands of ops without effect, so they must be cheap.
-      return withoutEffect();
+  /** Whether an op that enters the trunk may change the effect of a leave that came before it. */
+  private boolean isNamedByLeave(GroupOp entering) {
+    List<Address> leavers = rows.leaversNaming(chat, entering.id()).limit(MAX_CHANGED + 1).toList();
+    return leavers.size() > MAX_CHANGED
+        || leavers.stream().anyMatch(key -> key.equals(op.target()) || rows.hasAdd(chat, key));
+  }
+
+  // Ops of invitations and nodes.
+
+  /** The Add by which an op counts as a limited op, null if there is none. */
+  private LimitedAdd permitOf(GroupOp it) {
+    LimitedAdd add =
+        it.prev().size() == 1 ? rows.limited(chat, it.author(), it.prev().get(0)) : null;
+    // An end is after all ops that it keeps, so they are in the trunk already.
+    return add != null && !add.ended() && add.permits(it) ? add : null;
+  }
+
+  private boolean limitedOp(LimitedAdd permit) throws RocksDBException {
+    place = OpPlace.after(List.of(rows.place(chat, permit.id())), op, Part.LOOSE);
+    change.limited(permit.usedAt(place.time()));
+    return count(group, true);
+  }
+
+  // Ops that do not count.
+
+  /** Applies an op outside the trunk. It has an effect only if its author gives up a role. */
+  private boolean leave() throws RocksDBException {
+    if (!op.isGivingUp() || !rows.hasAdd(chat, op.author())) {
+      return true;
     }
-    MemberRow target = rows.member(chat, op.target());
-    if (author.membership() == null || target.membership() == null || group.hasMoreHeads()) {
+    List<Hash> named = op.prev().stream().filter(this::isInTrunk).toList();
+    Membership membership = change.membership(op.author());
+    if (named.isEmpty() || membership == null) {
+      return named.isEmpty();
+    }
+    past = new OpPast(rows, chat, group.heads(), named);
+    place = past.placeOf(op, Part.LEAVE);
+    List<Grant> grants =
+        membership.grants().stream()
+            .filter(grant -> op.canRevoke(grant) && place.time() <= grant.until())
+            .toList();
+    List<LimitedAdd> adds =
+        rows.limited(chat, op.author())
+            .filter(add -> add.isRemovedBy(op) && place.time() <= add.until())
+            .limit(MAX_CHANGED + 1)
+            .toList();
+    List<Grant> seenGrants = grants.stream().filter(this::isSeen).toList();
+    List<LimitedAdd> seenAdds = adds.stream().filter(add -> past.contains(add.id())).toList();
+    boolean seesAll = seenGrants.size() == grants.size() && seenAdds.size() == adds.size();
+    // If a role is revoked already, another op may lose its place in the list.
+    if (adds.size() > MAX_CHANGED
+        || !seesAll && past.unseen() == null
+        || seenGrants.stream().anyMatch(grant -> grant.power() || !grant.isOpen())
+        || seenAdds.stream().anyMatch(add -> !add.isOpen())) {
       return false;
     }
-    unseen = UnseenOps.of(rows, chat, group.heads(), op.prev());
-    if (unseen == null || hasLeftUnseen(author.membership())) {
-      return false;
+    if (!seenGrants.isEmpty()) {
+      change.membership(
+          op.author(),
+          membership.grants().stream()
+              .map(grant -> seenGrants.contains(grant) ? grant.revokedAt(place.time(), op) : grant)
+              .toList());
+    } else if (seenAdds.isEmpty()) {
+      return true;
     }
-    Grant power = powerOf(author.membership());
-    if (power == null && !op.isSteppingDown()) {
-      return withoutEffect();
-    }
-    if (power != null && (mayInvalidateUnseen() || !endPowerOfThoseWhoLeft(power))) {
-      return false;
-    }
-    Membership before = changed.getOrDefault(op.target(), target.membership());
-    changeTarget(before, power);
-    boolean tookOut = countOpen(changed.get(op.target())) < countOpen(before);
-    if ((power != null || tookOut) && !list()) {
-      return false;
-    }
-    GroupRow next = power == null ? group : next(group);
-    if (next.heads().size() > Limits.PREV_OPS) {
-      return false;
-    }
-    write(next);
+    seenAdds.forEach(add -> change.limited(add.revokedAt(place.time(), false)));
+    change.place(op.id(), place);
+    change.list(op);
+    change.write(group, op.id());
     return true;
   }
 
-  /** Whether the op gives up a role of its author that was not already revoked by then. */
-  private boolean endsMembership(MemberRow author) {
-    return op.isSteppingDown()
-        && author.membership().grants().stream()
-            .anyMatch(grant -> op.canRevoke(grant) && place.time() < grant.until());
+  private boolean isInTrunk(Hash id) {
+    OpPlace its = rows.place(chat, id);
+    return its != null && its.isInTrunk();
   }
 
-  private boolean withoutEffect() throws RocksDBException {
-    batch.put(Column.MEMBERS, GroupKeys.place(chat, op.id()), place.encode());
-    return true;
+  // Ops of admins.
+
+  /** Whether the rows cannot tell if the op counts, or if its ancestors do. */
+  private boolean isInDoubt(Membership author) {
+    if (author == null || group.needsReplay() || past.isTooLarge() || past.unseen() == null) {
+      return true;
+    }
+    // An author who has left may not have seen that.
+    boolean hasLeft = author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
+    return hasLeft && !past.unseen().isEmpty() || past.outside().stream().anyMatch(this::mayCount);
   }
 
-  /**
-   * Whether the author left or stepped down, but the op may still count because it has not seen
-   * that.
-   */
-  private boolean hasLeftUnseen(Membership author) {
-    return !unseen.isEmpty()
-        && author.grants().stream().anyMatch(grant -> grant.power() && !grant.isOpen());
+  private boolean mayCount(GroupOp it) {
+    return !it.isCreate()
+        && (rows.member(chat, it.author()).mayHavePower() || permitOf(it) != null);
   }
 
   /** The oldest Add by which the op counts, null if it does not. */
@@ -164,53 +231,23 @@ final class GroupUpdate {
   }
 
   private boolean isSeen(Grant grant) {
-    return !unseen.contains(grant.place().op());
+    return past.contains(grant.place().op());
   }
 
-  /**
-   * Ends the power of junior admins who left: their ops can count until a more senior admin acts.
-   * Returns false if the group must be replayed.
-   */
-  private boolean endPowerOfThoseWhoLeft(Grant power) {
-    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LEFT);
-    try (RocksIterator left = database.within(Column.MEMBERS)) {
-      left.seek(GroupKeys.seniority(chat, GroupKeys.LEFT, power.place()));
-      for (int count = 0; left.isValid() && Keys.startsWith(left.key(), prefix); left.next()) {
-        Address user = Address.of(left.value());
-        Membership membership = changed.getOrDefault(user, rows.member(chat, user).membership());
-        if (!unseen.isEmpty() || membership == null || ++count > MAX_CHANGED) {
-          return false;
-        }
-        Hash ended = GroupKeys.opOf(left.key());
-        change(
-            user,
-            membership.grants().stream()
-                .map(grant -> grant.place().op().equals(ended) ? grant.withoutPower() : grant)
-                .toList());
-      }
+  private boolean adminsOp(Grant power) throws RocksDBException {
+    place = past.placeOf(op, Part.COVERED);
+    GroupRow next = next();
+    if (next.heads().size() > Limits.PREV_OPS
+        || past.outside().stream().anyMatch(it -> it.isGivingUp() || isNamedByLeave(it))
+        || mayInvalidateUnseen()
+        || !endPowerOfThoseWhoLeft(power)
+        || !revokeGrants(power)
+        || !endLimitedAdds()) {
+      return false;
     }
-    return true;
-  }
-
-  private void changeTarget(Membership before, Grant power) {
-    List<Grant> grants = new ArrayList<>();
-    for (Grant grant : before.grants()) {
-      boolean takes = op.isRevoking() && op.canRevoke(grant) && isSeen(grant);
-      boolean overrules =
-          takes && power != null && (!grant.isAdmin() || power.place().isOlderThan(grant.place()));
-      Grant left = overrules ? grant.withoutPower() : grant;
-      boolean ends = overrules || takes && op.isSteppingDown();
-      grants.add(ends ? left.revokedAt(place.time()) : left);
-    }
-    if (power != null && op.isAdd()) {
-      grants.add(Grant.of(seniority, op, place.time()));
-      grants.sort(Comparator.comparing(Grant::place));
-    }
-    change(op.target(), grants);
-  }
-
-  private static long countOpen(Membership membership) {
-    return membership.grants().stream().filter(Grant::isOpen).count();
+    past.uncovered().forEach((id, its) -> change.place(id, its.asCovered()));
+    past.outside().forEach(change::list);
+    return count(next, false);
   }
 
   /**
@@ -218,7 +255,7 @@ final class GroupUpdate {
    * this op revokes it, or because that author gave it up and this op has seen that.
    */
   private boolean mayInvalidateUnseen() {
-    return unseen.stream()
+    return past.unseen().stream()
         .map(id -> rows.op(chat, id).author())
         .distinct()
         .anyMatch(
@@ -231,84 +268,88 @@ final class GroupUpdate {
             });
   }
 
-  private void change(Address user, List<Grant> grants) {
-    changed.put(user, new Membership(grants));
+  /**
+   * Ends the power of junior admins who left: their ops can count until a more senior admin acts.
+   */
+  private boolean endPowerOfThoseWhoLeft(Grant power) {
+    List<Address> left = rows.leftAfter(chat, power.place()).limit(MAX_CHANGED + 1).toList();
+    for (Address user : left) {
+      Membership membership = change.membership(user);
+      if (!past.unseen().isEmpty() || membership == null || left.size() > MAX_CHANGED) {
+        return false;
+      }
+      change.membership(
+          user,
+          membership.grants().stream()
+              .map(
+                  grant ->
+                      !grant.isOpen() && power.place().isOlderThan(grant.place())
+                          ? grant.withoutPower()
+                          : grant)
+              .toList());
+    }
+    return true;
   }
 
-  /** Lists the op for clients, after its unlisted ancestors; false if there are too many. */
-  private boolean list() {
-    List<Hash> unlisted = new ArrayList<>(List.of(op.id()));
-    listed.put(op.id(), place);
-    for (int i = 0; i < unlisted.size() && i <= MAX_CHANGED; i++) {
-      for (Hash prev : listed.get(unlisted.get(i)).prev()) {
-        OpPlace its = listed.containsKey(prev) ? null : rows.place(chat, prev);
-        if (its != null && !its.listed()) {
-          listed.put(prev, its);
-          unlisted.add(prev);
+  private boolean revokeGrants(Grant power) {
+    if (!op.isRevoking()) {
+      return true;
+    }
+    Membership before = change.membership(op.target());
+    if (before == null) {
+      return false;
+    }
+    List<Grant> grants = new ArrayList<>();
+    for (Grant grant : before.grants()) {
+      boolean takes = op.canRevoke(grant) && isSeen(grant);
+      boolean overrules = takes && (!grant.isAdmin() || power.place().isOlderThan(grant.place()));
+      boolean revokes = overrules || takes && op.isSteppingDown();
+      if (revokes && movesRevocation(grant.until())) {
+        return false;
+      }
+      Grant left = overrules ? grant.withoutPower() : grant;
+      grants.add(revokes ? left.revokedAt(place.time(), op) : left);
+    }
+    change.membership(op.target(), grants);
+    return true;
+  }
+
+  /** Whether the op may replace another one as the first that revokes an Add. */
+  private boolean movesRevocation(long until) {
+    return until != Grant.OPEN && place.time() <= until;
+  }
+
+  private boolean endLimitedAdds() {
+    int budget = MAX_LIMITED;
+    for (Iterator<LimitedAdd> adds = Invitations.endedBy(rows, chat, op); adds.hasNext(); ) {
+      LimitedAdd add = adds.next();
+      budget -= 1 + add.used();
+      if (budget < 0) {
+        return false;
+      }
+      if (past.contains(add.id())) {
+        if (movesRevocation(add.until())
+            || !rows.addedBy(chat, add.id()).allMatch(kept -> past.contains(kept.getKey()))) {
+          return false;
         }
+        change.limited(add.revokedAt(place.time(), true));
       }
     }
-    return listed.size() <= MAX_CHANGED;
+    return true;
   }
 
-  private GroupRow next(GroupRow group) {
+  private GroupRow next() {
     List<Hash> heads = new ArrayList<>(group.heads());
-    heads.retainAll(unseen);
+    heads.retainAll(past.unseen());
     heads.add(op.id());
     heads.sort(null);
-    boolean titles = op.type() == OpType.SET_TITLE && group.titled().isOlderThan(seniority);
+    boolean titles = op.type() == OpType.SET_TITLE && group.titled().isOlderThan(seniority());
     return new GroupRow(
         titles ? new Group(group.group().kind(), op.title()) : group.group(),
         group.created(),
-        titles ? seniority : group.titled(),
+        titles ? seniority() : group.titled(),
         heads,
+        group.members(),
         false);
-  }
-
-  private void write(GroupRow group) throws RocksDBException {
-    batch.put(Column.CHATS_META, chat.view(), group.encode());
-    GroupArrivals arrivals = new GroupArrivals();
-    for (Map.Entry<Address, Membership> user : changed.entrySet()) {
-      write(user.getKey(), user.getValue(), arrivals);
-    }
-    if (!listed.containsKey(op.id())) {
-      withoutEffect();
-    }
-    long number = lastListed();
-    List<Hash> inOrder = new ArrayList<>(listed.keySet());
-    inOrder.sort(Comparator.comparing(id -> listed.get(id).seniority(id)));
-    for (Hash id : inOrder) {
-      batch.put(Column.MEMBERS, GroupKeys.place(chat, id), listed.get(id).asListed().encode());
-      batch.put(Column.MEMBERS, GroupKeys.listed(chat, ++number), id.view());
-      arrivals.listed(id, id.equals(op.id()) ? op.target() : rows.op(chat, id).target());
-    }
-    arrivals.addTo(batch, database, chat, group.group(), op.id());
-  }
-
-  private void write(Address user, Membership now, GroupArrivals arrivals) throws RocksDBException {
-    MemberRow before = rows.member(chat, user);
-    Map<Bytes, byte[]> old = GroupRows.rowsOf(chat, user, before.membership());
-    Map<Bytes, byte[]> next = GroupRows.rowsOf(chat, user, now);
-    for (Bytes key : old.keySet()) {
-      if (!next.containsKey(key)) {
-        batch.delete(Column.MEMBERS, key.view());
-      }
-    }
-    for (Map.Entry<Bytes, byte[]> row : next.entrySet()) {
-      if (!Arrays.equals(row.getValue(), old.get(row.getKey()))) {
-        batch.put(Column.MEMBERS, row.getKey().view(), row.getValue());
-      }
-    }
-    inbox.member(chat, user, before.since(), now.since());
-    arrivals.member(user, before, MemberRow.of(now));
-  }
-
-  private long lastListed() {
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seekForPrev(GroupKeys.listed(chat, Long.MAX_VALUE));
-      boolean any =
-          rows.isValid() && Keys.startsWith(rows.key(), GroupKeys.prefix(chat, GroupKeys.LISTED));
-      return any ? GroupKeys.numberOf(rows.key()) : 0;
-    }
   }
 }

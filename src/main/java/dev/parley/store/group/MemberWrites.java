@@ -4,14 +4,18 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Fingerprint;
+import dev.parley.protocol.Group;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
@@ -23,17 +27,18 @@ import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
-import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.OpPlace;
-import java.util.ArrayDeque;
+import dev.parley.store.rows.RosterRows;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -72,6 +77,8 @@ public final class MemberWrites {
   private final HybridClock clock;
   private final GroupRows groups;
   private final InboxRows inbox;
+  private final RosterTracker roster;
+  private final Invitations invitations;
 
   /** The groups whose derived rows are out of date. */
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
@@ -79,17 +86,23 @@ public final class MemberWrites {
   /** Those of them whose replay has written only a part of its changes. */
   private final Set<Hash> halfWritten = new HashSet<>();
 
-  /** Those of them that have too many ops for a replay. They are tried again at the next start. */
+  /**
+   * Those of them that have too many ops for a replay. They are tried again at the next start, and
+   * when an admin removes somebody.
+   */
   private final Set<Hash> frozen = new HashSet<>();
 
   private List<Hash> toReplay = new ArrayList<>();
 
-  public MemberWrites(Database database, Batch batch, HybridClock clock, InboxRows inbox) {
+  public MemberWrites(
+      Database database, Batch batch, HybridClock clock, InboxRows inbox, RosterTracker roster) {
     this.database = database;
     this.batch = batch;
     this.clock = clock;
     this.groups = new GroupRows(database);
     this.inbox = inbox;
+    this.roster = roster;
+    this.invitations = new Invitations(groups, roster, clock::nowMs);
     try (RocksIterator rows = database.scan(Column.REPLAYS)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
         postponed.put(Hash.of(rows.key()), new Postponed());
@@ -110,14 +123,9 @@ public final class MemberWrites {
     MemberOp stamped = op;
     if (source != Source.REPLICA) {
       stamped = op.stamped(clock.tick());
-      Refusal refusal =
-          new GroupPermissions(groups, op.chat(), GroupOp.of(op), source == Source.UNDO)
-              .refusal(id -> isKnown(op.chat(), id));
-      if (refusal != Refusal.NOT_MEMBER && frozen.contains(op.chat())) {
-        return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
-      }
-      if (refusal != null) {
-        return Outcome.refused(op.key(), refusal);
+      Outcome instead = check(op.chat(), GroupOp.of(stamped), source == Source.UNDO);
+      if (instead != null) {
+        return instead;
       }
     }
     inbox.accept(stamped);
@@ -129,26 +137,59 @@ public final class MemberWrites {
         : stored;
   }
 
+  /** The outcome for a client's op that is not to be stored, otherwise null. */
+  private Outcome check(Hash chat, GroupOp op, boolean undo) {
+    boolean isReplaying = postponed.containsKey(chat);
+    LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, op);
+    boolean isLimited =
+        add != null && groups.role(chat, op.author()) != Role.ADMIN && !op.isSteppingDown();
+    Outcome outcome =
+        isLimited
+            ? new LimitedPermissions(groups, invitations, new RosterRows(database), chat, op)
+                .check(add)
+            : new GroupPermissions(groups, chat, op, undo, isReplaying).check();
+    if (frozen.contains(chat)
+        && !mayThaw(chat, op)
+        && (outcome == null || outcome.refusal() != Refusal.NOT_MEMBER)) {
+      return Outcome.refused(op.id(), Refusal.GROUP_FROZEN);
+    }
+    // The rows may lack uses of the link, or its revocation.
+    return outcome == null && isLimited && isReplaying
+        ? Outcome.refused(op.id(), Refusal.GROUP_BUSY)
+        : outcome;
+  }
+
+  /** Whether an op may make the ops void that have frozen a group. */
+  private boolean mayThaw(Hash chat, GroupOp op) {
+    return op.type() == OpType.REMOVE
+        && !op.isGivingUp()
+        && groups.member(chat, op.author()).mayHavePower();
+  }
+
   /** The outcome for a client's op that is stored: {@code success} only if it has taken effect. */
   private Outcome ifApplied(MemberOp op, Outcome success) throws RocksDBException {
     Hash chat = op.chat();
     batch.flushIfTouched(chat);
     OpPlace place = groups.place(chat, op.key());
-    if (place != null && place.listed() && !halfWritten.contains(chat)) {
+    if (place != null && !halfWritten.contains(chat)) {
       return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
     }
     if (frozen.contains(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
     }
+    if (postponed.containsKey(chat)) {
+      return Outcome.refused(op.key(), Refusal.GROUP_BUSY);
+    }
     // With current rows, an op that is not listed is void, or a part of its past is missing.
+    LimitedAdd add = LimitedPermissions.namedAdd(groups, chat, GroupOp.of(op));
     return Outcome.refused(
-        op.key(), postponed.containsKey(chat) ? Refusal.GROUP_BUSY : Refusal.STALE_PREV);
+        op.key(), add != null && add.ended() ? Refusal.INVITATION_REVOKED : Refusal.STALE_PREV);
   }
 
   /** Whether the op is a removal whose target is still a member, though no later op added it. */
   private boolean leavesTargetIn(MemberOp op, OpPlace place) {
     MemberRow target = groups.member(op.chat(), op.target());
-    if (op.type() != OpType.REMOVE || !target.isMember()) {
+    if (op.type() != OpType.REMOVE || op.role().isLimited() || !target.isMember()) {
       return false;
     }
     Seniority removal = place.seniority(op.key());
@@ -161,7 +202,7 @@ public final class MemberWrites {
 
   /** The final outcome of a record, after {@link #replayAll}. */
   public Outcome afterReplays(SignedRecord record, Outcome before) throws RocksDBException {
-    if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op) {
+    if (before.refusal() == Refusal.GROUP_BUSY && record instanceof MemberOp op && isStored(op)) {
       return ifApplied(op, Outcome.stored(op.key(), groups.op(op.chat(), op.key()).hlc()));
     }
     return before;
@@ -170,11 +211,6 @@ public final class MemberWrites {
   public boolean isStored(MemberOp op) throws RocksDBException {
     batch.flushIfTouched(op.key());
     return database.get(Column.SEEN_MEMBER, op.key().view()) != null;
-  }
-
-  private boolean isKnown(Hash chat, Hash op) {
-    return groups.place(chat, op) != null
-        || postponed.containsKey(chat) && groups.op(chat, op) != null;
   }
 
   private Outcome applyKnown(MemberOp op, IndexEntry seen) throws RocksDBException {
@@ -189,8 +225,12 @@ public final class MemberWrites {
     batch.unindex(Domain.MEMBERS, op.key(), seen);
     store(op);
     OpPlace place = groups.place(op.chat(), op.key());
-    boolean movesTime = place != null && place.time() == held.hlc() && op.hlc() < held.hlc();
-    if (movesTime || postponed.containsKey(op.chat())) {
+    boolean matters =
+        place != null
+            ? place.time() == held.hlc()
+            : GroupOp.of(op).isGivingUp() && groups.hasAdd(op.chat(), op.author());
+    boolean movesTime = matters && op.hlc() < held.hlc();
+    if (movesTime || op.hlc() < held.hlc() && postponed.containsKey(op.chat())) {
       // The descendants of the op may now take effect earlier, too.
       postpone(op.chat());
     }
@@ -202,71 +242,115 @@ public final class MemberWrites {
     batch.touch(op.key());
     batch.touch(op.chat());
     batch.put(Column.MEMBERS, GroupKeys.op(op.chat(), op.key()), encoded);
+    for (byte[] key : GroupKeys.indexOf(op.chat(), GroupOp.of(op))) {
+      batch.put(Column.MEMBERS, key, NOTHING);
+    }
     batch.index(op, op.chat().view(), Fingerprint.ofEncoded(encoded));
   }
 
   /** Updates the derived rows of the group for a stored op. */
   private void update(MemberOp op) throws RocksDBException {
-    if (frozen.contains(op.chat())) {
+    Hash chat = op.chat();
+    if (frozen.contains(chat)) {
+      if (mayThaw(chat, GroupOp.of(op))) {
+        frozen.remove(chat);
+        toReplay.add(chat);
+      }
       return;
     }
-    Postponed waiting = postponed.get(op.chat());
+    Postponed waiting = postponed.get(chat);
     if (waiting != null) {
       waiting.add(op);
-    } else if (updateRows(op)) {
-      release(op);
-    } else {
-      postpone(op.chat());
+    } else if (!updateWithDescendants(op)) {
+      postpone(chat);
     }
   }
 
-  private boolean updateRows(MemberOp op) throws RocksDBException {
-    return new GroupUpdate(database, groups, batch, inbox, op.chat(), GroupOp.of(op)).run();
-  }
-
-  /** Applies the ops that were waiting for {@code op}, directly or indirectly. */
-  private void release(MemberOp op) throws RocksDBException {
+  /**
+   * Applies an op, and the stored ops that could not count without it: those that wait for it, and
+   * those of the keys that get power. Returns false if the group must be replayed.
+   */
+  private boolean updateWithDescendants(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
-    if (waitingFor(chat, op.key()).isEmpty()) {
-      return;
+    // In this order, an op nearly always comes after its ancestors.
+    NavigableSet<MemberOp> released =
+        new TreeSet<>(Comparator.comparingLong(MemberOp::hlc).thenComparing(MemberOp::key));
+    List<Hash> waiting =
+        groups.ids(GroupKeys.waitingFor(chat, op.key())).limit(MAX_RELEASED + 1).toList();
+    if (waiting.size() > MAX_RELEASED || !updateRows(op, released)) {
+      return false;
+    }
+    for (Hash id : waiting) {
+      batch.delete(Column.MEMBERS, GroupKeys.waiting(chat, op.key(), id));
+      batch.delete(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, id));
+      released.add(groups.op(chat, id));
+    }
+    if (released.isEmpty()) {
+      return true;
     }
     // If the node stops before all of them are released, the group is replayed at the next start.
     batch.put(Column.REPLAYS, chat.view(), NOTHING);
-    Deque<Hash> arrived = new ArrayDeque<>(List.of(op.key()));
-    int released = 0;
-    while (!arrived.isEmpty()) {
+    for (int count = 0; !released.isEmpty(); count++) {
       batch.write();
-      Hash next = arrived.remove();
-      if (groups.place(chat, next) == null) {
-        continue;
-      }
-      for (Hash id : waitingFor(chat, next)) {
-        batch.delete(Column.MEMBERS, GroupKeys.waiting(chat, next, id));
-        if (++released > MAX_RELEASED || !updateRows(groups.op(chat, id))) {
-          postpone(chat);
-          return;
-        }
-        batch.write();
-        arrived.add(id);
+      if (count == MAX_RELEASED || !updateRows(released.pollFirst(), released)) {
+        return false;
       }
     }
     batch.delete(Column.REPLAYS, chat.view());
     batch.touch(chat);
+    return true;
   }
 
-  private List<Hash> waitingFor(Hash chat, Hash op) {
-    byte[] prefix = GroupKeys.waitingFor(chat, op);
-    List<Hash> waiting = new ArrayList<>();
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(prefix);
-      while (rows.isValid()
-          && Keys.startsWith(rows.key(), prefix)
-          && waiting.size() <= MAX_RELEASED) {
-        waiting.add(GroupKeys.opOf(rows.key()));
-        rows.next();
+  /** Applies one op. If it gives a key power, adds that key's stored ops to {@code released}. */
+  private boolean updateRows(MemberOp op, Set<MemberOp> released) throws RocksDBException {
+    Hash chat = op.chat();
+    GroupChange change = new GroupChange(database, batch, inbox, roster, chat);
+    GroupUpdate update = new GroupUpdate(groups, change, chat, GroupOp.of(op));
+    if (!update.run()) {
+      return false;
+    }
+    List<Hash> earlier =
+        update.empowersTarget()
+            ? groups.signedBy(chat, op.target()).limit(MAX_RELEASED + 1).toList()
+            : List.of();
+    for (Hash id : earlier) {
+      OpPlace place = groups.place(chat, id);
+      // An op that was stored before the Add can be after it only if the order of arrival differed.
+      if ((place == null || !place.isInTrunk()) && !id.equals(op.key())) {
+        released.add(groups.op(chat, id));
       }
     }
-    return waiting;
+    return earlier.size() <= MAX_RELEASED;
+  }
+
+  // Purges.
+
+  /** Deletes an op that has no effect, or whose whole group is deleted. */
+  public void delete(MemberOp op) throws RocksDBException {
+    batch.flushIfTouched(op.key());
+    byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
+    if (seen == null) {
+      return;
+    }
+    batch.unindex(Domain.MEMBERS, op.key(), IndexEntry.of(seen));
+    batch.delete(Column.MEMBERS, GroupKeys.op(op.chat(), op.key()));
+    for (byte[] key : GroupKeys.indexOf(op.chat(), GroupOp.of(op))) {
+      batch.delete(Column.MEMBERS, key);
+    }
+    batch.touch(op.key());
+    batch.touch(op.chat());
+  }
+
+  /**
+   * Makes the derived rows of a group follow the deletion of its ops, by a replay. Without a Create
+   * a group has no such rows.
+   */
+  public void forgetGroup(Hash chat) throws RocksDBException {
+    if (frozen.remove(chat)) {
+      toReplay.add(chat);
+    } else {
+      postpone(chat);
+    }
   }
 
   // Replays.
@@ -294,10 +378,18 @@ public final class MemberWrites {
     postponed.put(chat, new Postponed());
   }
 
+  boolean hasFrozenGroups() {
+    return !frozen.isEmpty();
+  }
+
   /** Gives up the replay of a group that has too many ops. Returns how many groups are frozen. */
   int freeze(Hash chat) {
-    postponed.put(chat, new Postponed());
-    frozen.add(chat);
+    Postponed since = postponed.put(chat, new Postponed());
+    if (since.ops.stream().anyMatch(op -> mayThaw(chat, GroupOp.of(op)))) {
+      toReplay.add(chat);
+    } else {
+      frozen.add(chat);
+    }
     return frozen.size();
   }
 
@@ -330,11 +422,17 @@ public final class MemberWrites {
       MemberRow before = groups.member(chat, user);
       MemberRow after =
           change.value() == null ? MemberRow.STRANGER : MemberRow.decode(change.value());
-      inbox.member(chat, user, before.since(), after.since());
+      Group group = groups.group(chat);
+      if (group == null || group.kind() != ChatKind.NETWORK) {
+        inbox.member(chat, user, before.since(), after.since());
+      }
       arrivals.member(user, before, after);
     } else if (form == GroupKeys.LISTED && change.value() != null) {
       Hash op = Hash.of(change.value());
-      arrivals.listed(op, groups.op(chat, op).target());
+      MemberOp listed = groups.op(chat, op);
+      if (listed != null) { // A purge may have deleted it during the replay.
+        arrivals.listed(op, listed.target());
+      }
     }
   }
 
@@ -346,7 +444,7 @@ public final class MemberWrites {
       postpone(chat);
     }
     for (MemberOp op : since.ops) {
-      if (groups.place(chat, op.key()) == null) {
+      if (isStored(op)) {
         update(op);
       }
       // Keeps the replay marker until all ops are applied, in case the node stops in between.
@@ -358,6 +456,8 @@ public final class MemberWrites {
     }
     batch.write();
     batch.forgetMessages(chat);
+    roster.changed(chat, true);
+    roster.publish();
   }
 
   /**

@@ -40,7 +40,7 @@ public enum Column implements Family {
   DIGESTS(0);
 
   /** The database of the network's records. */
-  public static final DatabaseLayout LAYOUT = new DatabaseLayout(7, List.of(values()));
+  public static final DatabaseLayout LAYOUT = new DatabaseLayout(8, List.of(values()));
 
   private final int prefixLength;
 

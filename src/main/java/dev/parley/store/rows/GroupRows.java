@@ -4,23 +4,36 @@ import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.Group;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.RefusedQuery;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.rocksdb.RocksIterator;
 
 /** Reads the rows of groups: their state, the roles of their users, and their ops. */
 public final class GroupRows {
+
+  private static final byte[] NOTHING = {};
 
   private final Database database;
 
@@ -82,7 +95,7 @@ public final class GroupRows {
     return MemberRow.role(value[0]);
   }
 
-  /** The position of an op, null if the op or one of its ancestors is missing. */
+  /** The position of an op, null if it is not listed for clients. */
   public OpPlace place(Hash chat, Hash op) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.place(chat, op));
     return value == null ? null : OpPlace.of(value);
@@ -92,6 +105,112 @@ public final class GroupRows {
   public MemberOp op(Hash chat, Hash id) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.op(chat, id));
     return value == null ? null : decode(value);
+  }
+
+  /**
+   * The id of the first group whose id begins with at least 16 given bytes, null if there is none.
+   */
+  public Hash groupStartingWith(Bytes start) {
+    try (RocksIterator rows = database.scan(Column.CHATS_META)) {
+      rows.seek(start.view());
+      return rows.isValid() && Keys.startsWith(rows.key(), start.view())
+          ? Hash.of(rows.key())
+          : null;
+    }
+  }
+
+  /** The ancestor that an op waits for, null if it does not wait. */
+  public Hash awaitedBy(Hash chat, Hash op) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.of(chat, GroupKeys.BLOCKED, op));
+    return value == null ? null : Hash.of(value);
+  }
+
+  /** The last number that a listed op has got. */
+  public long lastListed(Hash chat) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.prefix(chat, GroupKeys.LAST_LISTED));
+    return value == null ? 0 : Keys.longAt(value, 0);
+  }
+
+  /** An Add of a key as invitation or node, null if it has none with this id that counts. */
+  public LimitedAdd limited(Hash chat, Address key, Hash add) {
+    byte[] row = GroupKeys.of(chat, GroupKeys.LIMITED, key, add);
+    byte[] value = database.get(Column.MEMBERS, row);
+    return value == null ? null : LimitedRow.decode(row, value);
+  }
+
+  /** The Adds of a key as invitation or node. */
+  public Stream<LimitedAdd> limited(Hash chat, Address key) {
+    return scan(GroupKeys.of(chat, GroupKeys.LIMITED, key), LimitedRow::decode);
+  }
+
+  /**
+   * The Adds of all invitations and nodes by their key, from {@code first} on if it is not null.
+   */
+  public Stream<LimitedAdd> allLimited(Hash chat, Address first) {
+    byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LIMITED);
+    return scan(
+        prefix,
+        first == null ? prefix : GroupKeys.of(chat, GroupKeys.LIMITED, first),
+        LimitedRow::decode);
+  }
+
+  /** The invitations of which a key is the author or the inviter, by their key. */
+  public Stream<LimitedAdd> madeBy(Hash chat, Address maker) {
+    return scan(GroupKeys.of(chat, GroupKeys.MADE, maker), (key, none) -> key)
+        .map(key -> limited(chat, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+        .filter(Objects::nonNull);
+  }
+
+  /** The limited ops that count by an Add, each with its target. */
+  public Stream<Map.Entry<Hash, Address>> addedBy(Hash chat, Hash add) {
+    return scan(
+        GroupKeys.of(chat, GroupKeys.ADDED, add),
+        (key, target) -> Map.entry(GroupKeys.opOf(key), Address.of(target)));
+  }
+
+  /** The ids of an author's ops, except Creates. */
+  public Stream<Hash> signedBy(Hash chat, Address author) {
+    return ids(GroupKeys.of(chat, GroupKeys.AUTHOR, author));
+  }
+
+  /** The ids of an author's ops that give up a role. */
+  public Stream<Hash> leavesOf(Hash chat, Address author) {
+    return ids(GroupKeys.leavesOf(chat, author));
+  }
+
+  /** The former admins, junior to this place, whose ops may still count. */
+  public Stream<Address> leftAfter(Hash chat, Seniority place) {
+    return scan(
+        GroupKeys.prefix(chat, GroupKeys.LEFT),
+        GroupKeys.seniority(chat, GroupKeys.LEFT, place),
+        (key, user) -> Address.of(user));
+  }
+
+  /** The authors of the ops that give up a role and name this op. */
+  public Stream<Address> leaversNaming(Hash chat, Hash op) {
+    return scan(GroupKeys.of(chat, GroupKeys.NAMED, op), (key, none) -> GroupKeys.addressOf(key));
+  }
+
+  /** Whether a key has an Add that counts, in any role, revoked or not. */
+  public boolean hasAdd(Hash chat, Address key) {
+    return database.get(Column.MEMBERS, GroupKeys.member(chat, key)) != null
+        || limited(chat, key).findAny().isPresent();
+  }
+
+  /** The op ids at the end of the keys that begin with a prefix. */
+  public Stream<Hash> ids(byte[] prefix) {
+    return scan(prefix, (key, value) -> GroupKeys.opOf(key));
+  }
+
+  <T> Stream<T> scan(byte[] prefix, BiFunction<byte[], byte[], T> read) {
+    return scan(prefix, prefix, read);
+  }
+
+  /** Reads the rows with a prefix lazily, a page at a time, so the stream need not be closed. */
+  private <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
+    Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false);
   }
 
   public static MemberOp decode(byte[] op) {
@@ -119,5 +238,50 @@ public final class GroupRows {
       }
     }
     return rows;
+  }
+
+  /** All rows that are derived from one Add of an invitation or a node. */
+  public static Map<Bytes, byte[]> rowsOf(Hash chat, LimitedAdd add) {
+    Map<Bytes, byte[]> rows = new HashMap<>();
+    rows.put(
+        Bytes.of(GroupKeys.of(chat, GroupKeys.LIMITED, add.key(), add.id())),
+        LimitedRow.encode(add));
+    for (Address maker : add.makers()) {
+      rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.MADE, maker, add.key(), add.id())), NOTHING);
+    }
+    if (add.role() == Role.NODE && add.isOpen()) {
+      rows.put(Bytes.of(GroupKeys.of(chat, GroupKeys.NODE, add.key(), add.id())), NOTHING);
+    }
+    return rows;
+  }
+
+  /** The rows that an op has because it counts, apart from those of its target. */
+  public static Map<Bytes, byte[]> rowsOf(
+      Hash chat, ChatKind kind, GroupOp op, Seniority place, boolean isLimitedOp) {
+    if (isLimitedOp) {
+      return Map.of(
+          Bytes.of(GroupKeys.of(chat, GroupKeys.ADDED, op.prev().get(0), op.id())),
+          op.target().view());
+    }
+    if (kind != ChatKind.NETWORK || op.terms().isEmpty()) {
+      return Map.of();
+    }
+    return switch (op.type()) {
+      case CONFIGURE ->
+          Map.of(
+              Bytes.of(GroupKeys.seniority(chat, GroupKeys.CONFIGURE, place)),
+              op.terms().bytes().view());
+      case PURGE -> Map.of(Bytes.of(GroupKeys.seniority(chat, GroupKeys.PURGE, place)), NOTHING);
+      default -> Map.of();
+    };
+  }
+
+  /** The rows of an op that waits for a missing ancestor. */
+  public static Map<Bytes, byte[]> rowsOfWaiting(Hash chat, Hash op, Hash missing) {
+    return Map.of(
+        Bytes.of(GroupKeys.waiting(chat, missing, op)),
+        NOTHING,
+        Bytes.of(GroupKeys.of(chat, GroupKeys.BLOCKED, op)),
+        missing.view());
   }
 }

@@ -29,7 +29,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
   static final int MAX_GRANTS = 64;
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;
-  private static final int GRANT = 4 + Hash.LENGTH + 1 + Address.LENGTH + 8 + 8 + 1;
+  private static final int GRANT = 4 + Hash.LENGTH + 1 + Address.LENGTH + 8 + 8 + 2;
   private static final int TOO_MANY = 255;
 
   public static MemberRow of(Membership membership) {
@@ -61,6 +61,14 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     return membership == null ? since : membership.removedAt();
   }
 
+  /**
+   * Whether an admin has removed the user after this time. With too many grants, that is assumed.
+   */
+  public boolean wasRemovedAfter(long time) {
+    return membership == null
+        || membership.grants().stream().anyMatch(grant -> grant.removed() && grant.until() > time);
+  }
+
   /** Whether an op that the user signs may count. */
   public boolean mayHavePower() {
     return membership == null || membership.grants().stream().anyMatch(Grant::power);
@@ -75,7 +83,8 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     out.put((byte) (membership == null ? TOO_MANY : grants.size()));
     for (Grant grant : grants) {
       put(out, grant.place()).put((byte) grant.role().ordinal()).put(grant.by().view());
-      out.putLong(grant.from()).putLong(grant.until()).put((byte) (grant.power() ? 1 : 0));
+      out.putLong(grant.from()).putLong(grant.until());
+      out.put((byte) (grant.removed() ? 1 : 0)).put((byte) (grant.power() ? 1 : 0));
     }
     return out.array();
   }
@@ -106,6 +115,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
               Address.of(bytes(in, Address.LENGTH)),
               in.getLong(),
               in.getLong(),
+              in.get() != 0,
               in.get() != 0));
     }
     return new MemberRow(
@@ -128,7 +138,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     return new Seniority(in.getInt(), Hash.of(bytes(in, Hash.LENGTH)));
   }
 
-  private static byte[] bytes(ByteBuffer in, int length) {
+  static byte[] bytes(ByteBuffer in, int length) {
     byte[] bytes = new byte[length];
     in.get(bytes);
     return bytes;

@@ -54,21 +54,12 @@ class ConvergenceTest {
     }
   }
 
-  /**
-   * Leaves out in which order ops came that clients are told of. A replica also lists an op that
-   * counted for a while only.
-   */
+  /** Leaves out the order in which ops are listed, and which missing op is awaited first. */
   private static Map<String, String> sameEverywhere(Map<String, String> dump) {
-    Map<String, String> rows = new TreeMap<>();
-    dump.forEach(
-        (key, value) -> {
-          if (isOfGroup(key, GroupKeys.PLACE)) {
-            int listed = 2 * (4 + 8);
-            rows.put(key, value.substring(0, listed) + "??" + value.substring(listed + 2));
-          } else if (!isOfGroup(key, GroupKeys.LISTED)) {
-            rows.put(key, value);
-          }
-        });
+    List<Byte> byArrival =
+        List.of(GroupKeys.LISTED, GroupKeys.LAST_LISTED, GroupKeys.WAITING, GroupKeys.BLOCKED);
+    Map<String, String> rows = new TreeMap<>(dump);
+    rows.keySet().removeIf(key -> byArrival.stream().anyMatch(form -> isOfGroup(key, form)));
     return rows;
   }
 

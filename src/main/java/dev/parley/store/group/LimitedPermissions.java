@@ -1,0 +1,123 @@
+package dev.parley.store.group;
+
+import dev.parley.bus.Invitation.State;
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Refusal;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.store.rows.GroupRow;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.RosterRows;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Decides whether the node accepts an op of an invitation or a node from its own client. Expiry,
+ * uses and the other limits are checked only here: ops from other nodes are always stored.
+ */
+final class LimitedPermissions {
+
+  /** The most members of a group whose messages can be encrypted. */
+  private static final int MAX_MEMBERS_BY_LINK = 256;
+
+  /** How many live invitations a member may have from nodes. */
+  private static final int MAX_LIVE_LINKS = 10;
+
+  /** How many invitations a member may get from nodes in a day. */
+  private static final int MAX_LINKS_A_DAY = 20;
+
+  private final GroupRows rows;
+  private final Invitations invitations;
+  private final RosterRows roster;
+  private final Hash chat;
+  private final GroupOp op;
+
+  LimitedPermissions(
+      GroupRows rows, Invitations invitations, RosterRows roster, Hash chat, GroupOp op) {
+    this.rows = rows;
+    this.invitations = invitations;
+    this.roster = roster;
+    this.chat = chat;
+    this.op = op;
+  }
+
+  /** The Add of the op's author in a limited role that the op names, null if there is none. */
+  static LimitedAdd namedAdd(GroupRows rows, Hash chat, GroupOp op) {
+    return op.prev().stream()
+        .map(id -> rows.limited(chat, op.author(), id))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The outcome if the op is not to be stored, otherwise null. */
+  Outcome check(LimitedAdd add) {
+    if (add.isRemovedBy(op)) {
+      return add.isOpen() ? null : Outcome.known(op.id(), add.until());
+    }
+    if (!add.permits(op)) {
+      return Outcome.refused(op.id(), Refusal.NOT_INVITED);
+    }
+    boolean isIn =
+        op.role() == Role.NODE
+            ? invitations.isNode(chat, op.target())
+            : op.role() == Role.MEMBER && rows.role(chat, op.target()) != null;
+    if (isIn) {
+      return Outcome.known(op.id(), op.hlc());
+    }
+    Refusal refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(chat, add);
+    return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  private Refusal joinRefusal(Hash where, LimitedAdd link) {
+    State state = invitations.state(where, link);
+    if (state != State.LIVE) {
+      return state.refusal();
+    }
+    if (wasRemovedAfter(where, link.from())) {
+      return Refusal.NEWCOMER_REMOVED;
+    }
+    GroupRow group = rows.row(where);
+    if (group.group().kind() == ChatKind.GROUP && group.members() >= MAX_MEMBERS_BY_LINK) {
+      return Refusal.GROUP_FULL;
+    }
+    // Who cannot get into the link's group does not get into the network by it either.
+    Hash next = link.group();
+    boolean isLast = next == null || next.equals(where) || rows.role(next, op.target()) != null;
+    return isLast ? null : joinRefusal(next, invitations.best(next, link.key()));
+  }
+
+  private boolean wasRemovedAfter(Hash where, long time) {
+    return op.role() == Role.NODE
+        ? rows.limited(where, op.target())
+            .anyMatch(add -> add.role() == Role.NODE && add.ended() && add.until() > time)
+        : rows.member(where, op.target()).wasRemovedAfter(time);
+  }
+
+  private Refusal invitationRefusal(LimitedAdd node) {
+    Address inviter = op.terms().address(Term.INVITER);
+    if (!node.isOpen() || inviter == null || rows.role(chat, inviter) == null) {
+      return Refusal.NOT_MEMBER;
+    }
+    if (!roster.settings().membersInvite()) {
+      return Refusal.NOT_ADMIN;
+    }
+    List<LimitedAdd> made =
+        rows.madeBy(chat, inviter).filter(add -> add.inviter() != null).toList();
+    long dayAgoMs = Hlc.physicalMs(op.hlc()) - Hlc.DAY_MS;
+    long recent = made.stream().filter(add -> Hlc.physicalMs(add.from()) > dayAgoMs).count();
+    long live =
+        made.stream()
+            .filter(add -> add.isOpen() && invitations.state(chat, add) == State.LIVE)
+            .count();
+    return recent >= MAX_LINKS_A_DAY || live >= MAX_LIVE_LINKS
+        ? Refusal.TOO_MANY_INVITATIONS
+        : null;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.parley.store.rows;
+
+import dev.parley.bus.Roster;
+import dev.parley.bus.Standing;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Terms;
+import dev.parley.store.db.Database;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** Reads the roster that the node obeys. A node that is not private has an empty one. */
+public final class RosterRows {
+
+  private final GroupRows groups;
+  private final Hash id;
+
+  public RosterRows(Database database) {
+    this.groups = new GroupRows(database);
+    this.id = database.options().network();
+  }
+
+  /** The network id, null if the node is not private. */
+  public Hash id() {
+    return id;
+  }
+
+  public NetworkSettings settings() {
+    NetworkSettings settings = NetworkSettings.DEFAULTS;
+    for (Terms terms : all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value)))) {
+      settings = settings.with(terms);
+    }
+    return settings;
+  }
+
+  /** The purges that count, oldest first. */
+  public List<MemberOp> purges() {
+    return all(GroupKeys.PURGE, (key, none) -> groups.op(id, GroupKeys.opOf(key)));
+  }
+
+  /** The nodes, each once. */
+  public List<Roster.Node> nodes() {
+    Map<Address, Roster.Node> nodes = new LinkedHashMap<>();
+    all(
+            GroupKeys.NODE,
+            (key, none) -> new Roster.Node(GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+        .forEach(node -> nodes.putIfAbsent(node.address(), node));
+    return List.copyOf(nodes.values());
+  }
+
+  public Standing standing(Address key) {
+    if (id == null) {
+      return Standing.STRANGER;
+    }
+    Role role = groups.role(id, key);
+    if (role != null) {
+      return role == Role.ADMIN ? Standing.ADMIN : Standing.MEMBER;
+    }
+    if (!groups.hasAdd(id, key)) {
+      return Standing.STRANGER;
+    }
+    return groups.ids(GroupKeys.of(id, GroupKeys.NODE, key)).findAny().isPresent()
+        ? Standing.NODE
+        : Standing.FORMER;
+  }
+
+  private <T> List<T> all(byte form, BiFunction<byte[], byte[], T> read) {
+    return id == null ? List.of() : groups.scan(GroupKeys.prefix(id, form), read).toList();
+  }
+}
