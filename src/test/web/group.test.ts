@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { hex } from 'engine/bytes';
-import { type GroupState, MAX_OPS, memberSince, type Op, resolve, roleOf } from 'engine/group';
+import { type GroupState, memberSince, type Op, roleOf } from 'engine/group';
+import { MAX_OPS, resolve } from 'engine/rules/resolve';
 import { groupId, KINDS, opContent, opId, OPS, ROLES, signingString } from 'engine/records';
 import { isSignedBy } from 'engine/signing';
 import { vectors } from './vectors';

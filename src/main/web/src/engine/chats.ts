@@ -2,7 +2,7 @@
 import type { Address, ChatId } from '../model';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
 import { accepts, backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from './chat-state';
-import { type GroupState, inviterOf, memberSince, membersOf, removedAt, roleOf } from './group';
+import { entryOf, type GroupState, memberSince, membersOf, removedAt, roleOf } from './group';
 import { attachmentIn } from './content';
 import type { Groups } from './groups';
 import { requestsAfter } from './e2ee/key-requests';
@@ -69,7 +69,7 @@ function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
   const role = roleOf(state, self);
   if (!role) return { ...chat, role };
   const joined = String(memberSince(state, self));
-  const addedBy = inviterOf(state, self);
+  const { addedBy, byLink } = entryOf(state, self);
   const removed = String(removedAt(state, self));
   const earliest = laterHlc(joined, removed);
   // An undo can take an earlier membership out of the ops, so it also counts if this device has seen it end.
@@ -81,6 +81,7 @@ function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
     role,
     joined,
     addedBy,
+    byLink: byLink || undefined,
     accepted: (chat.accepted && !isAgain) || addedBy === self,
     // The old read position can be in the future, if a sender's stamp was.
     ...(isAgain && { rejoined: laterHlc(earliest, String(BigInt(chat.position) + 1n)), untold: false }),
@@ -109,11 +110,13 @@ export class Chats {
     require(isHash(id), 'ids');
     const state = await this.groups.state(id);
     if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
+    const { kind } = state.create;
+    if (kind === 'network') return undefined;
     const { self } = this.session;
     const title = clean(state.title);
     const changed = await this.table.change(id, old => {
-      const chat = old ?? newChat(id, { kind: state.create.kind });
-      const next = withMembership({ ...chat, title }, state, self);
+      const chat = old ?? newChat(id, { kind });
+      const next = withMembership({ ...chat, title, hasLinks: state.hasLinks || undefined }, state, self);
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
     await this.storeMembers(changed!, state);
@@ -129,13 +132,9 @@ export class Chats {
   /** Lists a group that is too large to resolve, so that the user can learn why it shows nothing, and can leave it. */
   private async tooLarge(id: ChatId): Promise<Chat | undefined> {
     const create = (await this.session.store.tables.group.read(id))?.ops.find(({ op }) => op === 'create');
-    return (
-      create &&
-      this.table.change(
-        id,
-        old => old ?? { ...newChat(id, { kind: create.kind }), title: clean(create.title ?? ''), role: 'member' },
-      )
-    );
+    if (!create || create.kind === 'network') return undefined;
+    const chat = newChat(id, { kind: create.kind });
+    return this.table.change(id, old => old ?? { ...chat, title: clean(create.title ?? ''), role: 'member' });
   }
 
   private isBlocked(address: Address): boolean {

@@ -1,20 +1,10 @@
-/** Signs changes of groups, and sends them until the node has answered. */
+/** Changes groups whose ops this device has. */
 import { type ChatId, Refusal } from '../model';
-import { ApiError, type OpResult, Unreachable } from './node/api';
-import { type GroupState, MAX_HEADS, type Op } from './group';
+import { ApiError } from './node/api';
+import { type GroupState, MAX_HEADS, membershipsOf, type Op } from './group';
 import type { Groups } from './groups';
-import { type OpFields, opContent, opId } from './records';
+import { type Change, sendOps } from './op-sender';
 import type { Session } from './session';
-import type { Signature } from './signing';
-
-const ATTEMPTS = 4;
-const PAUSE_MS = 1_000;
-/** The maximum number of ops in one request. */
-const BATCH = 100;
-
-type SignedOp = OpFields & Signature & { readonly ts: number };
-/** A requested change; `prev` is added when it is signed. */
-export type Change = Omit<OpFields, 'prev'>;
 
 export class GroupWriter {
   constructor(
@@ -28,12 +18,16 @@ export class GroupWriter {
   }
 
   /** Fetches the current state of a group, and applies changes to it. */
-  async change(chat: ChatId, changesOf: (state: GroupState) => readonly Change[]): Promise<void> {
+  async change(
+    chat: ChatId,
+    changesOf: (state: GroupState) => readonly Change[],
+    namesOf = (state: GroupState, ops: readonly Op[]) => this.seen(state, ops),
+  ): Promise<void> {
     for (let attempt = 0; ; attempt++) {
       const { ops } = await this.groups.refresh(chat);
       const state = this.groups.require(chat, ops);
       try {
-        return await this.send(chat, changesOf(state), this.seen(state, ops));
+        return await this.send(chat, changesOf(state), namesOf(state, ops));
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
         if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
@@ -41,19 +35,30 @@ export class GroupWriter {
     }
   }
 
-  /** Leaves a group. If it is too large to resolve, the op names the heads that the node reports. */
+  /**
+   * Leaves a group. The op names the user's own adds, since a join by a link is in the past of no head. If the group is
+   * too large to resolve, the node says what to name.
+   */
   async leave(chat: ChatId): Promise<void> {
-    const leave = (kind: Change['kind']): Change[] => [
-      { op: 'remove', target: this.session.self, role: 'member', kind },
-    ];
+    const { self, api, store } = this.session;
+    const leave = (kind: Change['kind']): Change[] => [{ op: 'remove', target: self, role: 'member', kind }];
+    // Only an admin can name more, with a chain of ops.
+    const names = (heads: readonly string[], adds: readonly string[], isAdmin: boolean): string[] =>
+      isAdmin ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
     try {
-      await this.change(chat, ({ create }) => leave(create.kind));
+      await this.change(
+        chat,
+        ({ create }) => leave(create.kind),
+        (state, ops) => {
+          const adds = membershipsOf(state, self).flatMap(({ add, until }) => (until === undefined ? add : []));
+          return names(this.seen(state, ops), adds, state.admins.includes(self));
+        },
+      );
     } catch (e) {
       if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
-      const { heads, kind } = await this.session.api.get<{ heads: string[]; kind: Change['kind'] }>(
-        `/groups/${chat}/members?limit=1`,
-      );
-      await this.send(chat, leave(kind), heads.slice(0, MAX_HEADS).sort());
+      const page = await api.get<{ heads: string[]; own_adds: string[] }>(`/groups/${chat}/invitations?limit=1`);
+      const { kind } = (await store.tables.group.read(chat))!.ops.find(({ op }) => op === 'create')!;
+      await this.send(chat, leave(kind), names(page.heads, page.own_adds, false));
     }
   }
 
@@ -70,50 +75,12 @@ export class GroupWriter {
     return [...all].sort();
   }
 
-  /** Signs and sends a chain of ops: each has the previous one as its `prev`. */
+  /** Sends a chain of ops that is after all of `seen`, and updates the group's ops on this device. */
   async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
-    const { peer_id: node } = await this.session.api.node();
-    let prev = seen;
-    for (let at = 0; at < changes.length; at += BATCH) {
-      const ops: SignedOp[] = [];
-      for (const change of changes.slice(at, at + BATCH)) {
-        const op = change.op === 'create' ? change : { ...change, prev };
-        const content = opContent(chat, op);
-        const ts = Date.now();
-        ops.push({ ...op, ts, ...(await this.session.api.sign({ record: 'member', content }, ts, node)) });
-        prev = [opId(this.session.self, ts, content)];
-      }
-      await this.post(chat, { ops, ...(undo && { undo }) });
-    }
+    await sendOps(this.session.api, chat, changes, seen, { undo });
     await this.groups.refresh(chat).catch(e => {
       // A user who has just left may not read the ops any more.
       if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
     });
-  }
-
-  /**
-   * Sends ops, and retries with the same signed ops. Newly signed ones would have other ids, and both sets might be
-   * stored.
-   */
-  private async post(chat: ChatId, body: { readonly ops: readonly SignedOp[] }): Promise<void> {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        const { results } = await this.session.api.post<{ results: readonly OpResult[] }>(`/groups/${chat}/ops`, body);
-        const rejected = results.find(({ status }) => status === 'rejected');
-        if (rejected)
-          throw new ApiError(
-            409,
-            rejected.code ?? 'refused',
-            'a part of the change was rejected',
-            0,
-            undefined,
-            results,
-          );
-        return;
-      } catch (e) {
-        if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;
-        await new Promise(resolve => setTimeout(resolve, attempt * PAUSE_MS));
-      }
-    }
   }
 }

@@ -1,7 +1,8 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../model';
-import { type GroupState, MAX_OPS, type Op, resolve } from './group';
+import { type GroupState, MAX_HEADS, type Op } from './group';
 import { keepValid } from './pace';
+import { MAX_OPS, resolve, withoutFlood } from './rules/resolve';
 import type { Session } from './session';
 import type { Group } from './store/documents';
 import { checkOp, opOf, type WireOp } from './wire';
@@ -84,7 +85,19 @@ export class Groups {
   }
 
   private async fetchNew(chat: ChatId): Promise<Group> {
-    const known = (await this.session.store.tables.group.read(chat)) ?? NOTHING;
+    const { group, network } = this.session.store.tables;
+    // The roster is no conversation, and may have far too many ops.
+    if (chat === network.at('current').peek()?.roster?.id) return NOTHING;
+    const known = (await group.read(chat)) ?? NOTHING;
+    const fetched = await this.fetchAfter(chat, known);
+    const { heads = fetched.heads } = known;
+    if (heads === fetched.heads || !this.isTooLarge(known.ops)) return fetched;
+    // An admin has acted, and may have made a flood of joins void. Then the node no longer lists them.
+    const rest = await group.change(chat, old => old && { ...old, ops: withoutFlood(old.ops), cursor: '' });
+    return this.fetchAfter(chat, rest!);
+  }
+
+  private async fetchAfter(chat: ChatId, known: Group): Promise<Group> {
     const { era } = this;
     let { cursor } = known;
     let heads: readonly string[] = [];
@@ -102,7 +115,7 @@ export class Groups {
       const state = this.resolve(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
       // If ops were withheld, the cursor would skip them for ever.
-      return { ...old, cursor: withheld ? '' : cursor, era, withheld };
+      return { ...old, cursor: withheld ? '' : cursor, era, withheld, heads: heads.slice(0, MAX_HEADS).join() };
     });
   }
 

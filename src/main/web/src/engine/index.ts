@@ -1,5 +1,5 @@
 /** The engine: everything that the page shows and does, without HTML. */
-import { computed, signal } from '@preact/signals';
+import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley, Settings } from '../model';
 import { AccountActions } from './actions/account';
@@ -9,6 +9,8 @@ import { Search } from './actions/search';
 import { Device } from './device';
 import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
+import { networkParts } from './network';
+import { PendingLink } from './network/pending-link';
 import { CONNECTING } from './node/status';
 
 const DEFAULTS: Settings = {
@@ -29,16 +31,16 @@ const DEFAULTS: Settings = {
  * @param name the name of the database
  */
 export async function openParley(base = pageBase(), name = scopedName('parley', base)): Promise<Parley> {
+  const link = new PendingLink(`${name}-link`);
   const listeners = new Set<(arrival: Arrival) => void>();
   const device = await Device.open(name, base, arrival => listeners.forEach(listener => listener(arrival)));
   const { tables } = device.store;
   const user = () => device.user.value;
+  const account = new AccountActions(device);
   const search = new Search(user);
   // Loaded on first use, so that the first screen does not wait for it.
   const groups = async () => new (await import('./actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
-
-  const refuse = (): Promise<never> => Promise.reject(new Error('this node has no private network'));
 
   return {
     phase: device.phase,
@@ -71,7 +73,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
     ]),
     update: installWorker(computed(() => status.value.state === 'live')),
-    account: new AccountActions(device),
+    account,
     chats: new ChatActions(user),
     people: new PeopleActions(user, base),
     groups: {
@@ -84,18 +86,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       leave: async (...args) => (await groups()).leave(...args),
       recreate: async (...args) => (await groups()).recreate(...args),
     },
-    access: signal(undefined),
-    network: signal(undefined),
-    joining: {
-      pending: signal(undefined),
-      readCode: () => undefined,
-      look: refuse,
-      join: refuse,
-      dismiss: () => undefined,
-    },
-    links: { forPerson: refuse, forGroup: refuse, forNetwork: refuse, forNode: refuse, list: refuse, revoke: refuse },
-    colleagues: { find: refuse, report: refuse, dismissNotice: () => undefined },
-    admin: refuse,
+    ...networkParts(device, account, link),
     operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),

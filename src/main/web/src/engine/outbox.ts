@@ -50,7 +50,7 @@ export class Outbox {
         await this.sendOne(outgoing);
       } catch (e) {
         if (e instanceof Unreachable) return 'unreachable';
-        const problem = problemOf(e);
+        const problem = problemOf(e, this.session.store.tables.network.at('current').peek()?.roster?.settings.quota);
         if (problem.code === 'clock') return { problem, retryMs: CLOCK_CHECK_MS };
         if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
         await this.table.change(id, old => old && { ...old, problem });
@@ -156,8 +156,11 @@ export const isTemporary = (e: unknown): boolean =>
 /** What the node says in `detail` when it refuses a write for lack of space. */
 const DISK_FULL = 'the disk is nearly full';
 
-/** Converts an error to a problem that the page can show. */
-export function problemOf(e: unknown): Problem {
+/**
+ * Converts an error to a problem that the page can show.
+ * @param quota the user's quota in bytes, for errors of messages
+ */
+export function problemOf(e: unknown, quota = 0): Problem {
   if (e instanceof Refusal) return e.problem;
   if (e instanceof Unreachable) return { code: 'offline' };
   if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
@@ -173,7 +176,13 @@ export function problemOf(e: unknown): Problem {
     case 'not_admin':
     case 'group_busy':
     case 'group_frozen':
+    case 'not_invited':
+    case 'disk_low':
       return { code: e.code };
+    case 'too_many_invitations':
+      return { code: 'too_many_links' };
+    case 'quota_exceeded':
+      return { code: e.code, limit: quota };
     case 'stale_prev':
       return { code: 'group_changed' };
     default:

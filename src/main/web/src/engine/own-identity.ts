@@ -3,6 +3,7 @@ import type { Problem } from '../model';
 import { base64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
 import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
+import { keptDays } from './network/state';
 import { identityOf, type People } from './people';
 import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';
@@ -72,7 +73,8 @@ export class OwnIdentity {
       await this.publish(identity!, followed);
     }
     const now = Date.now();
-    if (!this.session.api.isClockWrong) await this.change(old => ({ ...old, secrets: forgetOld(old.secrets, now) }));
+    if (!this.session.api.isClockWrong)
+      await this.change(old => ({ ...old, secrets: forgetOld(old.secrets, now, keptDays(this.session)) }));
     return undefined;
   }
 

@@ -100,6 +100,19 @@ export class People {
     await this.change(identity.address, old => withIdentity(old, identity));
   }
 
+  /** Like `learn`, for many. It skips invalid identities, and does not verify those that are known. */
+  async learnAll(identities: readonly WireIdentity[]): Promise<void> {
+    const { person } = this.session.store.tables;
+    const news = identities.filter(one => isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN));
+    const valid = await keepValid(news, one => checkIdentity(one, Date.now()));
+    // They may have been fetched minutes ago, so they don't count as fresh.
+    const edit = (one: WireIdentity) => (old: Known | undefined) => ({
+      ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one),
+      asked: old?.asked ?? 0,
+    });
+    if (valid.length > 0) await person.changeAll(new Map(valid.map(one => [one.address, edit(one)])));
+  }
+
   change(address: Address, edit: (old: Known) => Known): Promise<Known | undefined> {
     return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address }));
   }

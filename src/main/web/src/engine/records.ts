@@ -3,9 +3,11 @@ import { blake3 } from '@noble/hashes/blake3.js';
 import type { Address, ChatId } from '../model';
 import { concat, hex, sized, uint, unbase64, unhex, utf8 } from './bytes';
 
-export const KINDS = ['dm', 'group', 'channel'] as const;
-export type Kind = (typeof KINDS)[number];
-export type GroupKind = Exclude<Kind, 'dm'>;
+export const KINDS = ['dm', 'group', 'channel', 'network'] as const;
+/** The kinds of chats that have ops. `network` is the roster of a private network, which has no messages. */
+export type GroupKind = Exclude<(typeof KINDS)[number], 'dm'>;
+/** The kinds of chats that have messages. */
+export type Kind = Exclude<(typeof KINDS)[number], 'network'>;
 
 export type RecordKind = 'message' | 'member' | 'identity' | 'read';
 
@@ -14,7 +16,8 @@ export type Signable =
   | { readonly record: RecordKind; readonly content: Uint8Array }
   | { readonly method: string; readonly path: string; readonly body: Uint8Array };
 
-const hash = (domain: string, ...parts: Uint8Array[]): Uint8Array => blake3(concat(utf8(domain), uint(0, 1), ...parts));
+export const hash = (domain: string, ...parts: Uint8Array[]): Uint8Array =>
+  blake3(concat(utf8(domain), uint(0, 1), ...parts));
 
 export function dialogId(one: Address, other: Address): ChatId {
   return hex(hash('p2p-mes/dm/1', ...[one, other].sort().map(unhex)));
@@ -66,18 +69,24 @@ export function messageContent(message: MessageFields): Uint8Array {
   );
 }
 
-export const OPS = ['create', 'add', 'remove', 'set_title'] as const;
-export const ROLES = ['member', 'admin'] as const;
+export const OPS = ['create', 'add', 'remove', 'set_title', 'configure', 'purge'] as const;
+export const ROLES = ['member', 'admin', 'invitation', 'node'] as const;
+export type OpRole = (typeof ROLES)[number];
+
+/** Whether a role is that of a link or a node. Neither is a member. */
+export const isLimited = (role: OpRole): boolean => role === 'invitation' || role === 'node';
 
 /** A change of a group, with the fields that its author signs. */
 export interface OpFields {
   readonly op: (typeof OPS)[number];
   readonly target: Address;
-  readonly role: (typeof ROLES)[number];
+  readonly role: OpRole;
   readonly kind: GroupKind;
   readonly nonce?: string | undefined;
   readonly title?: string | undefined;
   readonly prev?: readonly string[] | undefined;
+  /** In base64. */
+  readonly terms?: string | undefined;
 }
 
 const NO_NONCE = '00'.repeat(16);
@@ -94,6 +103,7 @@ export function opContent(chat: ChatId, op: OpFields): Uint8Array {
     sized(utf8(op.title ?? '')),
     uint(prev.length, 1),
     ...prev.map(unhex),
+    unbase64(op.terms ?? ''),
   );
 }
 

@@ -12,6 +12,9 @@ import type { EarlierKeys } from './e2ee/earlier-keys';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
+import type { Place } from './network/invitations';
+import { Newcomers } from './network/newcomers';
+import { NetworkState } from './network/state';
 import { Opener } from './e2ee/opener';
 import { isTemporary, Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
@@ -31,9 +34,12 @@ import { Contacts } from './views/contacts';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
 
+const CHECK_LINKS_MS = 15 * 60_000;
+
 export class User {
   readonly people: People;
   readonly groups: Groups;
+  readonly network: NetworkState;
   readonly chats: Chats;
   readonly history: History;
   /** Loaded lazily, since few users need it. */
@@ -44,6 +50,8 @@ export class User {
   readonly deletions: Deletions;
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
+  /** Whether the node has said that the user is not in its private network. */
+  readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
   /** False after a storage error. */
   readonly stores: Signal<boolean> = signal(true);
 
@@ -61,6 +69,7 @@ export class User {
   ) {
     this.people = new People(session);
     this.groups = new Groups(session);
+    this.network = new NetworkState(session, this.people);
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
     this.chats = new Chats(session, this.groups);
@@ -98,6 +107,8 @@ export class User {
         history: this.history,
         list,
         outbox,
+        network: this.network,
+        newcomers: new Newcomers(session, this.people, this.end.signal),
         identity: this.identity,
       },
       status => this.tell(status),
@@ -154,7 +165,8 @@ export class User {
     const storage = globalThis.navigator?.storage;
     if (storage) this.persists.value = (await storage.persisted?.()) ?? false;
     const { tabs, tables } = this.session.store;
-    tabs.subscribe(({ status, ask, check }) => {
+    tabs.subscribe(({ status, ask, check, connect }) => {
+      if (connect && this.leads) this.reconnect();
       if (check && this.leads) this.checkKeys();
       if (status && !this.leads) this.status.value = status;
       if (ask && this.leads) tabs.broadcast({ status: this.status.peek() });
@@ -181,6 +193,7 @@ export class User {
       'abort',
       this.watchPeople(() => [...this.contacts.fellows.value]),
     );
+    this.end.signal.addEventListener('abort', this.watchLinks());
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -196,6 +209,32 @@ export class User {
         this.session.background(this.chats.group(id));
       }
     });
+  }
+
+  /** Revokes ended links wherever the user is an admin, on each connection and then regularly. Returns how to stop. */
+  private watchLinks(): () => void {
+    const { chat } = this.session.store.tables;
+    const check = async (): Promise<void> => {
+      const { roster } = this.network;
+      const places: Place[] = roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' }] : [];
+      for (const { id, kind, role, hasLinks } of chat.ids.peek().map(id => chat.at(id).peek()!)) {
+        if (kind !== 'dm' && role === 'admin' && hasLinks) places.push({ id, kind });
+      }
+      if (places.length > 0) await (await import('./network/cleanup')).revokeEndedLinks(this.session, places);
+    };
+    const isLive = computed(() => this.status.value.state === 'live');
+    return effect(() => {
+      if (!isLive.value) return undefined;
+      queueMicrotask(() => this.session.background(check()));
+      const timer = setInterval(() => this.session.background(check()), CHECK_LINKS_MS);
+      return () => clearInterval(timer);
+    });
+  }
+
+  /** Connects at once, after the user has joined the node's network. */
+  reconnect(): void {
+    if (this.leads) this.sync.admitted();
+    else this.session.store.tabs.broadcast({ connect: true });
   }
 
   /** Compares the keys of this device with those announced, after the user has changed them. */

@@ -6,6 +6,7 @@ import {
   dialogId,
   groupId,
   identityContent,
+  isLimited,
   type Kind,
   KINDS,
   messageContent,
@@ -19,6 +20,7 @@ import {
   timeOf,
 } from './records';
 import { isSignedBy, type Signature } from './signing';
+import { MAX_TERMS_BYTES, MAX_TITLE_TERMS_BYTES, readTerms } from './terms';
 
 interface WireRecord extends Signature {
   readonly ts: number;
@@ -85,7 +87,7 @@ function checkSignature(record: WireRecord, author: Address, kind: RecordKind, c
 export function checkMessage(message: WireMessage, self: Address): void {
   const { msg_id: id, chat_id: chat, kind, author, peer, msg_type: type, text, control = '' } = message;
   require(isHash(id) && isHash(chat) && isAddress(author), 'ids');
-  require(KINDS.includes(kind) && type === (type & 255) && isText(text) && isBase64(control), 'fields');
+  require(KINDS.slice(0, 3).includes(kind) && type === (type & 255) && isText(text) && isBase64(control), 'fields');
   if (kind === 'dm') {
     require(isAddress(peer) && dialogId(author, peer) === chat, 'the chat id does not derive from its users');
     require(author === self || peer === self, 'a dialog of others');
@@ -101,11 +103,18 @@ export function checkMessage(message: WireMessage, self: Address): void {
 export function checkOp(op: WireOp, chat: ChatId): void {
   const { nonce, title = '', prev = [] } = op;
   require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
-  require(OPS.includes(op.op) &&
-    ROLES.includes(op.role) &&
-    (op.kind === 'group' || op.kind === 'channel') &&
-    isText(title), 'fields');
-  require(title === '' || op.op === 'create' || op.op === 'set_title', 'fields');
+  require(OPS.includes(op.op) && ROLES.includes(op.role) && KINDS.indexOf(op.kind) > 0 && isText(title), 'fields');
+  const hasTitle = op.op === 'create' || op.op === 'set_title';
+  require(title === '' || hasTitle, 'fields');
+  require(!isLimited(op.role) ||
+    op.op === 'add' ||
+    op.op === 'remove', 'a limited role in neither an add nor a remove');
+  require(op.target === op.author || (op.op !== 'configure' && op.op !== 'purge'), 'the target is not the author');
+  if (op.terms !== undefined) {
+    const limit = hasTitle ? MAX_TITLE_TERMS_BYTES : MAX_TERMS_BYTES;
+    require(isBase64(op.terms) && op.terms.length <= 2 * limit && unbase64(op.terms).length <= limit, 'terms');
+    require(readTerms(op.terms).size > 0, 'terms');
+  }
   require(Array.isArray(prev) &&
     prev.length <= MAX_HEADS &&
     prev.every((id, i) => isHash(id) && id > (prev[i - 1] ?? '')), 'prev');
@@ -129,7 +138,7 @@ export function checkIdentity(identity: WireIdentity, now: number): void {
 }
 
 /** The fields of a verified op that are stored. */
-export function opOf({ op_id, op, target, role, kind, nonce, title, prev, author, ts, hlc }: WireOp): Op {
+export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms, author, ts, hlc }: WireOp): Op {
   return {
     op_id,
     op,
@@ -142,6 +151,7 @@ export function opOf({ op_id, op, target, role, kind, nonce, title, prev, author
     ...(nonce && { nonce }),
     ...(title && { title }),
     ...(prev && { prev }),
+    ...(terms && { terms }),
   };
 }
 

@@ -39,8 +39,7 @@ export class AccountActions implements Account {
     return new (await import('./keys')).KeyActions(this.device, this);
   }
 
-  async start(name: string): Promise<void> {
-    const entropy = random(32);
+  async start(name: string, entropy: Uint8Array = random(32)): Promise<void> {
     const key = await (await import('../keys/words')).signingKey(entropy);
     await this.begin({ key, entropy }, { madeHere: true, secrets: [newLine(1)], name: clean(name) });
   }

@@ -2,11 +2,13 @@ import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
 import { base64, hex, random, unhex } from '../bytes';
 import { MOVED } from '../chats';
-import { type GroupState, MAX_HEADS, membersOf, type Op, resolve } from '../group';
-import { type Change, GroupWriter } from '../group-writer';
+import { type GroupState, MAX_HEADS, membershipsOf, membersOf, type Op } from '../group';
+import { GroupWriter } from '../group-writer';
 import { clean } from '../names';
+import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
 import { groupId, type GroupKind, hlcAt } from '../records';
+import { resolve } from '../rules/resolve';
 import type { User } from '../user';
 
 /** The user's actions in groups and channels. The node checks the permissions. */
@@ -79,14 +81,18 @@ export class GroupActions implements Groups {
     const { ops } = await groups.refresh(chat);
     const now = groups.resolve(ops);
     // An add that is not an ancestor of the removal would make the admin a member again.
-    const added = ops
-      .filter(({ op, target, op_id }) => op === 'add' && target === admin && now?.counting.has(op_id))
-      .map(({ hlc }) => BigInt(hlc));
+    const adds = new Set(now && membershipsOf(now, admin).map(({ add }) => add));
+    const added = ops.filter(({ op_id }) => adds.has(op_id)).map(({ hlc }) => BigInt(hlc));
     const from = [...added, BigInt(hlcAt(since))].reduce((latest, time) => (time > latest ? time : latest));
-    // The group without the admin's ops since then, and without their descendants.
-    const kept = resolve(ops.filter(op => op.author !== admin || BigInt(op.hlc) < from));
+    const joinsIn = (state: GroupState | undefined): string[] =>
+      state?.memberships.filter(({ byLink, addedBy }) => byLink && addedBy === admin).map(({ add }) => add) ?? [];
+    const joins = new Set(joinsIn(now));
+    // The group without what the admin and the admin's links have signed since then, and without its descendants.
+    const kept = resolve(ops.filter(op => (op.author !== admin && !joins.has(op.op_id)) || BigInt(op.hlc) < from));
     if (!now || !kept || !membersOf(kept).has(admin)) throw new Refusal({ code: 'group_changed' });
-    const seen = kept.heads.slice(0, MAX_HEADS);
+    // The removal ends the admin's links, and keeps only the joins that it is after.
+    const ownJoins = membershipsOf(kept, admin).flatMap(({ byLink, add }) => (byLink ? add : []));
+    const seen = [...new Set([...kept.heads.slice(0, MAX_HEADS), ...ownJoins, ...joinsIn(kept)])];
     const removal: Change = { op: 'remove', target: admin, role: 'member', kind: kept.create.kind };
     const after = resolve([...ops, previewOp(removal, session.self, seen)]);
     const [before, then] = [now, after].map(state => membersOf(state as GroupState));

@@ -5,8 +5,8 @@ import { type InboxKey, inboxKey, next, type UserSecret } from './keys';
 import type { SecretLine } from '../store/documents';
 
 const DAY = 86_400_000;
-/** Messages are kept for 30 days plus up to one day, and a sender may have been offline for a week. */
-const FORGET_AFTER = 38 * DAY;
+/** Nodes keep a message for up to one day more than they say, and a sender may have been offline for a week. */
+const EXTRA_DAYS = 8;
 export const RENEW_AFTER = 7 * DAY;
 const MAX_STEPS = 1_000;
 
@@ -73,13 +73,18 @@ const passed = (line: SecretLine, epochs: number, ts: number): SecretLine => ({
 /** The line as it is after the next epoch was announced. */
 export const renewed = (line: SecretLine, ts: number): SecretLine => passed(line, 1, ts);
 
-/** Drops the secrets that no message needs any more; `now` is a time that a node has just confirmed. */
-export function forgetOld(lines: readonly SecretLine[], now: number): SecretLine[] {
+/**
+ * Drops the secrets that no message needs any more.
+ * @param now a time that a node has just confirmed
+ * @param keptDays how long nodes keep messages
+ */
+export function forgetOld(lines: readonly SecretLine[], now: number, keptDays: number): SecretLine[] {
+  const forgetAfter = (keptDays + EXTRA_DAYS) * DAY;
   return lines
-    .filter(({ replaced }) => replaced === undefined || now - replaced < FORGET_AFTER)
+    .filter(({ replaced }) => replaced === undefined || now - replaced < forgetAfter)
     .map(line => {
       let kept = line;
-      while (kept.announced.length > 0 && now - kept.announced[0]! >= FORGET_AFTER) {
+      while (kept.announced.length > 0 && now - kept.announced[0]! >= forgetAfter) {
         const { epoch, secret } = next(secretOf(kept));
         kept = { ...kept, epoch, secret: hex(secret), announced: kept.announced.slice(1) };
       }

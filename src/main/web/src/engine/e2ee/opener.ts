@@ -16,11 +16,12 @@ import {
   type Sealed,
 } from './sealed';
 import { isOutdated, keysOf } from './keyring';
+import { keptDays } from '../network/state';
 import type { Session } from '../session';
 import type { Account, Message } from '../store/documents';
 import { controlOf, type WireMessage } from '../wire';
 
-const GIVEN_FOR = 31 * 86_400_000;
+const DAY = 86_400_000;
 const MAX_GIVEN = 2_048;
 /** The most pages to search for one key, since a hostile node could send pages forever. */
 const MAX_PAGES = 50;
@@ -150,7 +151,8 @@ export class Opener {
   /** Stores keys of earlier messages that somebody shared, for this chat only. A wrong key decrypts nothing. */
   private async take(context: Context, keys: readonly MessageKey[]): Promise<Message[]> {
     const now = Date.now();
-    const given = new Map(keys.map(key => [keyId(key), { id: keyId(key), key: hex(key), until: now + GIVEN_FOR }]));
+    const until = now + (keptDays(this.session) + 1) * DAY;
+    const given = new Map(keys.map(key => [keyId(key), { id: keyId(key), key: hex(key), until }]));
     await this.session.store.tables.chat.change(context.chat, old => {
       const kept = old?.given?.filter(({ id, until }) => until > now && !given.has(id)) ?? [];
       return old && { ...old, given: [...kept, ...given.values()].slice(-MAX_GIVEN) };

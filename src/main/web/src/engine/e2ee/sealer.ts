@@ -133,6 +133,12 @@ export class Sealer {
       if (plain || chat.plain) return undefined;
       throw new Refusal({ code: 'too_many' });
     }
+    // Whoever has just joined by a link publishes a key a moment later.
+    const newcomers = state.memberships
+      .filter(({ byLink, from, user }) => byLink && members.has(user) && Date.now() - Number(from >> 16n) < MINUTE)
+      .map(({ user }) => user)
+      .filter(user => !keyOf(identityOf(this.session.store.tables.person.at(user).peek())));
+    await this.people.askAll(newcomers, 0);
     const keys = await this.keysOf([...members.keys()]);
     const { heads } = state;
     const readers = JSON.stringify([heads, [...keys].map(([address, key]) => address + hex(key))]);

@@ -47,6 +47,8 @@ export interface OpResult {
   readonly status: 'accepted' | 'committed' | 'known' | 'rejected';
   readonly hlc?: string;
   readonly code?: string;
+  /** With `stale_prev`: the ops of links and nodes that the op must name too. */
+  readonly unseen?: readonly string[];
 }
 
 /** No node answered. */

@@ -2,6 +2,8 @@
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
+/** For a user whom the node does not let in. That ends only when an admin adds the user. */
+const LONGEST_REFUSED_PAUSE_MS = 300_000;
 /** The idle timeout. The node sends something every 15 seconds. */
 const SILENCE_MS = 40_000;
 
@@ -10,11 +12,14 @@ export type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
 
 export class Connection {
   private wake = (): void => undefined;
+  /** Whether `retry` was called while an attempt was running. */
+  private hurried = false;
   private stop = (): void => undefined;
 
   constructor(
     private readonly connect: Connect,
-    private readonly lost: (e: unknown) => void,
+    /** Returns whether the node has refused the user. */
+    private readonly lost: (e: unknown) => boolean,
   ) {}
 
   /** Stays connected until `end`. */
@@ -22,19 +27,22 @@ export class Connection {
     let pause = FIRST_PAUSE_MS;
     while (!end.aborted) {
       const began = Date.now();
+      this.hurried = false;
+      let longest = LONGEST_PAUSE_MS;
       try {
         await this.once(end);
       } catch (e) {
-        if (!end.aborted) this.lost(e);
+        if (!end.aborted && this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
       }
-      pause = Date.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(LONGEST_PAUSE_MS, 2 * pause);
+      pause = Date.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
       // Jitter, so that clients that lost a node together do not reconnect together.
-      await this.wait(pause * (0.5 + Math.random() / 2), end);
+      if (!this.hurried) await this.wait(pause * (0.5 + Math.random() / 2), end);
     }
   }
 
   /** Connects at once, for example because the device has a network again. */
   retry(): void {
+    this.hurried = true;
     this.wake();
   }
 

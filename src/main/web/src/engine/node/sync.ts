@@ -8,8 +8,11 @@ import { type Chats, isShown } from '../chats';
 import { Connection } from './connection';
 import { readEvents, type ServerEvent } from './events';
 import { GIVES_KEYS } from '../e2ee/key-messages';
+import { membershipsOf } from '../group';
 import type { Groups } from '../groups';
 import type { History } from '../history';
+import type { Newcomers } from '../network/newcomers';
+import type { NetworkState } from '../network/state';
 import { isRetryable, isTemporary, type Outbox, problemOf } from '../outbox';
 import type { OwnIdentity } from '../own-identity';
 import type { People } from '../people';
@@ -33,6 +36,8 @@ export interface Parts {
   /** Loaded lazily, since most page loads only resume the event stream. */
   readonly list: () => Promise<ChatList>;
   readonly outbox: Outbox;
+  readonly network: NetworkState;
+  readonly newcomers: Newcomers;
   readonly identity: OwnIdentity;
 }
 
@@ -87,9 +92,17 @@ export class Sync {
     this.connection.retry();
   }
 
-  private lost(e: unknown): void {
+  /** Called when the user has joined by a link. */
+  admitted(): void {
+    this.report(undefined, 'not_invited');
+    this.change({});
+    this.connection.retry();
+  }
+
+  private lost(e: unknown): boolean {
     if (!(e instanceof Unreachable)) this.report(problemOf(e));
     this.change({ state: 'offline', catchingUp: false });
+    return e instanceof ApiError && e.code === 'not_invited';
   }
 
   private change(status: Partial<Status>): void {
@@ -104,7 +117,7 @@ export class Sync {
   }
 
   private async listen(signal: AbortSignal, heard: () => void): Promise<void> {
-    const { peer_id: peer } = await this.checkNode();
+    const { peer_id: peer } = await this.checkNode(true);
     const known = this.node.at('current').peek();
     const cursor = known?.peer === peer ? known.cursor : undefined;
     if (!cursor) await this.beginEra(peer);
@@ -113,6 +126,7 @@ export class Sync {
       signal,
       headers: { Accept: 'text/event-stream' },
     });
+    this.report(undefined, 'not_invited');
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
@@ -159,6 +173,7 @@ export class Sync {
     if (author !== session.self) await people.ask(author).catch(() => undefined);
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
+    if (chat.peer === author && !chat.accepted) await this.parts.network.findInvited([author]).catch(() => undefined);
     const taken = await history.take(id, [wire]);
     const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
     // Old messages that were only decrypted now don't count as new.
@@ -175,12 +190,20 @@ export class Sync {
   }
 
   private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
-    const { groups, chats, people, session } = this.parts;
+    const { groups, chats, people, session, network, newcomers } = this.parts;
+    // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
+    if (id === network.roster?.id || (op.kind === 'network' && !session.store.tables.chat.at(id).peek())) {
+      await network.refresh();
+      return;
+    }
     const { ops } = await groups.add(id, [op]);
     if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
     const chat = await chats.group(id);
     if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id))
       await chats.accept(id, op.hlc);
+    const state = groups.resolve((await session.store.tables.group.read(id))?.ops ?? ops);
+    const isJoin = state && membershipsOf(state, op.target).some(({ add, byLink }) => byLink && add === op.op_id);
+    if (isJoin && op.target !== session.self && chat?.kind === 'group') newcomers.expect(op.target);
     // The list says who has added the user.
     if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
     // A new reader of a channel can read its earlier messages.
@@ -229,6 +252,11 @@ export class Sync {
     this.listing = true;
     try {
       await (await this.parts.list()).read();
+      const { chat } = this.parts.session.store.tables;
+      const requests = chat.ids
+        .peek()
+        .flatMap(id => (chat.at(id).peek()!.accepted ? [] : (chat.at(id).peek()!.peer ?? [])));
+      await this.parts.network.findInvited(requests);
       await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
       this.report(undefined, ...this.listProblem.splice(0));
       this.listPauseMs = FIRST_LIST_PAUSE_MS;
@@ -282,12 +310,13 @@ export class Sync {
     this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), ms);
   }
 
-  private async checkNode() {
+  private async checkNode(connecting = false) {
     const { api } = this.parts.session;
     const unsigned = await api.node(true);
     // A private node tells only its members about its peers.
     const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
     this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });
+    await this.parts.network.update(info, connecting);
     return info;
   }
 

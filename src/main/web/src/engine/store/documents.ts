@@ -1,5 +1,7 @@
 /** The documents that a device stores. Everything is JSON: bytes are hex or base64. */
-import type { Address, Attachment, ChatId, MessageId, Problem, Settings, Time } from '../../model';
+import type { Access, Address, Attachment, ChatId, MessageId, Problem, Settings, Time } from '../../model';
+import type { Network } from '../../network';
+import type { Offer } from '../network/offer';
 import type { SignedWrite } from '../node/api';
 import type { FileItem } from '../content';
 import type { Period } from '../e2ee/key-messages';
@@ -14,6 +16,10 @@ export interface Documents {
   settings: Partial<Settings>;
   /** `current` */
   node: NodeState;
+  /** `current` */
+  network: NetworkState;
+  /** `current` */
+  joining: JoinAttempt;
   /** A chat id. */
   chat: Chat;
   /** An address. */
@@ -74,6 +80,29 @@ export interface NodeState {
   readonly listed?: boolean | undefined;
 }
 
+export interface NetworkState {
+  readonly access?: Access | undefined;
+  /** Of a private network, as the node described it last. */
+  readonly roster?: Roster | undefined;
+  /** How many ops of links and nodes the user's ops have named since a time within the last day. */
+  readonly named?: { readonly since: Time; readonly count: number } | undefined;
+}
+
+export interface Roster extends Network {
+  readonly id: ChatId;
+  /** The address of the root key, which belongs to no person. */
+  readonly root: Address;
+}
+
+/** What a retry needs if the answer to a join was lost: the link may be used up by then. */
+export interface JoinAttempt {
+  /** Of the key of a newcomer, who gets an account only when the join has succeeded. */
+  readonly entropy?: string | undefined;
+  /** The address of the link's key, and the node's answer about it. */
+  readonly link?: Address | undefined;
+  readonly offer?: Offer | undefined;
+}
+
 export interface Chat {
   readonly id: ChatId;
   readonly kind: Kind;
@@ -89,6 +118,10 @@ export interface Chat {
   readonly role?: 'member' | 'admin' | undefined;
   /** Who added the user to a group, whoever has changed the user's role since. */
   readonly addedBy?: Address | undefined;
+  /** Whether the user came by a link; `addedBy` is then its maker. */
+  readonly byLink?: boolean | undefined;
+  /** Whether the group has a link that no admin has ended yet. */
+  readonly hasLinks?: boolean | undefined;
   /** The hlc at which the user last joined a group. */
   readonly joined?: string | undefined;
   readonly last?: Preview | undefined;
@@ -205,6 +238,8 @@ export interface Person {
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
   readonly checked?: Time | undefined;
   readonly blocked?: boolean | undefined;
+  /** Whether the person came into the network by a link of the user; absent until the node was asked. */
+  readonly invited?: boolean | undefined;
 }
 
 export interface Group {
@@ -215,6 +250,8 @@ export interface Group {
   readonly era?: string | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
+  /** The heads that the node reported last, as one text. */
+  readonly heads?: string | undefined;
 }
 
 /** A message that waits to be sent. */

@@ -8,7 +8,7 @@ import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
 /** The types loaded at the start, besides the account. Groups contain all their ops, so they are loaded on demand. */
-const LOADED: readonly DocumentType[] = ['settings', 'node', 'chat', 'members', 'person', 'outgoing'];
+const LOADED: readonly DocumentType[] = ['settings', 'node', 'network', 'chat', 'members', 'person', 'outgoing'];
 
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
@@ -27,6 +27,8 @@ export type WriteNotice = {
   readonly vault: Uint8Array | null;
   /** Asks the leader tab to check the keys. */
   readonly check: true;
+  /** Asks the leader tab to connect at once. */
+  readonly connect: true;
   readonly removed: true;
 };
 
@@ -122,6 +124,8 @@ export class Store {
       account: table('account'),
       settings: table('settings'),
       node: table('node'),
+      network: table('network'),
+      joining: table('joining'),
       chat: table('chat'),
       person: table('person'),
       group: table('group'),

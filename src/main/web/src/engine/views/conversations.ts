@@ -93,8 +93,9 @@ export class Conversations {
     if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
     if (!accepted && !last && !role) return undefined;
     const from = peer ?? (accepted ? undefined : addedBy);
-    if (from && this.session.store.tables.person.get(from)?.blocked) return peer ? undefined : 'hidden';
-    return accepted || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
+    const person = from ? this.session.store.tables.person.get(from) : undefined;
+    if (person?.blocked) return peer ? undefined : 'hidden';
+    return accepted || (peer && person?.invited) || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
   }
 
   private show(chat: Chat): Conversation {
@@ -148,9 +149,13 @@ export class Conversations {
   }
 
   /** The line that says how the user came into a group. */
-  private joiningOf({ role, joined, rejoined, addedBy }: Chat): Line | undefined {
+  private joiningOf({ role, joined, rejoined, addedBy, byLink }: Chat): Line | undefined {
     if (!role || !joined || !addedBy) return undefined;
     const { self } = this.session;
+    if (byLink) {
+      const content = { type: 'member', change: 'joined', whom: this.people.at(addedBy).value } as const;
+      return { author: this.people.at(self).value, own: true, content, time: timeOf(joined) };
+    }
     const own = addedBy === self;
     return {
       author: this.people.at(addedBy).value,

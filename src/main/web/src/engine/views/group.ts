@@ -2,12 +2,12 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message } from '../../model';
 import { MAX_READERS } from '../e2ee/sealed';
-import { type GroupState, inviterOf, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
+import { entryOf, type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { clean } from '../names';
 import { identityOf, type People } from '../people';
-import { compareHlc, timeOf } from '../records';
+import { compareHlc, isLimited, timeOf } from '../records';
 import type { Session } from '../session';
 
 const DAY = 86_400_000;
@@ -55,7 +55,7 @@ export class GroupView {
   /** Who let the user in, whoever has changed the user's role since. */
   readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
     const [state, { self }] = [this.state.value, this.session];
-    return state && roleOf(state, self) && inviterOf(state, self);
+    return state && roleOf(state, self) && entryOf(state, self).addedBy;
   });
 
   constructor(
@@ -92,10 +92,15 @@ export class GroupView {
   }
 
   private show(op: Op, state: GroupState): Message[] {
-    const content = this.contentOf(op, state);
-    const author = this.people.at(op.author).value;
+    if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
+    const join = membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
+    const content: Content = join
+      ? { type: 'member', change: 'joined', whom: this.people.at(join.addedBy).value }
+      : this.contentOf(op, state);
+    const actor = join ? op.target : op.author;
+    const author = this.people.at(actor).value;
     return [
-      { id: op.op_id, author, own: op.author === this.session.self, time: timeOf(op.hlc), content, encrypted: false },
+      { id: op.op_id, author, own: actor === this.session.self, time: timeOf(op.hlc), content, encrypted: false },
     ];
   }
 

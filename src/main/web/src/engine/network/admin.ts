@@ -1,0 +1,200 @@
+/** What the admins of a private network do. The node checks the permissions. */
+import { type Address, Refusal, type Role } from '../../model';
+import type { Admin, Leftovers, NetworkNode, NetworkSettings, Overview, Purge, RemoveOptions } from '../../network';
+import { concat, uint, unhex } from '../bytes';
+import { clean } from '../names';
+import { ApiError } from '../node/api';
+import type { Change, SendOptions } from '../op-sender';
+import { MAX_TERMS_BYTES, writeTerms } from '../terms';
+import type { User } from '../user';
+import { isAddress, isHash, require } from '../wire';
+import type { WireStorage } from './colleagues';
+import { Directory } from './directory';
+import { askingFirst, changeAsAdmin, explained, type Invitation, invitationsOf, type Place } from './invitations';
+import { LinkActions } from './links';
+import type { WireNode } from './state';
+
+const MAX_OUTSIDERS = 100;
+/** The most people whose names are verified for a list of those whom somebody has let in. */
+const MAX_NAMES = 256;
+/** The type and the length of a term. */
+const TERM_HEAD_BYTES = 3;
+
+type RosterChange = Omit<Change, 'kind'>;
+
+const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
+
+function nodeOf(node: WireNode, { peers }: WireStorage): NetworkNode {
+  const peer = peers.find(({ address }) => address === node.address);
+  return {
+    address: node.address,
+    ...(node.peer_id && { peerId: node.peer_id }),
+    ...(node.name && { name: clean(node.name) }),
+    ...(node.url?.match(/^https?:\/\//) && { url: node.url }),
+    isThis: node.this === true,
+    connected: node.connected === true,
+    ...(node.last_seen && { lastSeen: node.last_seen }),
+    brought: peer?.bytes ?? 0,
+    broughtOfStrangers: peer?.stranger_bytes ?? 0,
+  };
+}
+
+export class AdminActions implements Admin {
+  constructor(private readonly user: User) {}
+
+  private get session() {
+    return this.user.session;
+  }
+
+  private get roster(): Place {
+    const { roster } = this.user.network;
+    if (!roster) throw new Refusal({ code: 'not_admin' });
+    return { id: roster.id, kind: 'network' };
+  }
+
+  private own(op: Change['op'], fields: Pick<Change, 'title' | 'terms'>): RosterChange {
+    return { op, target: this.session.self, role: 'member', ...fields };
+  }
+
+  private change(changes: readonly RosterChange[], options?: SendOptions): Promise<void> {
+    return this.write(() => changeAsAdmin(this.session, this.roster, changes, options));
+  }
+
+  /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
+  private write(work: () => Promise<void>): Promise<void> {
+    return explained(work).finally(() => {
+      Directory.of(this.user).forget();
+      return this.user.network.refresh().catch(() => undefined);
+    });
+  }
+
+  overview(): Promise<Overview> {
+    return explained(async () => {
+      const storageOf = (standing: string) =>
+        this.session.api.get<WireStorage>(`/network/storage?standing=${standing}&limit=${MAX_OUTSIDERS}`);
+      const [{ nodes }, former, strangers] = await Promise.all([
+        this.user.network.refresh(),
+        storageOf('former'),
+        storageOf('stranger'),
+      ]);
+      const outsiders = [
+        ...former.authors.map(author => ({ ...author, standing: 'former' as const })),
+        ...strangers.authors.map(author => ({ ...author, standing: 'stranger' as const })),
+      ]
+        .filter(({ address }) => isAddress(address))
+        .sort((a, b) => b.bytes - a.bytes)
+        .slice(0, MAX_OUTSIDERS);
+      await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(() => undefined);
+      return {
+        nodes: nodes.map(node => nodeOf(node, former)),
+        stored: former.total,
+        storedByStrangers: former.strangers,
+        outsiders: outsiders.map(({ address, standing, bytes }) => ({
+          person: this.user.people.at(address).peek(),
+          standing,
+          stored: bytes,
+        })),
+      };
+    });
+  }
+
+  rename(name: string): Promise<void> {
+    return this.change([this.own('set_title', { title: clean(name) })]);
+  }
+
+  async configure(settings: Partial<NetworkSettings>): Promise<void> {
+    const values = Object.entries(settings).map(([name, value]) => [name, uint(Math.round(Number(value)), 8)]);
+    if (values.length > 0)
+      await this.change([this.own('configure', { terms: writeTerms(Object.fromEntries(values)) })]);
+  }
+
+  /** Leaves out who is in already: an add as member would demote an admin. */
+  add(people: readonly Address[]): Promise<void> {
+    return this.write(async () => {
+      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+      const adds = [...new Set(people)]
+        .filter(target => !present.has(target))
+        .map((target): RosterChange => ({ op: 'add', target, role: 'member' }));
+      await changeAsAdmin(this.session, this.roster, adds);
+    });
+  }
+
+  setRole(person: Address, role: Role): Promise<void> {
+    return this.change([{ op: 'add', target: person, role }]);
+  }
+
+  leftovers(personOrNode: Address): Promise<Leftovers> {
+    return explained(async () => {
+      const { letIn, links } = await this.findLeftovers(personOrNode);
+      await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(() => undefined);
+      return {
+        letIn: letIn.map(address => this.user.people.at(address).peek()),
+        links: await new LinkActions(this.user).showAll(links),
+      };
+    });
+  }
+
+  private async findLeftovers(key: Address): Promise<{ letIn: Address[]; links: Invitation[] }> {
+    const members = await Directory.of(this.user).members();
+    const invitations = await invitationsOf(this.session, this.roster.id);
+    const isNode = !members.some(({ address }) => address === key);
+    const isOwn = ({ author, maker }: Invitation): boolean => author === key || maker === key;
+    const adders = new Set([key, ...invitations.filter(isOwn).map(({ address }) => address)]);
+    const letIn = members
+      .filter(({ added_by: by, inviter }) => adders.has(by) || inviter === key)
+      .map(({ address }) => address)
+      .filter(address => address !== key && address !== this.session.self);
+    // A link for several people gets around. A node can read any link that is opened in its page.
+    const links = invitations.filter(one => one.state === 'live' && !isOwn(one) && (isNode || one.uses !== 1));
+    return { letIn, links };
+  }
+
+  remove(person: Address, options: RemoveOptions = {}): Promise<void> {
+    return this.expel(removal(person), options);
+  }
+
+  removeNode(node: Address, options: RemoveOptions = {}): Promise<void> {
+    return this.expel(removal(node, 'node'), options);
+  }
+
+  private expel(change: RosterChange, { withLetIn, withLinks, purge, confirmed }: RemoveOptions): Promise<void> {
+    return this.write(async () => {
+      const { session, roster } = this;
+      const { target, role } = change;
+      const { letIn, links } = withLetIn || withLinks ? await this.findLeftovers(target) : { letIn: [], links: [] };
+      const actions = new LinkActions(this.user);
+      if (withLinks) for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
+      if (withLetIn) {
+        // An op that is after none of the joins makes all of them void, however many they are.
+        await changeAsAdmin(session, roster, [change], { undo: true }).catch(e => {
+          if (!(e instanceof ApiError && (e.code === 'stale_prev' || e.code === 'not_found'))) throw e;
+        });
+      }
+      const people = [...(role === 'node' ? [] : [target]), ...(withLetIn ? letIn : [])];
+      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+      const staysNode =
+        role === 'node' && (await this.user.network.refresh()).nodes.some(one => one.address === target);
+      const rest = [...(staysNode ? [change] : []), ...people.filter(one => present.has(one)).map(one => removal(one))];
+      await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
+      if (purge) await changeAsAdmin(session, roster, this.purges({ authors: people, strangers: role === 'node' }));
+    });
+  }
+
+  purge(what: Purge): Promise<void> {
+    return this.write(() => changeAsAdmin(this.session, this.roster, this.purges(what)));
+  }
+
+  /** As many ops as the lists need. */
+  private purges({ messages = [], chats = [], authors = [], strangers }: Purge): RosterChange[] {
+    require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
+    const terms = Object.entries({ records: messages, chats, authors }).flatMap(([name, ids]) => {
+      const all = ids.map(unhex);
+      const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
+      return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
+        writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
+      );
+    });
+    if (strangers) terms.push(writeTerms({ strangers: new Uint8Array() }));
+    return terms.map(one => this.own('purge', { terms: one }));
+  }
+}

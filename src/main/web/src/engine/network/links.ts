@@ -1,0 +1,222 @@
+/** Makes, lists and revokes links. */
+import { type Address, type ChatId, Refusal, type Time } from '../../model';
+import type { Link, LinkOptions, Links } from '../../network';
+import { uint, unhex } from '../bytes';
+import { Api, ApiError } from '../node/api';
+import { sendOps } from '../op-sender';
+import type { Roster } from '../store/documents';
+import { writeTerms } from '../terms';
+import type { User } from '../user';
+import { isAddress } from '../wire';
+import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, type Place, voidLink } from './invitations';
+import { type Form, JoinLink } from './link';
+
+const DAY = 86_400_000;
+/** The defaults. A node signs no link for a member that goes beyond them. */
+const DAYS = 7;
+const GROUP_USES = 100;
+/** A link without a time limit still has a date, since that makes its key unique. */
+const NEVER_DAYS = 36_500;
+/** The most people whose names are verified for one list of links. */
+const MAX_NAMES = 500;
+
+/** The expiry of the newest link that this page has made. */
+let lastExpires = 0;
+
+interface Plan {
+  readonly link: JoinLink;
+  readonly expires: Time;
+  readonly uses: number;
+  readonly group?: ChatId;
+  readonly forNodes?: boolean;
+}
+
+export class LinkActions implements Links {
+  constructor(private readonly user: User) {}
+
+  private get session() {
+    return this.user.session;
+  }
+
+  private derive(form: Form, to: string, expires: Time): JoinLink {
+    return JoinLink.derive(unhex(this.session.store.tables.account.at('me').peek()!.key), form, to, expires);
+  }
+
+  /** The roster with the user's present role; undefined if the node is not private. */
+  private async freshRoster(): Promise<Roster | undefined> {
+    await this.user.network.update(await this.session.api.node(), true);
+    return this.user.network.roster;
+  }
+
+  private async requireRoster(asAdmin: boolean): Promise<Roster> {
+    const roster = await this.freshRoster();
+    if (!roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
+    if (asAdmin && roster.role !== 'admin') throw new Refusal({ code: 'not_admin' });
+    return roster;
+  }
+
+  private groupAt(id: ChatId): (Place & { readonly isAdmin: boolean }) | undefined {
+    const chat = this.session.store.tables.chat.at(id).peek();
+    return chat?.role && chat.kind !== 'dm' ? { id, kind: chat.kind, isAdmin: chat.role === 'admin' } : undefined;
+  }
+
+  private plan(form: Form, to: string, days: number, uses: number): Plan {
+    const expires = Math.round(Date.now() + Math.min(days, NEVER_DAYS) * DAY);
+    // Two links of the same millisecond would have the same key.
+    lastExpires = expires <= lastExpires && lastExpires - expires < 1_000 ? lastExpires + 1 : expires;
+    return { link: this.derive(form, to, lastExpires), expires: lastExpires, uses };
+  }
+
+  forPerson(): Promise<Link> {
+    return explained(async () => {
+      const roster = await this.requireRoster(false);
+      const plan = this.plan('person', this.session.self, DAYS, 1);
+      await this.addToRoster(roster, plan);
+      return this.made(plan);
+    });
+  }
+
+  forNetwork({ days = DAYS, uses = 1 }: LinkOptions = {}): Promise<Link> {
+    return this.forRoster(days, uses, false);
+  }
+
+  forNode(): Promise<Link> {
+    return this.forRoster(1, 1, true);
+  }
+
+  private forRoster(days: number, uses: number, forNodes: boolean): Promise<Link> {
+    return explained(async () => {
+      const roster = await this.requireRoster(true);
+      const plan = { ...this.plan('network', roster.id, days, uses), forNodes };
+      await this.addToRoster(roster, plan);
+      return this.made(plan);
+    });
+  }
+
+  forGroup(chat: ChatId, { days = DAYS, uses = GROUP_USES }: LinkOptions = {}): Promise<Link> {
+    return explained(async () => {
+      const group = this.groupAt(chat);
+      if (!group) throw new Refusal({ code: 'not_member' });
+      const roster = await this.freshRoster();
+      const asksNode = roster?.role === 'member' && roster.settings.membersInvite;
+      const inGroup = asksNode
+        ? this.plan('group', chat, Math.min(days, DAYS), Math.min(uses, GROUP_USES))
+        : this.plan('group', chat, days, uses);
+      const plan = { ...inGroup, group: chat };
+      await this.add(group, inGroup);
+      try {
+        if (roster && (asksNode || roster.role === 'admin')) await this.addToRoster(roster, plan);
+      } catch (e) {
+        // Otherwise the group would list a link that lets no new people in.
+        await endLink(this.session, group, plan.link.address).catch(() => undefined);
+        throw e;
+      }
+      return this.made(plan);
+    });
+  }
+
+  private add(place: Place, { link, expires, uses, group, forNodes }: Plan): Promise<void> {
+    const terms = writeTerms({
+      expires: uint(expires, 8),
+      uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
+      forNodes: forNodes ? new Uint8Array() : undefined,
+      group: group ? unhex(group) : undefined,
+    });
+    return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
+  }
+
+  private async addToRoster({ id, role }: Roster, plan: Plan): Promise<void> {
+    if (role === 'admin') return this.add({ id, kind: 'network' }, plan);
+    const { link, expires, uses, group } = plan;
+    const { api } = this.session;
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    await api.post('/network/invitations', { address: link.address, expires, uses, group }).catch(e => {
+      throw e instanceof ApiError && e.code === 'not_admin' ? new Refusal({ code: 'invites_off' }) : e;
+    });
+  }
+
+  private made({ link, expires, uses, group, forNodes = false }: Plan): Link {
+    const about = { address: link.address, maker: this.session.self, created: Date.now(), expires, uses };
+    return this.show({ ...about, used: 0, for_nodes: forNodes, group: group ?? null, state: 'live', joined: [] });
+  }
+
+  list(chat?: ChatId): Promise<readonly Link[]> {
+    return explained(async () => {
+      const id = chat ?? (this.user.network.roster ?? (await this.freshRoster()))?.id;
+      const all = id ? await invitationsOf(this.session, id) : [];
+      return this.showAll(chat ? all.map(one => ({ ...one, group: chat })) : all);
+    });
+  }
+
+  /** Newest first. */
+  async showAll(invitations: readonly Invitation[]): Promise<Link[]> {
+    const all = invitations
+      .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
+      .sort((a, b) => b.created - a.created);
+    const named = new Set([...all.map(({ maker }) => maker), ...all.flatMap(({ joined }) => joined)]);
+    await this.user.people.askAll([...named].slice(0, MAX_NAMES)).catch(() => undefined);
+    return all.map(one => this.show(one));
+  }
+
+  private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
+    const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
+    const person = (one: Address) => this.user.people.at(one).peek();
+    const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
+    const url = this.ownLink(invitation)?.url(this.session.api.base);
+    return {
+      id: address,
+      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : 'people',
+      ...(group && { group: { id: group, title } }),
+      ...(maker !== this.user.network.roster?.root && { maker: person(maker) }),
+      created,
+      expires: expires === null || expires - created > (NEVER_DAYS / 2) * DAY ? Infinity : expires,
+      uses: uses ?? Infinity,
+      used,
+      joined: joined.map(person),
+      state,
+      ...(url && { url }),
+    };
+  }
+
+  /** Computes a link again; undefined if the user has not made it. */
+  private ownLink(invitation: Pick<Invitation, 'address' | 'maker' | 'expires' | 'group'>): JoinLink | undefined {
+    const { address, maker, expires, group } = invitation;
+    if (maker !== this.session.self || !Number.isSafeInteger(expires) || expires! < 0) return undefined;
+    const leads = group ? { group } : { person: maker, network: this.user.network.roster?.id };
+    return Object.entries(leads)
+      .flatMap(([form, to]) => (to ? this.derive(form as Form, to, expires!) : []))
+      .find(link => link.address === address);
+  }
+
+  revoke(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
+    return explained(async () => {
+      const { session } = this;
+      const roster = await this.freshRoster();
+      const group = link.group && this.groupAt(link.group.id);
+      // The roster comes first: a link can remove itself there only while it is live in its group.
+      const places = [
+        ...(roster ? [{ id: roster.id, kind: 'network', isAdmin: roster.role === 'admin' } as const] : []),
+        ...(group ? [group] : []),
+      ];
+      if (!places.some(({ isAdmin }) => isAdmin) && link.maker?.address !== session.self)
+        throw new Refusal({ code: 'not_admin' });
+      for (const place of places) {
+        const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
+        if (!invitation) continue;
+        if (!place.isAdmin) await this.removeItself(place, invitation);
+        else if (throwOut) await voidLink(session, place, invitation);
+        else await endLink(session, place, link.id, confirmed);
+      }
+      if (group) await this.user.groups.refresh(group.id).then(() => this.user.chats.group(group.id));
+    });
+  }
+
+  /** Stops further joins at honest nodes. It takes no admin, but the link's key. */
+  private async removeItself({ id, kind }: Place, invitation: Invitation): Promise<void> {
+    if (invitation.state !== 'live') return;
+    const link = this.ownLink(kind === 'network' ? invitation : { ...invitation, group: id });
+    if (!link) throw new Refusal({ code: 'not_admin' });
+    const change = { op: 'remove', target: link.address, role: 'invitation', kind } as const;
+    await sendOps(new Api(this.session.api.base, link.signer), id, [change], [invitation.op_id]);
+  }
+}

@@ -1,0 +1,45 @@
+/** The terms of an op: items of `u8 type, u16 length, value`, ascending by type. */
+import { base64, concat, Malformed, Reader, uint, unbase64 } from './bytes';
+
+export const Term = {
+  expires: 1,
+  uses: 2,
+  forNodes: 3,
+  inviter: 4,
+  group: 9,
+  messageDays: 16,
+  fileDays: 17,
+  quota: 18,
+  largestFile: 19,
+  membersInvite: 20,
+  records: 32,
+  chats: 33,
+  authors: 34,
+  strangers: 35,
+} as const;
+
+export const MAX_TERMS_BYTES = 600;
+/** The limit in a create and a set_title. */
+export const MAX_TITLE_TERMS_BYTES = 5_120;
+
+/** The values of terms in base64, by type. Throws {@link Malformed} if they are cut off or out of order. */
+export function readTerms(terms = ''): Map<number, Uint8Array> {
+  const values = new Map<number, Uint8Array>();
+  const reader = new Reader(unbase64(terms));
+  for (let last = -1; reader.left > 0;) {
+    const type = reader.uint(1);
+    if (type <= last) throw new Malformed('terms out of order');
+    values.set(type, reader.take(reader.uint(2)));
+    last = type;
+  }
+  return values;
+}
+
+/** Encodes terms in base64, without those that have no value. */
+export function writeTerms(values: { readonly [name in keyof typeof Term]?: Uint8Array | undefined }): string {
+  const items = Object.entries(Term).flatMap(([name, type]) => {
+    const value = values[name as keyof typeof Term];
+    return value ? [uint(type, 1), uint(value.length, 2), value] : [];
+  });
+  return base64(concat(...items));
+}
