@@ -160,7 +160,7 @@ final class ApiFactory {
   /** The verticles that work in the background: health checks, notifications, the roster. */
   List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
-    HealthMonitor monitor = new HealthMonitor(options.exposesMetrics());
+    HealthMonitor monitor = new HealthMonitor(options.exposesMetrics(), members::lacksNode);
     verticles.add(new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel));
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());

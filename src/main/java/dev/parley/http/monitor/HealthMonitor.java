@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Finds a node's problems from regular observations, and remembers when each began. */
 public final class HealthMonitor {
@@ -15,13 +16,16 @@ public final class HealthMonitor {
   private final DiskForecast disk = new DiskForecast();
   private final PeerLog peers = new PeerLog();
   private final boolean exposesMetrics;
+  private final BooleanSupplier isRemoved;
   private Map<Code, Problem> problems = Map.of();
   private Observation now;
 
   /**
    * @param exposesMetrics whether the metrics have a listener that other machines can reach
+   * @param isRemoved whether the node has the roster of a private network that does not list it
    */
-  public HealthMonitor(boolean exposesMetrics) {
+  public HealthMonitor(boolean exposesMetrics, BooleanSupplier isRemoved) {
+    this.isRemoved = isRemoved;
     this.exposesMetrics = exposesMetrics;
   }
 
@@ -46,6 +50,10 @@ public final class HealthMonitor {
   private List<Finding> findings() {
     List<Finding> found = new ArrayList<>();
     StoreChecks.disk(now, diskFullInMs(), found);
+    if (isRemoved.getAsBoolean()) {
+      found.add(
+          Finding.of(Code.NODE_REMOVED, "The roster does not list it, so it takes no messages."));
+    }
     if (now.store() != null) {
       StoreChecks.warnings(now.store().warnings(), found);
     }

@@ -45,6 +45,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "If the disk is full, free some space. Otherwise the node's log says what fails. The node"
             + " resumes by itself when the cause is gone.",
         "run/problems#a-node-lags-behind"),
+    NODE_REMOVED(
+        Level.ERROR,
+        "This node is not in its network",
+        "Tell your users to use another node. If the removal was a mistake, an admin can add this"
+            + " node again. The node resumes by itself when the roster lists it.",
+        "protocol/network#over-http"),
     RECORDS_MISSING(
         Level.WARNING,
         "Records that were stored are missing",

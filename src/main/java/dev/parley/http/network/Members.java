@@ -45,6 +45,12 @@ public final class Members {
     return state.hasNode();
   }
 
+  /** Whether the node has the roster, and is not in it. */
+  public boolean lacksNode() {
+    State now = state;
+    return now.roster().root() != null && !now.hasNode();
+  }
+
   synchronized void update(Roster roster) {
     if (state.roster().id() == null || roster.version() > state.roster().version()) {
       state = new State(roster, roster.node(node) != null);
