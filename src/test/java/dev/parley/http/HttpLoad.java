@@ -1,9 +1,9 @@
 package dev.parley.http;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.Signed;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,12 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /**
  * Measures the CPU time of a signed send, without that of the senders, with requests signed in
  * advance. Arguments: {@code real} or {@code fake} store, sends a round.
  */
-final class HttpLoad {
+public final class HttpLoad {
+
+  /** What a round cost; the CPU times are those of one send. */
+  public record Cost(double perSecond, double serverMicros, double senderMicros) {}
 
   private static final int CONNECTIONS = 8;
   private static final int PIPELINED = 16;
@@ -37,28 +41,31 @@ final class HttpLoad {
         for (int i = 0; i < CONNECTIONS; i++) {
           signed.add(signed(new TestUser(node), sends / CONNECTIONS));
         }
-        measure(node, signed, sends);
+        Cost cost = measure(node, signed);
+        System.out.printf(
+            "%.0f sends/s, %.1f us of server CPU a send, %.1f us of the sender%n",
+            cost.perSecond(), cost.serverMicros(), cost.senderMicros());
       }
     }
   }
 
   private static List<byte[]> signed(TestUser user, int count) {
-    TestUser peer = new TestUser(user.node);
-    String path = "/dialogs/" + peer.address() + "/messages";
-    String text = "x".repeat(256);
-    List<byte[]> requests = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      Signed claims = user.unsigned(user.ts + i % 20_000);
-      String own = text.substring(10) + String.format("%010d", i);
-      Message message = Message.dialog(peer.address(), 0, own, Bytes.EMPTY, claims);
-      requests.add(
-          HttpProtocolTest.raw(user, path, message, own, "").getBytes(StandardCharsets.US_ASCII));
-    }
-    return requests;
+    Address peer = new TestUser(user.node).address();
+    return IntStream.range(0, count).mapToObj(i -> request(user, peer, i)).toList();
   }
 
-  private static void measure(TestNode node, List<List<byte[]>> signed, int sends)
-      throws InterruptedException {
+  /** A signed send of 256 bytes; each number gives another text. */
+  public static byte[] request(TestUser user, Address peer, int number) {
+    String text = "x".repeat(246) + String.format("%010d", number);
+    Message message =
+        Message.dialog(peer, 0, text, Bytes.EMPTY, user.unsigned(user.ts + number % 20_000));
+    return HttpProtocolTest.raw(user, "/dialogs/" + peer + "/messages", message, text, "")
+        .getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Sends each list on a connection of its own. */
+  public static Cost measure(TestNode node, List<List<byte[]>> signed) throws InterruptedException {
+    int sends = signed.stream().mapToInt(List::size).sum();
     OperatingSystemMXBean process =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     AtomicLong senderNanos = new AtomicLong();
@@ -75,9 +82,7 @@ final class HttpLoad {
     }
     double seconds = (System.nanoTime() - start) / 1e9;
     double server = process.getProcessCpuTime() - cpu - senderNanos.get();
-    System.out.printf(
-        "%.0f sends/s, %.1f us of server CPU a send, %.1f us of the sender%n",
-        sends / seconds, server / 1e3 / sends, senderNanos.get() / 1e3 / sends);
+    return new Cost(sends / seconds, server / 1e3 / sends, senderNanos.get() / 1e3 / sends);
   }
 
   private static long send(TestNode node, List<byte[]> requests) {

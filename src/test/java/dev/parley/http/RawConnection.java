@@ -79,7 +79,7 @@ public final class RawConnection implements AutoCloseable {
   }
 
   /** One answer that declares its length. */
-  String readAnswer() {
+  public String readAnswer() {
     try {
       InputStream in = input;
       StringBuilder head = new StringBuilder();

@@ -3,10 +3,13 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
+import dev.parley.protocol.Access;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A web page calls the node on its visitor's machine, also by a name that leads there. */
 class RebindingAttackTest {
@@ -25,6 +28,24 @@ class RebindingAttackTest {
     }
     for (String host : List.of("127.0.0.1", "localhost:" + local.port(), "[::1]:3000")) {
       assertThat(head(local, host)).as(host).startsWith("HTTP/1.1 200");
+    }
+  }
+
+  @Test
+  void a_local_node_refuses_what_a_proxy_forwards_and_says_how_to_serve_it() {
+    for (String header : List.of("Forwarded", "X-Forwarded-For", "X-Real-IP")) {
+      Reply refused = get("/node", Map.of(header, "192.0.2.1"));
+      assertThat(refused.code()).as(header).isEqualTo("foreign_page");
+      assertThat(refused.body()).contains("--private", "--open");
+    }
+    assertThat(head(local, "node.example")).contains("--private", "--open");
+  }
+
+  @Test
+  void a_private_node_on_loopback_accepts_any_host_name(@TempDir Path directory) {
+    HttpOptions options = TestNode.options().withAccess(Access.PRIVATE);
+    try (TestNode node = TestNode.withStore(directory, options)) {
+      assertThat(head(node, "node.example")).startsWith("HTTP/1.1 200");
     }
   }
 

@@ -8,7 +8,9 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
+import dev.parley.crypto.SigningKey;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.JoinListener;
 import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
@@ -45,8 +47,12 @@ public final class TestNode implements AutoCloseable {
 
   private static final long PATIENCE_SECONDS = 30;
 
-  public final NodeId id =
-      NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
+  public final NodeId id;
+  public final SigningKey key;
+
+  /** Is told of joins. */
+  public volatile JoinListener joins = JoinListener.NONE;
+
   public final PrometheusMeterRegistry meters =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -54,7 +60,7 @@ public final class TestNode implements AutoCloseable {
   public final Map<Hash, Hash> newestOps = new ConcurrentHashMap<>();
 
   /** How much later than the machine's the clock of the HTTP side is. */
-  final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
+  public final AtomicReference<Duration> later = new AtomicReference<>(Duration.ZERO);
 
   private final OperatorOptions operators;
   private final Vertx vertx;
@@ -64,6 +70,9 @@ public final class TestNode implements AutoCloseable {
   private String baseUrl;
 
   private TestNode(OperatorOptions operators) {
+    PrivateKey own = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
+    id = NodeId.of(own.peerId().bytes());
+    key = SigningKey.of(own.secret());
     this.operators = operators;
     vertx = Vertx.vertx(BlockedLoops.options());
     BusCodec.registerAll(vertx.eventBus());
@@ -82,7 +91,8 @@ public final class TestNode implements AutoCloseable {
     return withStore(StoreOptions.at(directory), options, operators);
   }
 
-  static TestNode withStore(StoreOptions store, HttpOptions options, OperatorOptions operators) {
+  public static TestNode withStore(
+      StoreOptions store, HttpOptions options, OperatorOptions operators) {
     TestNode node = new TestNode(operators);
     node.store = Store.open(store, InstantSource.system());
     await(node.store.deploy(node.vertx, node.addresses()));
@@ -137,12 +147,12 @@ public final class TestNode implements AutoCloseable {
   }
 
   /** A router for the server of an application. */
-  Router router() {
+  public Router router() {
     return server.router();
   }
 
   /** Lets users call the server of an application. */
-  void servedAt(String url) {
+  public void servedAt(String url) {
     baseUrl = url;
   }
 
@@ -171,18 +181,18 @@ public final class TestNode implements AutoCloseable {
   }
 
   /** Stores records as if clients had sent them, and waits until they are stored. */
-  void store(List<SignedRecord> records) {
+  public void store(List<SignedRecord> records) {
     store(records, Submission.Source.LOCAL);
   }
 
-  void store(List<SignedRecord> records, Submission.Source source) {
+  public void store(List<SignedRecord> records, Submission.Source source) {
     Submission submission = new Submission(records, source, false);
     Outcomes outcomes =
         await(vertx.eventBus().<Outcomes>request(addresses().writer(), submission)).body();
     assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);
   }
 
-  Vertx vertx() {
+  public Vertx vertx() {
     return vertx;
   }
 
@@ -210,8 +220,9 @@ public final class TestNode implements AutoCloseable {
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
-    return await(
-        HttpService.open(vertx, options, node, operators, NetworkOptions.NONE, clock, registry));
+    NetworkOptions network =
+        new NetworkOptions(key, (link, newcomer) -> joins.joined(link, newcomer));
+    return await(HttpService.open(vertx, options, node, operators, network, clock, registry));
   }
 
   /** With the first requests, event loops load the classes that they run. */

@@ -61,6 +61,7 @@ public final class TestUser {
   final TestNode node;
   public long ts = System.currentTimeMillis();
   public int version = SigningString.PLAIN;
+  private Address claimed;
 
   public TestUser(TestNode node) {
     this(node, SigningKey.random());
@@ -72,7 +73,14 @@ public final class TestUser {
   }
 
   public Address address() {
-    return key.address();
+    return claimed == null ? key.address() : claimed;
+  }
+
+  /** A forger, who signs with this key and names another user. */
+  public TestUser claiming(Address other) {
+    TestUser forger = new TestUser(node, key);
+    forger.claimed = other;
+    return forger;
   }
 
   // Requests.
@@ -128,7 +136,7 @@ public final class TestUser {
     return leave(op);
   }
 
-  Reply leave(MemberOp op) {
+  public Reply leave(MemberOp op) {
     String prev = op.prev().stream().map(Hash::toHex).collect(Collectors.joining(","));
     String path = "/groups/" + op.chat() + "/membership?prev=" + prev;
     return call("DELETE", path, null, headers(op));
@@ -189,6 +197,12 @@ public final class TestUser {
   }
 
   // Signing.
+
+  /** Makes the next signatures fresh again. */
+  public TestUser now() {
+    ts = Math.max(ts, System.currentTimeMillis());
+    return this;
+  }
 
   public Map<String, String> headers(SignedRecord record) {
     Signature signature = key.sign(version, SigningString.ofRecord(record));
@@ -271,6 +285,9 @@ public final class TestUser {
     }
     if (!op.prev().isEmpty()) {
       json.put("prev", new JsonArray(op.prev().stream().map(Hash::toHex).toList()));
+    }
+    if (!op.terms().isEmpty()) {
+      json.put("terms", Base64.getEncoder().encodeToString(op.terms().bytes().toArray()));
     }
     json.put("ts", op.signed().originTs()).put("sig_version", version);
     return json.put("sig", signer.apply(SigningString.ofRecord(op)).toHex());
