@@ -1,4 +1,5 @@
 // Every screen of the interface, and how to get there from the sample's first page.
+import admin from './admin.mjs';
 import chat from './chat.mjs';
 import details from './details.mjs';
 import files from './files.mjs';
@@ -9,7 +10,7 @@ import operator from './operator.mjs';
 import settings from './settings.mjs';
 import welcome from './welcome.mjs';
 
-const AREAS = { welcome, links, list, chat, files, details, settings, notifications, operator };
+const AREAS = { welcome, links, list, chat, files, details, settings, notifications, operator, admin };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
 export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>

@@ -11,6 +11,7 @@ type Attributes = Pick<
   | 'enterkeyhint'
   | 'onKeyDown'
   | 'onClick'
+  | 'placeholder'
   | 'min'
   | 'max'
 >;

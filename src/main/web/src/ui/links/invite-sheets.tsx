@@ -2,7 +2,6 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../model';
 import type { Network } from '../../network';
-import { Button } from '../components/button';
 import { QrCode } from '../components/qr-code';
 import { Sheet } from '../components/sheet';
 import { mayInvite } from '../network/membership';
@@ -74,22 +73,13 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
       </Sheet>
     );
   }
-  if (!mayInvite(network)) {
-    return (
-      <Sheet title={t('invite.friend')} text={t('invite.adminsOnly', { network: network.name })} onClose={onClose}>
-        <Button look="soft" onClick={onClose}>
-          {t('history.ok')}
-        </Button>
-      </Sheet>
-    );
-  }
   return (
     <LinkSheet
       title={t('invite.friend')}
-      text={t('invite.friend.text', { network: network.name })}
+      text={t(mayInvite(network) ? 'invite.friend.text' : 'invite.adminsOnly', { network: network.name })}
       source={{
         includes: link => link.leadsTo === 'people' && link.uses === 1 && link.maker?.address === me.address,
-        create: () => parley.links.forPerson(),
+        create: mayInvite(network) ? () => parley.links.forPerson() : undefined,
       }}
       isAdmin={network.role === 'admin'}
       onClose={onClose}

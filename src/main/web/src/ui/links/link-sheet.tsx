@@ -8,11 +8,12 @@ import { Sheet } from '../components/sheet';
 import { Choice } from '../components/switch';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
+import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { describeState } from './describe';
 import { opensElsewhere, ShareButtons } from './share-link';
-import { TurnOff, whoJoined } from './turn-off';
+import { TurnOff } from './turn-off';
 import { daysOf, type LinkSource, useLink } from './use-link';
 
 interface Props {
@@ -55,15 +56,15 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
           <ShareButtons text={link.url} disabled={busy} onShared={markShared} />
         </>
       ) : (
-        busy && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
+        busy && source.create && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
       )}
       <ErrorMessage of={problem} />
-      {!link && !busy && (
+      {!link && !busy && source.create && (
         <Button look="main" icon="link" onClick={() => create()}>
           {t('link.create')}
         </Button>
       )}
-      {link && (days || link.uses === 1) && (
+      {link && source.create && (days || link.uses === 1) && (
         <Card hint={days && others.length > 0 && t('link.hint')}>
           {days && (
             <Row label={t('link.days')}>
@@ -85,7 +86,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
               />
             </Row>
           )}
-          {link.used > 0 && <Row label={t('link.who')} detail={whoJoined(link)} />}
+          {link.used > 0 && <Row label={t('link.who')} detail={someNames(link.joined, link.used)} />}
           {link.uses === 1 && (
             <Row icon="add" label={t('link.another')} onClick={() => create({ days: daysOf(link), uses: 1 })} />
           )}
@@ -113,7 +114,10 @@ function OtherLink({ link, onTurnOff }: { link: Link; onTurnOff: () => void }): 
   return (
     <Row
       label={isOwn ? t('link.own') : maker ? t('link.by', { name: nameOf(maker) }) : t('invited')}
-      detail={[describeState(link), used > 0 && t('link.joinedNames', { names: whoJoined(link) || used })]
+      detail={[
+        describeState(link),
+        used > 0 && t('link.joinedNames', { names: someNames(link.joined, link.used) || used }),
+      ]
         .filter(Boolean)
         .join(' · ')}
       onClick={onTurnOff}

@@ -6,20 +6,9 @@ import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
-import { names } from '../shared/descriptions';
+import { someNames } from '../shared/descriptions';
 import { t } from '../shared/texts';
 import { useManyJoins } from './use-many-joins';
-
-/** So many of the people who came by a link are named. */
-const NAMED = 5;
-
-/** "Ada, Ken and 7 more". */
-export function whoJoined({ joined, used }: Link): string {
-  const named = joined.slice(0, NAMED);
-  return used > named.length && named.length > 0
-    ? t('link.more', { names: named.map(person => names([person])).join(', '), count: used - named.length })
-    : names(named);
-}
 
 interface Props {
   link: Link;
@@ -50,7 +39,12 @@ export function TurnOff({ link, isAdmin, onDone, onClose }: Props): JSX.Element 
     >
       {isAdmin && link.used > 0 && (
         <Card>
-          <CheckRow label={t('link.off.all')} detail={whoJoined(link)} checked={throwOut} onChange={setThrowOut} />
+          <CheckRow
+            label={t('link.off.all')}
+            detail={someNames(link.joined, link.used)}
+            checked={throwOut}
+            onChange={setThrowOut}
+          />
         </Card>
       )}
     </Confirm>

@@ -10,7 +10,8 @@ export interface LinkSource {
   readonly chat?: ChatId;
   /** Which of the group's or network's links belong to this kind. */
   readonly includes?: (link: Link) => boolean;
-  readonly create: (options: LinkOptions) => Promise<Link>;
+  /** Absent if the user may make no new links. */
+  readonly create?: (options: LinkOptions) => Promise<Link>;
 }
 
 interface State extends Omit<Action, 'run'> {
@@ -37,6 +38,7 @@ export function useLink(source: LinkSource): State {
   const link = all.filter(isShareable).find(({ id }) => id === shownId);
   const drop = (dropped: Link): void => setAll(known => known.filter(({ id }) => id !== dropped.id));
   const create = async (options: LinkOptions): Promise<void> => {
+    if (!source.create) return;
     const created = (unshared.current = await source.create(options));
     setAll(known => [created, ...known.filter(({ id }) => id !== created.id)]);
     setShownId(created.id);

@@ -1,8 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { Badge } from '../components/badge';
 import { Button, IconButton } from '../components/button';
+import { Rename } from '../components/confirm';
 import { FlagOf, Logo } from '../components/flag';
 import { Icon } from '../components/icon';
+import { present } from '../components/modal';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { startOver } from '../shared/route';
@@ -13,17 +16,33 @@ const showChats = (): void => startOver({ at: 'list' });
 
 /** The title of the page, the ways out of it, and whose account asks the node. */
 export function OperatorBar(): JSX.Element {
-  const me = useParley().me.value!;
+  const parley = useParley();
+  const me = parley.me.value!;
+  const network = parley.network.value?.role === 'admin' ? parley.network.value : undefined;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const isNarrow = columns.value === 1;
   const account = t('bar.account', { name: nameOf(me) });
+  const rename = (): void =>
+    present(close => (
+      <Rename
+        title={t('bar.rename')}
+        label={t('people.name')}
+        name={network!.name}
+        onRename={async name => (await parley.admin()).rename(name)}
+        onClose={close}
+      />
+    ));
   return (
     <header class="bar">
       {isNarrow ? <IconButton icon="back" label={t('bar.back')} onClick={showChats} /> : <Logo />}
-      <h1 ref={heading} tabIndex={-1}>
-        {t('bar.title')}
-      </h1>
+      <div class="board-title">
+        <h1 ref={heading} tabIndex={-1} class={network && 'truncated'}>
+          {network ? <bdi>{network.name}</bdi> : t('bar.title')}
+        </h1>
+        {network && <Badge look="tag">{t('bar.private')}</Badge>}
+      </div>
+      {network && <IconButton icon="edit" label={t('bar.rename')} onClick={rename} />}
       {!isNarrow && (
         <Button compact icon="chat" onClick={showChats}>
           {t('bar.back')}
@@ -32,9 +51,11 @@ export function OperatorBar(): JSX.Element {
       <a class="icon-button" href="docs" target="_blank" aria-label={t('bar.docs')} title={t('bar.docs')}>
         <Icon name="help" />
       </a>
-      <span role="img" aria-label={account} title={account}>
-        <FlagOf address={me.address} size={32} />
-      </span>
+      {!(network && isNarrow) && (
+        <span role="img" aria-label={account} title={account}>
+          <FlagOf address={me.address} size={32} />
+        </span>
+      )}
     </header>
   );
 }

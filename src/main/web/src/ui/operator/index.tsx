@@ -1,6 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { Operator as Controls, View } from '../../operator';
+import { AdminPage } from '../admin/admin-page';
+import { PurgeLink } from '../admin/purge-link';
+import { Button } from '../components/button';
+import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
 import { OperatorBar } from './bar';
@@ -33,7 +37,7 @@ function pollWhileVisible(controls: Controls): () => void {
   };
 }
 
-/** The screen for the node's operators. */
+/** The screen for the node's operators, and for the admins of its private network. */
 export function Operator(): JSX.Element {
   const parley = useParley();
   const [controls, setControls] = useState<Controls | null>(null);
@@ -54,12 +58,19 @@ export function Operator(): JSX.Element {
     <div class="operator">
       <OperatorBar />
       <main>{controls && <Content controls={controls} view={controls.view.value} />}</main>
+      <PurgeLink />
     </div>
   );
 }
 
 function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
   const { access, state, silentSince, clockAheadMs } = view;
+  const network = useParley().network.value;
+  const [isClaiming, setIsClaiming] = useState(false);
+  if (network?.role === 'admin') {
+    if (isClaiming && access === 'claimable') return <Claim controls={controls} onBack={() => setIsClaiming(false)} />;
+    return <AdminPage network={network} controls={controls} onClaim={() => setIsClaiming(true)} />;
+  }
   if (state) return <NodePage controls={controls} state={state} silentSince={silentSince} />;
   if (access === 'stranger' || access === 'claimable') {
     return (
@@ -79,6 +90,18 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
         </Verdict>
       )}
     </div>
+  );
+}
+
+/** An admin enters the node's code to become its operator too. */
+function Claim({ controls, onBack }: { controls: Controls; onBack: () => void }): JSX.Element {
+  useLayer(onBack);
+  return (
+    <NonOperatorPage controls={controls} claimable>
+      <Button icon="back" onClick={onBack}>
+        {t('claim.back')}
+      </Button>
+    </NonOperatorPage>
   );
 }
 

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Time } from '../../model';
+import { useParley } from '../shared/context';
 import type { NodeProps } from './board';
 import { Join } from './join';
 import { Mesh } from './mesh';
@@ -10,13 +11,15 @@ import { Tools } from './tools';
 
 /** The operator's page, with the most important information first. */
 export function NodePage({ controls, state, silentSince }: NodeProps & { silentSince?: Time }): JSX.Element {
+  // A node joins a private network by an admin's link.
+  const isPrivate = useParley().access.value === 'private';
   return (
     <div class="board">
       <Summary state={state} silentSince={silentSince} />
       <div class="stack">
         <Problems problems={state.problems} />
         <Nodes controls={controls} state={state} />
-        <Join addresses={state.join} />
+        {!isPrivate && <Join addresses={state.join} />}
       </div>
       <div class="stack">
         <Mesh state={state} />

@@ -16,7 +16,7 @@ import { t } from './texts';
 interface Props {
   controls: Operator;
   claimable: boolean;
-  /** A warning above the card. */
+  /** What stands above the card, such as a warning. */
   children: ComponentChildren;
 }
 

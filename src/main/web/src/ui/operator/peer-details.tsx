@@ -18,7 +18,7 @@ import { clockError, explain, type Status, statusOf } from './peer-state';
 import { describeRefusal } from './refusal';
 import { t } from './texts';
 
-export function StatusLabel({ status: { icon, tone, label } }: { status: Status }): JSX.Element {
+export function StatusLabel({ status: { icon, tone, label } }: { status: Omit<Status, 'kind'> }): JSX.Element {
   return (
     <span class={`peer-status ${tone}`}>
       <Icon name={icon} inline /> {label}

@@ -15,7 +15,9 @@ export function Summary({ state, silentSince }: { state: NodeState; silentSince?
       <Verdict tone={tone} title={title}>
         {silentSince ? t('summary.silent.since', { time: moment(silentSince) }) : syncSummary(state)}
       </Verdict>
-      <Figures state={state} />
+      <dl class="node-figures">
+        <NodeFigures state={state} />
+      </dl>
     </div>
   );
 }
@@ -24,10 +26,13 @@ export function Summary({ state, silentSince }: { state: NodeState; silentSince?
 export function Verdict({
   tone,
   title,
+  action,
   children,
 }: {
   tone: Tone;
   title: string;
+  /** A compact button. */
+  action?: ComponentChildren;
   children: ComponentChildren;
 }): JSX.Element {
   return (
@@ -37,11 +42,12 @@ export function Verdict({
         <h2>{title}</h2>
         <p class="quiet">{children}</p>
       </div>
+      {action}
     </div>
   );
 }
 
-function headline(state: NodeState): [Tone, string] {
+export function headline(state: NodeState): [Tone, string] {
   if (state.state === 'failing') return ['alarm', t('summary.failing')];
   if (state.state === 'attention') return ['warn', t('summary.attention')];
   const kinds = peersOf(state).map(peer => statusOf(peer, state).kind);
@@ -51,17 +57,17 @@ function headline(state: NodeState): [Tone, string] {
   return ['calm', t('summary.well')];
 }
 
-function syncSummary({ peers, peer_count: count }: NodeState): string {
+export function syncSummary({ peers, peer_count: count }: NodeState): string {
   if (count === 0) return t('sync.alone');
   const same = peers.filter(peer => peer.state === 'same').length;
   if (same === 0) return t('sync.none', { count });
   return same === count ? t('sync.all', { count }) : t('sync.some', { count, same });
 }
 
-function Figures({ state: { messages, commit_ms: commit, disk } }: { state: NodeState }): JSX.Element {
+export function NodeFigures({ state: { messages, commit_ms: commit, disk } }: { state: NodeState }): JSX.Element {
   const fullIn = disk.full_in_ms;
   return (
-    <dl class="node-figures">
+    <>
       <Figure name={t('figure.messages')} value={messages.total?.toLocaleString(locale.value)}>
         {messages.per_minute !== null && t('figure.messages.rate', { rate: messages.per_minute })}
       </Figure>
@@ -77,19 +83,19 @@ function Figures({ state: { messages, commit_ms: commit, disk } }: { state: Node
       >
         {fullIn === null ? t('figure.full.unknown') : fullIn > 0 && t('figure.full.rate')}
       </Figure>
-    </dl>
+    </>
   );
 }
 
 /** A dash stands for a value that the node doesn't know yet. */
-function Figure({
+export function Figure({
   name,
   value,
   children,
 }: {
   name: string;
   value?: string | null;
-  children: ComponentChildren;
+  children?: ComponentChildren;
 }): JSX.Element {
   return (
     <div>

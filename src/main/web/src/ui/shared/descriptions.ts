@@ -8,6 +8,15 @@ import { bytes, duration } from './units';
 export const names = (people: readonly Person[]): string =>
   new Intl.ListFormat(language.value).format(people.map(nameOf));
 
+const NAMED = 5;
+
+/** The first few of `total` people: "Ada, Ken, Mara, Noor, Tom and 7 more". */
+export function someNames(people: readonly Person[], total = people.length): string {
+  const named = people.slice(0, NAMED);
+  if (total <= named.length || named.length === 0) return names(named);
+  return t('revert.more', { names: named.map(nameOf).join(', '), count: total - named.length });
+}
+
 /** Who reads a description, and in which kind of chat. */
 export interface Reader {
   readonly me?: Address;

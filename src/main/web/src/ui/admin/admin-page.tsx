@@ -1,0 +1,71 @@
+import type { JSX } from 'preact';
+import { useEffect } from 'preact/hooks';
+import type { Admin, Network } from '../../network';
+import type { Operator } from '../../operator';
+import { Card, Row } from '../components/row';
+import { Mesh } from '../operator/mesh';
+import { Problems } from '../operator/problems';
+import { t } from '../operator/texts';
+import { Tools } from '../operator/tools';
+import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
+import { useLoad } from '../shared/use-load';
+import { changes, usePolled } from './changes';
+import { Invitations } from './invitations';
+import { NetworkNodes } from './nodes';
+import { Outsiders } from './outsiders';
+import { People } from './people';
+import { NetworkSettingsCard } from './settings';
+import { NetworkSummary } from './summary';
+
+interface Props {
+  network: Network;
+  controls: Operator;
+  /** Shows the form for the code that makes the user this node's operator. */
+  onClaim: () => void;
+}
+
+/** The page of a private network's admin. An admin who also operates this node gets the operator's cards in it. */
+export function AdminPage(props: Props): JSX.Element {
+  const parley = useParley();
+  const { value: admin, problem } = useLoad(() => parley.admin(), []);
+  return admin ? <Board {...props} admin={admin} /> : <ErrorMessage of={problem} />;
+}
+
+function Board({ network, controls, admin, onClaim }: Props & { admin: Admin }): JSX.Element {
+  const { value: overview, problem } = usePolled(() => admin.overview());
+  const { state, access } = controls.view.value;
+  // A change may have removed the row that had the focus.
+  useEffect(() => {
+    if (document.activeElement === document.body)
+      document.querySelector<HTMLElement>('.operator h1')?.focus({ preventScroll: true });
+  }, [changes.value, overview]);
+  return (
+    <div class="board">
+      <NetworkSummary
+        admin={admin}
+        network={network}
+        overview={overview}
+        problem={problem}
+        view={controls.view.value}
+      />
+      <div class="stack">
+        {state && <Problems problems={state.problems} />}
+        <People admin={admin} network={network} />
+        <Invitations />
+        {overview && <Outsiders admin={admin} overview={overview} />}
+      </div>
+      <div class="stack">
+        {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
+        <NetworkSettingsCard admin={admin} settings={network.settings} />
+        {state && <Mesh state={state} />}
+        {state && <Tools controls={controls} state={state} />}
+        {access === 'claimable' && (
+          <Card>
+            <Row icon="unlock" label={t('claim.title')} arrow onClick={onClaim} />
+          </Card>
+        )}
+      </div>
+    </div>
+  );
+}

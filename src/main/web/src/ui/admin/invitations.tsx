@@ -1,0 +1,102 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Link } from '../../network';
+import { Button } from '../components/button';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { describeState, fromNow, isListed, isShareable } from '../links/describe';
+import { copyLink } from '../links/share-link';
+import { TurnOff } from '../links/turn-off';
+import { BoardCard } from '../operator/board';
+import { t } from '../operator/texts';
+import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
+import { someNames } from '../shared/descriptions';
+import { nameOf } from '../shared/person';
+import { Cell } from './cell';
+import { markChanged, usePolled } from './changes';
+
+const FIRST = 5;
+const STEP = 100;
+
+const COLUMNS = ['for', 'maker', 'used', 'expires'] as const;
+
+/** The links that bring people or nodes into the network. */
+export function Invitations(): JSX.Element {
+  const parley = useParley();
+  const { value, problem } = usePolled(() => parley.links.list());
+  const [limit, setLimit] = useState(FIRST);
+  const links = value?.filter(isListed) ?? [];
+  const isComplete = limit >= links.length;
+  return (
+    <BoardCard title={t('links.title')}>
+      {links.length > 0 && (
+        <div class="admin-table links-table">
+          <div class="table-head" aria-hidden="true">
+            {COLUMNS.map(column => (
+              <span>{t(`links.${column}`)}</span>
+            ))}
+          </div>
+          <ul>
+            {links.slice(0, limit).map(link => (
+              <LinkRow key={link.id} link={link} />
+            ))}
+          </ul>
+        </div>
+      )}
+      {value && links.length === 0 && <p class="board-text quiet">{t('links.none')}</p>}
+      {problem && (
+        <div class="board-text">
+          <ErrorMessage of={problem} />
+        </div>
+      )}
+      {links.length > FIRST && (
+        <Row
+          label={<span class="link">{isComplete ? t('nodes.fewer') : t('people.more', { count: links.length })}</span>}
+          onClick={() => setLimit(isComplete ? FIRST : limit + STEP)}
+        />
+      )}
+    </BoardCard>
+  );
+}
+
+function purposeOf({ leadsTo, group, uses }: Link): string {
+  if (leadsTo === 'people') return t(uses === 1 ? 'links.person' : 'links.people');
+  return leadsTo === 'node' ? t('links.node') : group?.title || t('links.group');
+}
+
+function LinkRow({ link }: { link: Link }): JSX.Element {
+  const { maker, used, uses, expires, state, joined } = link;
+  const turnOff = (): void => present(close => <TurnOff link={link} isAdmin onDone={markChanged} onClose={close} />);
+  return (
+    <li>
+      <span class="cell-main">
+        <span class="link-icon">
+          <Icon name="link" />
+        </span>
+        <b class="truncated">
+          <bdi>{purposeOf(link)}</bdi>
+        </b>
+      </span>
+      <Cell label={t('links.maker')}>{maker && <bdi>{nameOf(maker)}</bdi>}</Cell>
+      <Cell label={t('links.used')}>{uses === Infinity ? String(used) : t('links.usedOf', { used, uses })}</Cell>
+      {state === 'live' && expires !== Infinity ? (
+        <Cell label={t('links.expires')}>{fromNow(expires)}</Cell>
+      ) : (
+        <span class="cell">{describeState(link)}</span>
+      )}
+      <span class="cell-actions">
+        {isShareable(link) && (
+          <Button look="link" onClick={() => copyLink(link.url)}>
+            {t('links.copy')}
+          </Button>
+        )}
+        <button type="button" class="link alarm" onClick={turnOff}>
+          {t('links.off')}
+        </button>
+      </span>
+      {joined.length > 0 && <small class="cell-note">{t('links.joined', { names: someNames(joined, used) })}</small>}
+    </li>
+  );
+}

@@ -1,0 +1,44 @@
+/** How the nodes of a private network are named and judged. */
+import type { JSX } from 'preact';
+import type { NetworkNode } from '../../network';
+import type { NodeState, Peer } from '../../operator';
+import { FlagOf } from '../components/flag';
+import { NodeFlag } from '../operator/node-name';
+import { type Status, statusOf } from '../operator/peer-state';
+import { t } from '../operator/texts';
+
+/** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
+const STRANGERS_MATTER_BYTES = 100_000;
+
+export const bringsStrangers = (node: NetworkNode): boolean => node.broughtOfStrangers >= STRANGERS_MATTER_BYTES;
+
+/** The nodes that bring data of strangers, the worst first. */
+export const suspectsOf = (nodes: readonly NetworkNode[]): NetworkNode[] =>
+  nodes.filter(bringsStrangers).sort((a, b) => b.broughtOfStrangers - a.broughtOfStrangers);
+
+export const hostOfNode = ({ url }: NetworkNode): string | undefined =>
+  url && URL.canParse(url) ? new URL(url).host : undefined;
+
+export const nameOfNode = (node: NetworkNode): string =>
+  node.name || hostOfNode(node) || t('nodes.unnamed', { id: `…${(node.peerId ?? node.address).slice(-8)}` });
+
+export const peerOf = (node: NetworkNode, state: NodeState | undefined): Peer | undefined =>
+  state?.peers.find(peer => peer.peer_id === node.peerId);
+
+/** Only an operator learns whether a node is up to date. */
+export function statusOfNode(node: NetworkNode, state: NodeState | undefined): Omit<Status, 'kind'> {
+  const peer = peerOf(node, state);
+  if (bringsStrangers(node)) return { icon: 'alert', tone: 'alarm', label: t('node.suspect') };
+  if (peer) return statusOf(peer, state!);
+  return node.isThis || node.connected
+    ? { icon: 'check', tone: 'calm', label: t('node.online') }
+    : { icon: 'alert', tone: 'warn', label: t('status.offline') };
+}
+
+export function FlagOfNode({ node, size = 36 }: { node: NetworkNode; size?: number }): JSX.Element {
+  return node.peerId ? (
+    <NodeFlag peer={node.peerId} size={size} />
+  ) : (
+    <FlagOf address={node.address} shape="node" size={size} />
+  );
+}

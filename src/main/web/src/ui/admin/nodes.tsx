@@ -1,0 +1,77 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address } from '../../model';
+import type { Admin, NetworkNode } from '../../network';
+import type { NodeState, Operator } from '../../operator';
+import { Button } from '../components/button';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { BoardCard } from '../operator/board';
+import { ago, bytes } from '../operator/figures';
+import { StatusLabel } from '../operator/peer-details';
+import { t } from '../operator/texts';
+import { columns } from '../shared/viewport';
+import { AddNode } from './add-node';
+import { bringsStrangers, FlagOfNode, hostOfNode, nameOfNode, statusOfNode } from './node-facts';
+import { NodeSheet } from './node-sheet';
+
+interface Props {
+  admin: Admin;
+  controls: Operator;
+  nodes: readonly NetworkNode[];
+}
+
+/** The nodes of the roster. Those that bring data of strangers come first. */
+export function NetworkNodes({ admin, controls, nodes }: Props): JSX.Element {
+  const [chosen, setChosen] = useState<Address>();
+  const { state } = controls.view.value;
+  const weight = (node: NetworkNode): number => (bringsStrangers(node) ? node.broughtOfStrangers : Number(node.isThis));
+  const node = nodes.find(({ address }) => address === chosen);
+  const add = (
+    <Button look="soft" compact icon="add" onClick={() => present(close => <AddNode onClose={close} />)}>
+      {t('add.title')}
+    </Button>
+  );
+  return (
+    <>
+      <BoardCard title={t('nodes.title')} action={add}>
+        {[...nodes]
+          .sort((a, b) => weight(b) - weight(a))
+          .map(one => (
+            <NodeRow key={one.address} node={one} state={state} onClick={() => setChosen(one.address)} />
+          ))}
+      </BoardCard>
+      {node && <NodeSheet admin={admin} controls={controls} node={node} onClose={() => setChosen(undefined)} />}
+    </>
+  );
+}
+
+function detailOf(node: NetworkNode): string {
+  if (node.isThis) return t('nodes.self');
+  if (bringsStrangers(node)) return t('node.strangers', { size: bytes(node.broughtOfStrangers) });
+  if (node.connected)
+    return [hostOfNode(node), t('node.brought', { size: bytes(node.brought) })].filter(Boolean).join(' · ');
+  return node.lastSeen ? t('detail.last_seen', { time: ago(Date.now() - node.lastSeen) }) : t('node.notConnected');
+}
+
+function NodeRow({ node, state, onClick }: { node: NetworkNode; state?: NodeState; onClick: () => void }): JSX.Element {
+  const status = <StatusLabel status={statusOfNode(node, state)} />;
+  // A phone has no room for the status beside the text.
+  const isNarrow = columns.value === 1;
+  const detail = (
+    <>
+      {isNarrow && status} <span class={bringsStrangers(node) ? 'alarm' : undefined}>{detailOf(node)}</span>
+    </>
+  );
+  return (
+    <Row
+      picture={<FlagOfNode node={node} />}
+      label={<bdi class="name">{nameOfNode(node)}</bdi>}
+      detail={detail}
+      arrow
+      onClick={onClick}
+    >
+      {!isNarrow && status}
+    </Row>
+  );
+}

@@ -1,0 +1,105 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Admin, Outsider, Overview, Purge } from '../../network';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { FlagOf, FlagRow } from '../components/flag';
+import { openMenu } from '../components/menu';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { BoardCard } from '../operator/board';
+import { bytes } from '../operator/figures';
+import { t } from '../operator/texts';
+import { Name, nameOf } from '../shared/person';
+import { change } from './changes';
+
+const FIRST = 5;
+
+function askToPurge(admin: Admin, what: Purge, title: string, text: string): void {
+  const purge = (): Promise<void> => change(admin.purge(what), t('outsiders.purged'));
+  present(close => (
+    <Confirm title={title} text={text} action={t('outsiders.purge.go')} danger onConfirm={purge} onClose={close} />
+  ));
+}
+
+/** People who have written on the nodes, but are not in the network. */
+export function Outsiders({ admin, overview }: { admin: Admin; overview: Overview }): JSX.Element | null {
+  const { outsiders, storedByStrangers } = overview;
+  const [showsAll, setShowsAll] = useState(false);
+  if (outsiders.length === 0) return null;
+  const size = bytes(storedByStrangers);
+  const purgeAll = storedByStrangers > 0 && (
+    <Button
+      look="destructive"
+      compact
+      onClick={() =>
+        askToPurge(admin, { strangers: true }, t('outsiders.all.title', { size }), t('remove.node.purge.text'))
+      }
+    >
+      {t('outsiders.all', { size })}
+    </Button>
+  );
+  return (
+    <BoardCard title={t('outsiders.title')} action={purgeAll}>
+      <small class="board-note">{t('outsiders.text')}</small>
+      {(showsAll ? outsiders : outsiders.slice(0, FIRST)).map(outsider => (
+        <OutsiderRow key={outsider.person.address} admin={admin} outsider={outsider} />
+      ))}
+      {outsiders.length > FIRST && (
+        <Row
+          label={<span class="link">{t(showsAll ? 'nodes.fewer' : 'outsiders.more')}</span>}
+          onClick={() => setShowsAll(!showsAll)}
+        />
+      )}
+    </BoardCard>
+  );
+}
+
+function OutsiderRow({
+  admin,
+  outsider: { person, standing, stored },
+}: {
+  admin: Admin;
+  outsider: Outsider;
+}): JSX.Element {
+  const name = nameOf(person);
+  const add = (): void =>
+    present(close => (
+      <Confirm
+        title={t('outsiders.add.title', { name })}
+        picture={<FlagRow address={person.address} />}
+        text={t('outsiders.add.text')}
+        action={t('outsiders.add.go')}
+        onConfirm={() => change(admin.add([person.address]), t('outsiders.added', { name }))}
+        onClose={close}
+      />
+    ));
+  const purge = (): void =>
+    askToPurge(
+      admin,
+      { authors: [person.address] },
+      t('outsiders.purge.title', { name }),
+      t('remove.person.purge.text'),
+    );
+  const showMenu = (anchor: Element): void =>
+    openMenu({
+      title: name,
+      showTitle: true,
+      anchor,
+      items: [
+        { icon: 'addPerson', label: t('outsiders.add'), select: add },
+        { icon: 'trash', label: t('outsiders.purge'), danger: true, select: purge },
+      ],
+    });
+  return (
+    <Row
+      picture={<FlagOf address={person.address} size={36} />}
+      label={<Name person={person} />}
+      detail={t(`outsiders.${standing}`)}
+      arrow
+      onClick={event => showMenu(event.currentTarget.querySelector('.row-end')!)}
+    >
+      {bytes(stored)}
+    </Row>
+  );
+}

@@ -1,0 +1,180 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Admin, Colleague, ColleagueQuery, Network } from '../../network';
+import { Badge } from '../components/badge';
+import { Button, IconButton } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { SearchField } from '../components/field';
+import { FlagOf } from '../components/flag';
+import { Icon } from '../components/icon';
+import { openMenu } from '../components/menu';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { NetworkInviteSheet } from '../links/invite-sheets';
+import { isNearlyFull } from '../network/storage';
+import { BoardCard } from '../operator/board';
+import { bytes } from '../operator/figures';
+import { t } from '../operator/texts';
+import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
+import { Name, nameOf } from '../shared/person';
+import { go } from '../shared/route';
+import { brief } from '../shared/time';
+import { useLoad } from '../shared/use-load';
+import { Cell } from './cell';
+import { change, changes, markChanged, showError } from './changes';
+import { askToRemovePerson } from './remove';
+
+/** So many people are shown at first, and so many more after each press. */
+const FIRST = 5;
+const STEP = 100;
+
+const ORDERS = ['name', 'joined', 'stored'] as const;
+
+/** The people of the network, and what each of them stores. */
+export function People({ admin, network }: { admin: Admin; network: Network }): JSX.Element {
+  const { colleagues } = useParley();
+  const [query, setQuery] = useState<Required<ColleagueQuery>>({ text: '', order: 'stored', limit: FIRST });
+  const { value, problem } = useLoad(
+    () => colleagues.find({ ...query, text: query.text.trim() }),
+    [query, network.people, changes.value],
+  );
+  const shown = value?.colleagues ?? [];
+  const total = value?.total ?? 0;
+  const { quota } = network.settings;
+  const scale = quota || Math.max(1, ...shown.map(({ stored }) => stored ?? 0));
+  const invite = (): void =>
+    present(close => (
+      <NetworkInviteSheet
+        network={network}
+        onClose={() => {
+          close();
+          markChanged();
+        }}
+      />
+    ));
+  const tools = (
+    <div class="people-tools">
+      <SearchField
+        label={t('people.search')}
+        placeholder={t('people.searchShort')}
+        value={query.text}
+        onInput={text => setQuery({ ...query, text })}
+      />
+      <Button look="main" compact icon="addPerson" onClick={invite}>
+        {t('people.invite')}
+      </Button>
+    </div>
+  );
+  const isComplete = shown.length >= total;
+  const more = isComplete
+    ? t('nodes.fewer')
+    : total - shown.length <= STEP
+      ? t('nodes.all', { count: total })
+      : t('people.more', { count: total });
+  return (
+    <BoardCard title={t('people.title')} action={tools}>
+      <div class="admin-table people-table">
+        <div class="table-head" role="group" aria-label={t('people.order')}>
+          {ORDERS.map(order => (
+            <button
+              type="button"
+              class={`by-${order}`}
+              aria-pressed={order === query.order}
+              onClick={() => setQuery({ ...query, order })}
+            >
+              {t(`people.${order}`)} {order === query.order && <Icon name="down" inline />}
+            </button>
+          ))}
+          <span class="by-inviter" aria-hidden="true">
+            {t('people.invitedBy')}
+          </span>
+        </div>
+        <ul>
+          {shown.map(colleague => (
+            <PersonRow key={colleague.person.address} admin={admin} colleague={colleague} quota={quota} scale={scale} />
+          ))}
+        </ul>
+      </div>
+      <p class={value && total === 0 ? 'board-text quiet' : 'visually-hidden'} role="status">
+        {value && query.text && (total === 0 ? t('people.none') : t('people.found', { count: total }))}
+      </p>
+      {problem && (
+        <div class="board-text">
+          <ErrorMessage of={problem} />
+        </div>
+      )}
+      {total > FIRST && (
+        <Row
+          label={<span class="link">{more}</span>}
+          onClick={() => setQuery({ ...query, limit: isComplete ? FIRST : shown.length + STEP })}
+        />
+      )}
+    </BoardCard>
+  );
+}
+
+interface RowProps {
+  admin: Admin;
+  colleague: Colleague;
+  quota: number;
+  /** The bytes of a full bar. */
+  scale: number;
+}
+
+function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
+  const parley = useParley();
+  const { person, role, since, invitedBy, stored = 0 } = colleague;
+  const { address } = person;
+  const name = nameOf(person);
+  const isWarned = isNearlyFull(stored, quota);
+  const size = bytes(stored);
+  const makeAdmin = (): void =>
+    present(close => (
+      <Confirm
+        title={t('people.promote.title', { name })}
+        text={t('people.promote.text')}
+        action={t('people.promote')}
+        onConfirm={() => change(admin.setRole(address, 'admin'), t('people.promoted', { name }))}
+        onClose={close}
+      />
+    ));
+  const demote = (): void =>
+    void change(admin.setRole(address, 'member'), t('people.demoted', { name })).catch(showError);
+  const message = (): void => void parley.people.dialog(address).then(chat => go({ at: 'chat', chat }), showError);
+  const showMenu = (anchor: Element): void =>
+    openMenu({
+      title: name,
+      showTitle: true,
+      anchor,
+      items: [
+        { icon: 'chat', label: t('people.message'), select: message },
+        role === 'admin'
+          ? { icon: 'person', label: t('people.demote'), select: demote }
+          : { icon: 'shield', label: t('people.promote'), select: makeAdmin },
+        { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(admin, person) },
+      ],
+    });
+  return (
+    <li>
+      <span class="cell-main">
+        <FlagOf address={address} size={28} />
+        <Name person={person} />
+        {role === 'admin' && <Badge look="tag">{t('people.admin')}</Badge>}
+      </span>
+      <Cell label={t('people.invitedBy')}>{invitedBy && <bdi>{nameOf(invitedBy)}</bdi>}</Cell>
+      <Cell label={t('people.joined')}>{brief(since)}</Cell>
+      <span class={isWarned ? 'cell-storage warn' : 'cell-storage'}>
+        <span class="storage-bar">
+          <span style={{ inlineSize: `${Math.min(100, (100 * stored) / scale)}%` }} />
+        </span>
+        {isWarned ? t(stored < quota ? 'people.nearlyFull' : 'people.full', { size }) : size}
+      </span>
+      <span class="cell-menu">
+        {address !== parley.me.value?.address && (
+          <IconButton icon="dots" label={t('people.menu', { name })} onClick={event => showMenu(event.currentTarget)} />
+        )}
+      </span>
+    </li>
+  );
+}

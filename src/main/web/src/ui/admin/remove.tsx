@@ -1,0 +1,98 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address, Person } from '../../model';
+import type { Admin, NetworkNode, RemoveOptions } from '../../network';
+import { Confirm } from '../components/confirm';
+import { FlagOf } from '../components/flag';
+import { present } from '../components/modal';
+import { Card } from '../components/row';
+import { CheckRow } from '../components/switch';
+import { useManyJoins } from '../links/use-many-joins';
+import { t } from '../operator/texts';
+import { ErrorMessage } from '../shared/action';
+import { someNames } from '../shared/descriptions';
+import { nameOf } from '../shared/person';
+import { useLoad } from '../shared/use-load';
+import { change } from './changes';
+import { bringsStrangers, FlagOfNode, nameOfNode } from './node-facts';
+
+export const askToRemovePerson = (admin: Admin, person: Person): void =>
+  present(close => (
+    <Remove
+      admin={admin}
+      kind="person"
+      address={person.address}
+      name={nameOf(person)}
+      picture={<FlagOf address={person.address} />}
+      onClose={close}
+    />
+  ));
+
+export const askToRemoveNode = (admin: Admin, node: NetworkNode): void =>
+  present(close => (
+    <Remove
+      admin={admin}
+      kind="node"
+      address={node.address}
+      name={nameOfNode(node)}
+      picture={<FlagOfNode node={node} size={48} />}
+      purge={bringsStrangers(node)}
+      onClose={close}
+    />
+  ));
+
+interface Props {
+  admin: Admin;
+  kind: 'person' | 'node';
+  address: Address;
+  name: string;
+  /** The flag, since anybody can take another's name. */
+  picture: JSX.Element;
+  /** Purging is selected from the start. */
+  purge?: boolean;
+  onClose: () => void;
+}
+
+/** Removes a person or a node from the network, and offers to remove what it leaves behind. */
+function Remove({ admin, kind, address, name, picture, purge = false, onClose }: Props): JSX.Element {
+  const { value: left, problem } = useLoad(() => admin.leftovers(address), []);
+  const [options, setOptions] = useState<RemoveOptions>({ purge });
+  const { confirmed, attempt } = useManyJoins();
+  const remove = (): Promise<void> =>
+    change(
+      attempt(admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed })),
+      t('remove.done', { name }),
+    );
+  const option = (key: keyof RemoveOptions, label: string, detail: string): JSX.Element => (
+    <CheckRow
+      key={key}
+      label={label}
+      detail={detail}
+      checked={!!options[key]}
+      onChange={on => setOptions({ ...options, [key]: on })}
+    />
+  );
+  return (
+    <Confirm
+      title={t('remove.title', { name })}
+      picture={picture}
+      text={t(`remove.${kind}.text`)}
+      action={t(options.purge ? 'remove.andPurge' : 'remove.action')}
+      danger
+      disabled={!left && !problem}
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <Card>
+        {left &&
+          left.letIn.length > 0 &&
+          option('withLetIn', t(`remove.${kind}.letIn`, { count: left.letIn.length }), someNames(left.letIn))}
+        {left &&
+          left.links.length > 0 &&
+          option('withLinks', t('remove.links', { count: left.links.length }), t(`remove.${kind}.links`))}
+        {option('purge', t(`remove.${kind}.purge`), t(`remove.${kind}.purge.text`))}
+      </Card>
+      <ErrorMessage of={problem} />
+    </Confirm>
+  );
+}

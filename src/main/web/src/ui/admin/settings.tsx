@@ -1,0 +1,110 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Admin, NetworkSettings } from '../../network';
+import { Confirm } from '../components/confirm';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { Row } from '../components/row';
+import { Choice } from '../components/switch';
+import { BoardCard } from '../operator/board';
+import { bytes } from '../operator/figures';
+import { t } from '../operator/texts';
+import { change, showError } from './changes';
+
+/** 0 is for ever, or no limit. */
+const DAYS = [7, 30, 90, 365, 0];
+const QUOTAS = [100e6, 500e6, 1e9, 5e9, 20e9, 0];
+
+const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
+
+const describeDays = (count: number): string => (count ? t('settings.days', { count }) : t('settings.forever'));
+
+/** The settings that all nodes of the network obey. */
+export function NetworkSettingsCard({ admin, settings }: { admin: Admin; settings: NetworkSettings }): JSX.Element {
+  /** What the controls show until a change is done, or was cancelled. */
+  const [wanted, setWanted] = useState<Partial<NetworkSettings>>({});
+  const shown = { ...settings, ...wanted };
+  const configure = (changed: Partial<NetworkSettings>): Promise<void> =>
+    change(admin.configure(changed), t('settings.saved'));
+  const apply = (changed: Partial<NetworkSettings>): void => {
+    setWanted(changed);
+    void configure(changed)
+      .catch(showError)
+      .finally(() => setWanted({}));
+  };
+  const keepFor = (messageDays: number): void => {
+    if (unlimitedLast(messageDays) >= unlimitedLast(settings.messageDays)) return apply({ messageDays });
+    setWanted({ messageDays });
+    present(close => (
+      <Confirm
+        title={t('settings.shorten.title', { time: describeDays(messageDays) })}
+        text={t('settings.shorten.text')}
+        action={t('settings.shorten')}
+        danger
+        onConfirm={() => configure({ messageDays })}
+        onClose={() => {
+          close();
+          setWanted({});
+        }}
+      />
+    ));
+  };
+  return (
+    <BoardCard title={t('settings.title')} action={<small>{t('settings.all')}</small>}>
+      <SelectRow setting="keep" value={shown.messageDays} options={DAYS} describe={describeDays} onChange={keepFor} />
+      <SelectRow
+        setting="quota"
+        value={shown.quota}
+        options={QUOTAS}
+        describe={size => (size ? bytes(size) : t('settings.unlimited'))}
+        onChange={quota => apply({ quota })}
+      />
+      <Row label={t('settings.invite')} detail={t('settings.invite.text')}>
+        <Choice
+          label={t('settings.invite')}
+          options={[
+            [false, t('settings.admins')],
+            [true, t('settings.everyone')],
+          ]}
+          value={shown.membersInvite}
+          onChange={membersInvite => apply({ membersInvite })}
+        />
+      </Row>
+      <Row
+        label={
+          <small>
+            <Icon name="lock" inline /> {t('settings.privacy')}
+          </small>
+        }
+      />
+    </BoardCard>
+  );
+}
+
+interface SelectProps {
+  setting: 'keep' | 'quota';
+  /** It may be none of the options, if it was set in a terminal. */
+  value: number;
+  options: readonly number[];
+  describe: (value: number) => string;
+  onChange: (value: number) => void;
+}
+
+function SelectRow({ setting, value, options, describe, onChange }: SelectProps): JSX.Element {
+  const label = t(`settings.${setting}`);
+  const all = [...new Set([...options, value])].sort((a, b) => unlimitedLast(a) - unlimitedLast(b));
+  return (
+    <Row label={label} detail={t(`settings.${setting}.text`)}>
+      <span class="select">
+        <select aria-label={label} value={value} onChange={event => onChange(Number(event.currentTarget.value))}>
+          {all.map(option => (
+            <option key={option} value={option}>
+              {describe(option)}
+            </option>
+          ))}
+        </select>
+        <Icon name="down" inline />
+      </span>
+    </Row>
+  );
+}

@@ -1,0 +1,75 @@
+import type { JSX } from 'preact';
+import type { Problem } from '../../model';
+import type { Admin, Network, Overview } from '../../network';
+import type { View } from '../../operator';
+import { Button } from '../components/button';
+import { bytes } from '../operator/figures';
+import { Figure, headline, NodeFigures, syncSummary, Verdict } from '../operator/summary';
+import { t } from '../operator/texts';
+import type { Tone } from '../operator/tone';
+import { describeProblem } from '../shared/descriptions';
+import { locale } from '../shared/texts';
+import { nameOfNode, suspectsOf } from './node-facts';
+import { askToRemoveNode } from './remove';
+
+interface Props {
+  admin: Admin;
+  network: Network;
+  overview: Overview | undefined;
+  problem: Problem | null;
+  view: View;
+}
+
+/** The state of the network in one sentence, and its figures. */
+export function NetworkSummary(props: Props): JSX.Element {
+  const { admin, network, overview, view } = props;
+  const [tone, title, text] = verdictOf(props);
+  const [suspect] = suspectsOf(overview?.nodes ?? []);
+  return (
+    <div class="card node-summary">
+      <Verdict
+        tone={tone}
+        title={title}
+        action={
+          suspect && (
+            <Button look="danger" compact onClick={() => askToRemoveNode(admin, suspect)}>
+              {t('flood.action')}
+            </Button>
+          )
+        }
+      >
+        {text}
+      </Verdict>
+      <dl class={view.state ? 'node-figures' : 'node-figures few'}>
+        <Figure name={t('people.title')} value={network.people.toLocaleString(locale.value)} />
+        {view.state ? (
+          <NodeFigures state={view.state} />
+        ) : (
+          <>
+            <Figure name={t('nodes.title')} value={overview?.nodes.length.toLocaleString(locale.value)} />
+            <Figure name={t('figure.storage')} value={overview && bytes(overview.stored)} />
+          </>
+        )}
+      </dl>
+    </div>
+  );
+}
+
+function verdictOf({ overview, problem, view: { state } }: Props): [Tone, title: string, text: string] {
+  if (problem) return ['alarm', t('summary.unknown'), `${describeProblem(problem)} ${t('summary.retry')}`];
+  if (!overview) return ['quiet', t('summary.loading'), ''];
+  const [suspect] = suspectsOf(overview.nodes);
+  if (suspect) {
+    const title = t('flood.title', { name: nameOfNode(suspect) });
+    return ['alarm', title, t('flood.text', { size: bytes(suspect.broughtOfStrangers) })];
+  }
+  const [tone, title] = state ? headline(state) : (['calm', t('summary.well')] as const);
+  if (state && state.state !== 'well') return [tone, title, syncSummary(state)];
+  const offline = overview.nodes.filter(node => !node.isThis && !node.connected);
+  const count = offline.length;
+  if (count > 0) {
+    return ['warn', t('summary.offline', { count }), t('summary.catchUp', { count, name: nameOfNode(offline[0]!) })];
+  }
+  if (overview.nodes.length === 1) return [tone, title, t('summary.oneNode')];
+  return [tone, title, state ? syncSummary(state) : t('summary.allOnline', { count: overview.nodes.length })];
+}

@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { admin, choose, flood } from '../screens/admin.mjs';
+import { node } from '../screens/operator.mjs';
+import { inNetwork, press, see } from '../screens/steps.mjs';
+import { calls, visit } from './visit.mjs';
+
+const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
+
+const card = (page, name) => page.getByRole('region', { name, exact: true });
+const titles = page => page.locator('.board-card h2').allTextContents();
+const changes = async page => (await calls(page)).filter(call => !call.startsWith('refresh'));
+const confirm = async (page, name) => {
+  await page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+};
+
+test('an admin on a phone sees which node brings strangers’ data, and removes it and purges with two taps', () =>
+  visit('#operator', { phone: true }, async page => {
+    await flood(page);
+    await admin()(page);
+    await page.getByRole('heading', { name: /Raspberry Pi. is bringing in data from strangers/ }).waitFor();
+    assert.match(await card(page, 'Nodes').locator('.row').first().textContent(), /Raspberry Pi.*4\.1 GB/);
+    await press('Remove node')(page);
+    await confirm(page, 'Remove and delete data');
+    await page.getByRole('heading', { name: 'Parley is working' }).waitFor();
+    assert.deepEqual(await changes(page), ['removeNode purge']);
+    await page.locator('h1:focus').waitFor();
+  }));
+
+test('admins, operators and those who are both get their own cards, and the nodes only once', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    assert.deepEqual(await titles(page), ['People', 'Invitations', 'Not in the network', 'Nodes', 'Settings']);
+    await node('well')(page);
+    await card(page, 'Tools').waitFor();
+    assert.equal(await card(page, 'Nodes').count(), 1);
+    await press('Cloud')(page);
+    await press('Connection and sync')(page);
+    await page.getByRole('button', { name: 'Compare records' }).waitFor();
+    await inNetwork()(page);
+    await page.getByRole('heading', { name: 'Server status' }).waitFor();
+    for (const name of ['People', 'Settings', 'Let other nodes join']) assert.equal(await card(page, name).count(), 0);
+  }));
+
+test('10 000 people are sorted, searched and shown in steps', () =>
+  visit('#operator', {}, async page => {
+    await admin('stranger', { people: 10_000 })(page);
+    const rows = card(page, 'People').getByRole('listitem');
+    assert.match(await rows.first().textContent(), /472 MB., nearly full/);
+    await card(page, 'People').getByRole('button', { name: 'Name' }).click();
+    await rows.first().locator('.name', { hasText: 'Ada' }).waitFor();
+    await press('Show more')(page);
+    await rows.nth(104).waitFor();
+    assert.equal(await rows.count(), 105);
+    await page.getByLabel('Search people').fill('9001');
+    await rows.nth(1).waitFor({ state: 'detached' });
+  }));
+
+test('an admin changes a role, and removes a person with what was selected', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    await press(/Options for .Ada/)(page);
+    await choose('Remove as admin')(page);
+    await see('no longer an admin')(page);
+    await press(/Options for .Ada/)(page);
+    await choose('Remove from network')(page);
+    await page.getByLabel('people they invited').check();
+    await page.getByLabel('Turn off 1 invite link').check();
+    await confirm(page, 'Remove');
+    await page.getByRole('button', { name: /Options for .Ada/ }).waitFor({ state: 'detached' });
+    assert.deepEqual(await changes(page), [
+      `setNetworkRole ${ADA} member`,
+      `removeFromNetwork ${ADA} withLetIn withLinks`,
+    ]);
+  }));
+
+test('settings apply at once, but a shorter time for messages is confirmed first', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    const days = page.getByLabel('Keep messages for', { exact: true });
+    await days.selectOption('7');
+    await confirm(page, 'Cancel');
+    assert.equal(await days.inputValue(), '365');
+    await days.selectOption('30');
+    await confirm(page, 'Shorten the time');
+    await page.getByLabel('Storage per person').selectOption('No limit');
+    await page.getByRole('radio', { name: 'Admins' }).check();
+    assert.deepEqual(await changes(page), [
+      'configure {"messageDays":30}',
+      'configure {"quota":0}',
+      'configure {"membersInvite":false}',
+    ]);
+  }));
+
+test('the link for a new node is made once, and can be turned off', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    for (let i = 0; i < 2; i++) {
+      await press('Add a node')(page);
+      await see("parley node --join 'https://parley.example/#join=")(page);
+      await page.keyboard.press('Escape');
+    }
+    const row = card(page, 'Invitations').getByRole('listitem').filter({ hasText: 'A node' });
+    await row.getByRole('button', { name: 'Turn off' }).click();
+    await confirm(page, 'Turn off');
+    await row.waitFor({ state: 'detached' });
+    assert.deepEqual(await changes(page), ['forNode 1 1', 'revoke']);
+  }));
+
+test('the link of a report purges only for an admin who confirms it', () => {
+  const id = 'ab'.repeat(32);
+  return visit(`#purge=${id}`, {}, async page => {
+    await see('Only an admin of this network')(page);
+    await inNetwork({ role: 'admin' })(page);
+    await see('check that you trust the report')(page);
+    assert.deepEqual(await changes(page), []);
+    await confirm(page, 'Remove from the server');
+    assert.deepEqual(await changes(page), [`purge {"messages":["${id}"]}`]);
+  });
+});

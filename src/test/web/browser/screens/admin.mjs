@@ -1,0 +1,24 @@
+import { node } from './operator.mjs';
+import { dialog, inNetwork, press, see, steps } from './steps.mjs';
+
+/** The admin's page. `state` is what the user sees of the node as its operator; see `node`. */
+export const admin = (state = 'stranger', more = {}) =>
+  steps(node(state), inNetwork({ role: 'admin', ...more }), see('Boathouse'), see('Priya Nair'));
+
+export const flood = page => page.evaluate(() => window.parley.roster.flood());
+
+/** Chooses an item of a menu, which is a sheet on phones. */
+export const choose = name => page => page.locator('dialog[open] button', { hasText: name }).click();
+
+export default [
+  ['admin', admin()],
+  ['admin and operator', admin('oneOffline')],
+  ['hostile node', steps(flood, admin('stranger', { name: 'W'.repeat(64) }))],
+  ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],
+  ['node', steps(flood, admin('well'), press(/Raspberry/), dialog)],
+  ['add a node', steps(admin(), press('Add a node'), see('parley node'))],
+  ['invite people', steps(admin(), press('Invite people'), see('Number of people'))],
+  ['remove a person', steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('they invited'))],
+  ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to network'), see('six flags'))],
+  ['shorter time', steps(admin(), page => page.getByLabel('Keep messages for').selectOption('30'), dialog)],
+].map(([name, steps]) => [name, '#operator', steps]);
