@@ -27,14 +27,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.bouncycastle.crypto.digests.SHA256Digest;
-import org.bouncycastle.crypto.macs.HMac;
-import org.bouncycastle.crypto.params.KeyParameter;
 
 /** Runs the servers for Demos clients of one node, and the mail they share. */
 final class DemosServers implements Extension.Servers {
@@ -132,15 +128,9 @@ final class DemosServers implements Extension.Servers {
         .mapEmpty();
   }
 
-  /** The bridge signs with a key of its own, derived from the node's. */
+  /** The bridge signs with the node's key, which is no stranger in a private network. */
   private Dialogs dialogs() {
-    HMac derivation = new HMac(new SHA256Digest());
-    derivation.init(new KeyParameter(key.secret()));
-    byte[] purpose = "parley/demos-bridge/1".getBytes(StandardCharsets.US_ASCII);
-    derivation.update(purpose, 0, purpose.length);
-    byte[] secret = new byte[derivation.getMacSize()];
-    derivation.doFinal(secret, 0);
-    Author author = new Author(SigningKey.of(secret), SigningString.PLAIN, node);
+    Author author = new Author(SigningKey.of(key.secret()), SigningString.PLAIN, node);
     return (to, control, timeMs) ->
         author.record(timeMs, signed -> Message.dialog(to, BRIDGED_MESSAGE, "", control, signed));
   }

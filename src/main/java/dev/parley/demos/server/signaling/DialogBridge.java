@@ -7,6 +7,7 @@ import static dev.parley.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.ReaderClient;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
 import dev.parley.demos.bus.Letter;
@@ -25,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -52,6 +54,7 @@ final class DialogBridge {
   private final RegisteredClients clients;
   private final MailClient mail;
   private final WriterClient writer;
+  private final ReaderClient reader;
   private final WorkerExecutor workers;
   private final Signatures signatures;
   private int inFlightBytes;
@@ -63,12 +66,14 @@ final class DialogBridge {
       RegisteredClients clients,
       MailClient mail,
       WriterClient writer,
+      ReaderClient reader,
       WorkerExecutor workers,
       Signatures signatures) {
     this.services = services;
     this.clients = clients;
     this.mail = mail;
     this.writer = writer;
+    this.reader = reader;
     this.workers = workers;
     this.signatures = signatures;
   }
@@ -213,9 +218,8 @@ final class DialogBridge {
     if (control.length() > Limits.CONTROL_BYTES) {
       return Future.failedFuture("it is larger than a message of Parley may be");
     }
-    long now = services.clock().millis();
-    return workers
-        .executeBlocking(() -> services.dialogs().write(to, control, now), false)
+    return requireMember(to)
+        .compose(member -> workers.executeBlocking(() -> sign(to, control), false))
         .compose((Message message) -> writer.submit(message, true))
         .compose(
             outcome ->
@@ -223,6 +227,26 @@ final class DialogBridge {
                     ? Future.<Void>failedFuture("refused: " + outcome.refusal())
                     : Future.<Void>succeededFuture())
         .onSuccess(written -> bridged.increment());
+  }
+
+  /** Without this, a stranger could link an address of its own and write to a private node. */
+  private Future<Void> requireMember(Address to) {
+    return reader
+        .roster()
+        .compose(
+            roster ->
+                roster.id() == null
+                    ? Future.succeededFuture(true)
+                    : reader.standings(List.of(to)).map(found -> found.get(0).isPerson()))
+        .compose(
+            isIn ->
+                isIn
+                    ? Future.succeededFuture()
+                    : Future.failedFuture("its address is not in the network"));
+  }
+
+  private Message sign(Address to, Bytes control) {
+    return services.dialogs().write(to, control, services.clock().millis());
   }
 
   private static Bytes control(Letter letter, PostResult posted) {

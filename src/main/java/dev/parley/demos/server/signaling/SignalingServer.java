@@ -6,6 +6,7 @@ import static dev.parley.demos.server.signaling.ErrorType.PEER_NOT_FOUND;
 import static dev.parley.demos.server.signaling.ErrorType.REGISTRATION_REQUIRED;
 
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Submission;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
@@ -68,8 +69,9 @@ final class SignalingServer implements SocketHandler {
       Vertx vertx, SignalingServices services, MailClient mail, WorkerExecutor workers) {
     WriterClient writer =
         new WriterClient(vertx, services.addresses(), Submission.Source.LOCAL, BRIDGED_AT_ONCE);
+    ReaderClient reader = new ReaderClient(vertx, services.addresses(), BRIDGED_AT_ONCE);
     return new DialogBridge(
-        services, clients, mail, writer, workers, new Signatures(Secp256k1.load()));
+        services, clients, mail, writer, reader, workers, new Signatures(Secp256k1.load()));
   }
 
   /** Null if there is none. */

@@ -2,22 +2,29 @@ package dev.parley.demos.server.signaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.network.LinkClient;
+import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.proof.ProofKey;
 import dev.parley.demos.server.TestSocket;
 import dev.parley.http.HttpOptions;
+import dev.parley.http.HttpOptions.OperationsListener;
 import dev.parley.node.BlockedLoops;
 import dev.parley.node.NodeRole;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -159,6 +166,28 @@ class DialogBridgeTest {
   }
 
   @Test
+  void a_private_node_bridges_only_to_members_and_signs_as_a_node_of_its_roster() {
+    node.close().await();
+    int metrics = FreePort.next();
+    ParleyOptions options = options(true).withAccess(Access.PRIVATE);
+    HttpOptions http = options.http().withOperations(new OperationsListener("127.0.0.1", metrics));
+    node = Parley.create(vertx, options.withHttp(http)).await();
+    try (TestClient alice = connect()) {
+      alice.register("alice");
+      requireTied(alice, agreement());
+    }
+    awaitAway();
+    sendToAlice("to a stranger");
+    ParleyClient user = client();
+    Awaitility.await().until(() -> metrics(metrics).matches("(?s).*unbridged_total\\S* 1\\.0.*"));
+    LinkClient.of(user).join(node.firstLink()).await();
+    sendToAlice("to a member");
+
+    Awaitility.await().until(() -> dialogs(user).size() == 1);
+    assertThat(dialogs(user).get(0).author()).isEqualTo(Signatures.addressOf(node.peerId()));
+  }
+
+  @Test
   void a_link_survives_a_restart_until_it_is_removed() {
     try (TestClient alice = connect()) {
       alice.register("alice");
@@ -229,6 +258,13 @@ class DialogBridgeTest {
       alice.register("alice");
       alice.send("bridge", agreement());
       alice.expectError("INVALID_MESSAGE", "Unknown message type: bridge");
+    }
+  }
+
+  private static String metrics(int port) throws IOException {
+    try (InputStream in =
+        URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
