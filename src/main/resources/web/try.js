@@ -359,18 +359,23 @@
       'p',
       `This page has made a key, and forgets it when you leave. Its address is ${address}. Leave the fields under Authentication empty.`,
     ),
+    element(
+      'p',
+      'A private node answers not_invited until an admin adds that address to its network. To try requests without that, start a node on your own machine.',
+    ),
   );
 
   /** Headings and texts by turns. */
   function show(...parts) {
-    if (panel.childElementCount === 2) panel.open = true; // Later it stays as the reader left it.
+    if (panel.childElementCount === 3) panel.open = true; // Later it stays as the reader left it.
     panel.replaceChildren(
       element('summary', `Sent as ${address}`),
       ...parts.map((text, i) => element(i % 2 ? 'pre' : 'h2', text)),
     );
   }
 
-  const SIGNED = /^\/(dialogs|groups|conversations|identity|records|events|push|operator)(\/|$)/;
+  const SIGNED =
+    /^\/(dialogs|groups|conversations|identity|identities|records|events|push|operator|network|invitation|join|guests)(\/|$)/;
 
   /** A response that ends after five seconds: the reference shows none before its end. */
   async function cut(response) {

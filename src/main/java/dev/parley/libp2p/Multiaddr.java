@@ -5,6 +5,7 @@ import dev.parley.libp2p.wire.Varint;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -113,6 +114,16 @@ public final class Multiaddr {
         List.of(
             new Part(family, family.read(ip.getAddress())),
             new Part(AddressProtocol.TCP, Integer.toString(socket.getPort()))));
+  }
+
+  /**
+   * The TCP address of a host, written as in a URL: a name, an IPv4 address, or IPv6 in brackets.
+   */
+  public static Multiaddr tcp(String host, int port) {
+    String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    String family =
+        NetUtil.isValidIpV4Address(bare) ? "ip4" : NetUtil.isValidIpV6Address(bare) ? "ip6" : "dns";
+    return parse("/" + family + "/" + bare + "/tcp/" + port);
   }
 
   /** The binary form. */

@@ -6,6 +6,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.operator.LogControl;
 import dev.parley.node.network.MembershipOptions;
+import dev.parley.node.network.NetworkFile;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.StoreOptions;
@@ -83,6 +84,12 @@ public record ParleyOptions(
   @Internal
   public static Path database(Path data) {
     return data.resolve("db");
+  }
+
+  /** The default options of the store in a data directory, with its network. Blocks. */
+  @Internal
+  public static StoreOptions storeIn(Path data) {
+    return StoreOptions.at(database(data)).withNetwork(NetworkFile.networkOf(data));
   }
 
   @Internal

@@ -6,6 +6,7 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,6 +55,11 @@ public final class BlockingClient implements AutoCloseable {
 
   public ParleyClient client() {
     return client;
+  }
+
+  /** Asks the node whether it serves only the members of a private network. */
+  public boolean isPrivate() {
+    return Access.PRIVATE.toString().equals(await(client.status()).getValue("access"));
   }
 
   /** The same client for chatting. */

@@ -11,6 +11,7 @@ import dev.parley.protocol.NodeId;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -112,6 +113,14 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
 
   private static NodeId peerId(URI url) {
     try (BlockingClient link = BlockingClient.anonymous(url)) {
+      if (link.isPrivate()) {
+        // Anybody can compute the keys of the benchmark's users, so they must not become members.
+        throw new Failure(
+            url
+                + " is private, and refuses the benchmark's users. Run it with --spawn on that"
+                + " machine, or against a node that was started with --open on a new data"
+                + " directory");
+      }
       return link.await(link.client().node()).peerId();
     }
   }

@@ -36,14 +36,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SigningKey key =
-        operator
-            .find()
-            .orElseThrow(
-                () ->
-                    new Failure(
-                        "only operators may ask: name the node's data directory with --data on its"
-                            + " own machine, or your key file with --key"));
+    SigningKey key = operator.require();
     URI url = url();
     JsonObject seen = ask(url, key);
     if (json.get()) {
@@ -76,13 +69,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     } catch (ApiException e) {
-      if (e.code().equals("not_operator")) {
-        throw new Failure(
-            "%s is not an operator of %s: put it into the node's setting `operators`"
-                .formatted(key.address(), url),
-            e);
-      }
-      throw e;
+      throw OperatorKeyFile.explain(e, key, url);
     }
   }
 }

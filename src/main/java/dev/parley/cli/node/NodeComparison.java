@@ -20,7 +20,6 @@ import dev.parley.sync.Comparison;
 import dev.parley.sync.Comparison.Difference;
 import dev.parley.sync.Comparison.Result;
 import dev.parley.sync.Comparison.Side;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.URI;
@@ -124,9 +123,9 @@ final class NodeComparison {
       }
     }
     Set<Multiaddr> all = new LinkedHashSet<>();
-    announced.forEach(address -> all.add(at(url.getHost(), address.port())));
+    announced.forEach(address -> all.add(Multiaddr.tcp(url.getHost(), address.port())));
     if (!announced.isEmpty()) {
-      all.addAll(Reach.plausible(announced, at(url.getHost(), announced.get(0).port())));
+      all.addAll(Reach.plausible(announced, Multiaddr.tcp(url.getHost(), announced.get(0).port())));
     }
     return all.stream().limit(MAX_ADDRESSES).toList();
   }
@@ -137,13 +136,6 @@ final class NodeComparison {
     } catch (Malformed e) {
       return null;
     }
-  }
-
-  private static Multiaddr at(String host, int port) {
-    String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    String family =
-        NetUtil.isValidIpV4Address(bare) ? "ip4" : NetUtil.isValidIpV6Address(bare) ? "ip6" : "dns";
-    return Multiaddr.parse("/" + family + "/" + bare + "/tcp/" + port);
   }
 
   private static PeerId peer(NodeInfo node) {

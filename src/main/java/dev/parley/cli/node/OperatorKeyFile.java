@@ -2,6 +2,7 @@ package dev.parley.cli.node;
 
 import dev.parley.base.Malformed;
 import dev.parley.cli.key.UserKeyFile;
+import dev.parley.client.ApiException;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.OperatorKey;
@@ -9,6 +10,7 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -57,6 +59,26 @@ final class OperatorKeyFile {
 
   boolean hasUserKey() {
     return key.get() != null || passphraseFile.get() != null;
+  }
+
+  /** The operator's key; fails if neither key file is available. */
+  SigningKey require() {
+    return find()
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "only operators may ask: name the node's data directory with --data on its own"
+                        + " machine, or your key file with --key"));
+  }
+
+  /** Says what to do if the node has refused the key. Returns other failures as they are. */
+  static RuntimeException explain(ApiException refusal, SigningKey key, URI node) {
+    return refusal.code().equals("not_operator") || refusal.code().equals("not_invited")
+        ? new Failure(
+            "%s is not an operator of %s: put it into the node's setting `operators`"
+                .formatted(key.address(), node),
+            refusal)
+        : refusal;
   }
 
   /** The operator's key; empty if neither key file is available. */

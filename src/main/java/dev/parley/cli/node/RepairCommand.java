@@ -6,7 +6,6 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.store.Store;
 import dev.parley.store.db.Repair;
-import dev.parley.store.db.StoreOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -43,7 +42,7 @@ public final class RepairCommand extends Command implements Callable<Integer> {
           out().println(line);
           out().flush();
         };
-    Store.repair(StoreOptions.at(records), rebuild.get(), lines);
+    Store.repair(ParleyOptions.storeIn(data.get()), rebuild.get(), lines);
     extensions.forEach(extension -> extension.repair(data.get(), rebuild.get(), lines));
     return 0;
   }

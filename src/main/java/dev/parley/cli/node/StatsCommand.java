@@ -2,6 +2,7 @@ package dev.parley.cli.node;
 
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
@@ -10,6 +11,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import dev.parley.store.StoreInspection;
 import dev.parley.store.db.StoreOptions;
@@ -82,6 +84,14 @@ public final class StatsCommand extends Command implements Callable<Integer> {
       }
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
+    } catch (ApiException e) {
+      if (e.code().equals("not_invited")) {
+        throw new Failure(
+            node.get()
+                + " is private: name its data directory with --data, or a member's key with --key",
+            e);
+      }
+      throw e;
     }
   }
 
@@ -102,8 +112,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
 
   private void ofData() {
     StoreOptions options =
-        StoreOptions.at(
-            ParleyOptions.database(operator.data() == null ? Path.of("data") : operator.data()));
+        ParleyOptions.storeIn(operator.data() == null ? Path.of("data") : operator.data());
     if (compact.get()) {
       StoreInspection.compact(options);
     }

@@ -1,12 +1,14 @@
 package dev.parley.cli.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.client.ClientOptions;
 import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.store.Verifier;
-import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
@@ -17,8 +19,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
 
   private static final int DISAGREES = 1;
 
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).");
+  private final OperatorKeyFile operator = new OperatorKeyFile(this);
   private final Argument<Boolean> signatures =
       flag(
           "--signatures",
@@ -36,15 +37,17 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
         "Check all indexes and digests of a data directory, and list every error.",
         "The node may be running; later changes are ignored.",
         "With --node and --against, compare two running nodes and list each record that differs.",
+        "Private nodes compare only for an operator of --node: add --data or --key.",
         "With --client, compare the web client that a node serves with that of this program.");
   }
 
   @Override
   public Integer call() {
-    boolean ofData = data.get() != null || signatures.get();
     boolean ofNodes = node.get() != null || against.get() != null;
+    boolean ofData = operator.data() != null && !ofNodes || signatures.get();
     if (ofNodes && (node.get() == null || against.get() == null || ofData || client.get() != null)
-        || ofData && client.get() != null) {
+        || ofData && client.get() != null
+        || !ofNodes && operator.hasUserKey()) {
       throw wrongUsage("choose one: --data with --signatures, --node with --against, or --client");
     }
     boolean agrees = ofNodes || client.get() != null ? compare() : verify();
@@ -57,6 +60,10 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
       if (client.get() != null) {
         return ClientComparison.of(client.get(), json.get(), out()::println);
       }
+      if (isPrivate(node.get())) {
+        return new OperatorComparison(node.get(), against.get())
+            .run(operator.require(), json.get(), out()::println);
+      }
       ComparisonFormat format =
           new ComparisonFormat(node.get(), against.get(), json.get(), out()::println);
       return new NodeComparison(node.get(), against.get()).run(format);
@@ -65,12 +72,18 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
     }
   }
 
+  private static boolean isPrivate(URI node) {
+    try (BlockingClient link =
+        BlockingClient.blocking(ClientOptions.of(node, SigningKey.random()))) {
+      return link.isPrivate();
+    }
+  }
+
   private boolean verify() {
     Signatures verifier = new Signatures(Secp256k1.load());
     Verifier.Summary summary =
         Verifier.verify(
-            StoreOptions.at(
-                ParleyOptions.database(data.get() == null ? Path.of("data") : data.get())),
+            ParleyOptions.storeIn(operator.data() == null ? Path.of("data") : operator.data()),
             record -> !signatures.get() || verifier.verify(record),
             (place, problem) ->
                 out().println(json.get() ? disagreement(place, problem) : place + " " + problem));

@@ -1,0 +1,95 @@
+package dev.parley.cli.node;
+
+import dev.parley.client.AnswerReader;
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.NodeId;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Asks a node, as its operator, to compare its records with those of a peer. A private node lets no
+ * stranger connect as a peer, so {@link NodeComparison} cannot do that.
+ */
+final class OperatorComparison {
+
+  /** Longer than a node waits for its comparison. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final URI node;
+  private final URI against;
+
+  OperatorComparison(URI node, URI against) {
+    this.node = node;
+    this.against = against;
+  }
+
+  /** Runs the comparison; true if both have the same records. */
+  boolean run(SigningKey operator, boolean json, Consumer<String> out) {
+    JsonObject found = ask(operator, peerId());
+    List<String> lines = json ? List.of(found.encode()) : AnswerReader.read(found, this::lines);
+    lines.stream().map(Printable::of).forEach(out);
+    return Boolean.TRUE.equals(found.getValue("equal"));
+  }
+
+  private NodeId peerId() {
+    try (BlockingClient link =
+        BlockingClient.blocking(ClientOptions.of(against, SigningKey.random()))) {
+      return link.await(link.client().node()).peerId();
+    }
+  }
+
+  private JsonObject ask(SigningKey operator, NodeId peer) {
+    ClientOptions options = ClientOptions.of(node, operator);
+    JsonObject body = JsonObject.of("peer_id", peer.toString());
+    try (BlockingClient link =
+        BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), PATIENCE))) {
+      return link.await(link.client().requests().query("/operator/comparison", body, all -> all));
+    } catch (ApiException e) {
+      if (e.code().equals("not_found")) {
+        throw new Failure(node + " is not connected with " + against + ", so it cannot compare", e);
+      }
+      throw OperatorKeyFile.explain(e, operator, node);
+    }
+  }
+
+  private List<String> lines(JsonObject found) {
+    List<String> lines = new ArrayList<>();
+    AnswerReader.objects(found, "records").forEach(record -> lines.add(difference(record)));
+    if (!found.getBoolean("complete")) {
+      lines.add("there may be more differences than these");
+    }
+    for (JsonObject domain : AnswerReader.objects(found, "domains")) {
+      lines.add(
+          "%-8s records=%d/%d"
+              .formatted(
+                  domain.getString("domain"), domain.getLong("here"), domain.getLong("there")));
+    }
+    lines.add(
+        "%s: all records up to %s, messages from %s"
+            .formatted(
+                found.getBoolean("equal") ? "the same" : "not the same",
+                Instant.ofEpochMilli(found.getLong("to")),
+                Instant.ofEpochMilli(found.getLong("from"))));
+    return lines;
+  }
+
+  private String difference(JsonObject record) {
+    String missing = record.getString("missing");
+    return "%s %s %s time=%s"
+        .formatted(
+            record.getString("domain"),
+            record.getString("id"),
+            missing == null ? "differs" : "only at " + (missing.equals("here") ? against : node),
+            Instant.ofEpochMilli(record.getLong("time")));
+  }
+}

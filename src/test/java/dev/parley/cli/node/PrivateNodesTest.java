@@ -1,0 +1,87 @@
+package dev.parley.cli.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell;
+import dev.parley.cli.Shell.Result;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.protocol.Role;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Path;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands for operators, against private nodes. */
+@Tag("slow")
+@ExtendWith(VertxExtension.class)
+class PrivateNodesTest {
+
+  @TempDir private Path directory;
+
+  private PrivateNetwork network;
+  private String url;
+  private String data;
+
+  @BeforeEach
+  void found(Vertx vertx) {
+    network = PrivateNetwork.found(vertx, directory);
+    url = PrivateNetwork.url(network.first()).toString();
+    data = network.data("first").toString();
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
+  }
+
+  private static String succeeds(String... words) {
+    Result result = new Shell().run(words);
+    assertThat(result.code()).as(result.out() + result.err()).isZero();
+    return result.out();
+  }
+
+  @Test
+  void doctor_and_stats_work_with_the_data_directory() {
+    assertThat(succeeds("doctor", "--data", data)).startsWith("This node is well.");
+    assertThat(succeeds("stats", "--node", url, "--data", data)).contains("no peers");
+  }
+
+  @Test
+  void stats_and_bench_say_what_to_do_without_a_key() {
+    assertThat(new Shell().run("stats", "--node", url).err()).contains("is private", "--data");
+    assertThat(new Shell().run("bench", "http", "--node", url).err())
+        .contains("is private", "--spawn");
+  }
+
+  @Test
+  void verify_has_the_node_compare_for_its_operator() {
+    String other = PrivateNetwork.url(network.addNode("second")).toString();
+
+    assertThat(new Shell().run("verify", "--node", url, "--against", other).err())
+        .contains("only operators may ask");
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThat(succeeds("verify", "--node", url, "--against", other, "--data", data))
+                    .contains("the same: all records"));
+  }
+
+  @Test
+  void the_network_survives_compacting_and_rebuilding_its_database() {
+    network.addPerson(Role.MEMBER);
+    network.stop("first");
+
+    succeeds("verify", "--data", data, "--signatures");
+    succeeds("stats", "--data", data, "--compact");
+    succeeds("repair", "--data", data, "--rebuild");
+    succeeds("verify", "--data", data);
+
+    assertThat(network.roster(network.start("first")).members()).hasSize(2);
+  }
+}
