@@ -1,7 +1,8 @@
 # docker build -f conf/Dockerfile -t parley .
 # docker run -p 127.0.0.1:3000:3000 -v parley-data:/data parley
-# To let other nodes connect, read src/main/resources/docs/run/network.md first, and add:
-#   -p 4001:4001 -e PARLEY_P2P_LISTEN=/ip4/0.0.0.0/tcp/4001 -e PARLEY_P2P_ALLOW_PEERS=16Uiu2HAm…
+# The node founds a private network, and prints a link for its first admin: see src/main/resources/docs/run/private.md.
+# To join a network instead, add -e PARLEY_JOIN=LINK. To let the network's other nodes connect, add:
+#   -p 4001:4001 -e PARLEY_P2P_LISTEN=/ip4/0.0.0.0/tcp/4001
 
 FROM maven:3.9-eclipse-temurin-17 AS build
 # For the web client. The distribution's own Node.js is too old.
@@ -29,6 +30,8 @@ EXPOSE 3000
 # In a container the HTTP listener must be reachable from outside of it; publish the port where you want it.
 # The class archive, which makes starts faster, is kept with the data.
 ENV PARLEY_DATA=/data PARLEY_HTTP_HOST=0.0.0.0 XDG_CACHE_HOME=/data/cache
+# Where people reach the node. Its own address inside the container would not work in a link.
+ENV PARLEY_HTTP_URL=http://127.0.0.1:3000
 # The image has no curl; bash sends the request itself.
 HEALTHCHECK --interval=10s --timeout=3s --start-period=15s CMD \
     ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/${PARLEY_HTTP_PORT:-3000} && printf 'GET /health/ready HTTP/1.0\\r\\n\\r\\n' >&3 && read -r line <&3 && [[ $line == *' 200 '* ]]"]

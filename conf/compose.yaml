@@ -1,5 +1,6 @@
 # A node with monitoring: docker compose -f conf/compose.yaml up --build
 # Node http://localhost:3000, Prometheus http://localhost:9090, Grafana http://localhost:3001 (admin / admin).
+# The node founds a private network. `docker compose -f conf/compose.yaml logs node` shows the link for its first admin.
 
 services:
   node:
@@ -13,13 +14,14 @@ services:
     environment:
       # Reachable for Prometheus inside this network; the port is not published.
       PARLEY_HTTP_METRICS_LISTEN: "0.0.0.0:9464"
-      # To let other nodes connect, list their peer ids. Without that list, anybody who reaches the port can copy
-      # names, groups, channels and who writes to whom: see src/main/resources/docs/run/network.md.
+      # Where people reach the node; links begin with it.
+      PARLEY_HTTP_URL: "http://localhost:3000"
+      # To join a private network instead of founding one: see src/main/resources/docs/run/private.md.
+      # PARLEY_JOIN: "https://other.example.org/#join=…"
+      # To let the network's other nodes connect:
       # PARLEY_P2P_LISTEN: "/ip4/0.0.0.0/tcp/4001"
-      # PARLEY_P2P_ALLOW_PEERS: "16Uiu2HAm…,16Uiu2HAm…"
       # In a container the node does not know its public address:
       # PARLEY_P2P_ANNOUNCE: "/dns4/node.example.org/tcp/4001"
-      # PARLEY_P2P_BOOTSTRAP: "/dns4/other.example.org/tcp/4001/p2p/16Uiu2HAm…"
     volumes:
       - node-data:/data
     read_only: true

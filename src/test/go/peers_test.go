@@ -148,6 +148,7 @@ func (f found) HandlePeerFound(info peer.AddrInfo) {
 }
 
 func TestGoFindsANodeOnTheLocalNetwork(t *testing.T) {
+	t.Setenv("PARLEY_ACCESS", "open")
 	t.Setenv("PARLEY_P2P_MDNS", "true")
 	node := startNodeOn(t, "/ip4/0.0.0.0/tcp/0")
 	peers := make(found, 16)

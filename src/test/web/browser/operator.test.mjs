@@ -75,7 +75,7 @@ test('a problem says since when, why and what to do, in the language of the user
     await problem.getByRole('heading', { name: 'Dieser Knoten ist von außen nicht erreichbar' }).waitFor();
     await problem.getByText(/^Seit /).waitFor();
     await problem.getByText('TCP-Port \u20684001\u2069 ist von außen geschlossen').waitFor();
-    await problem.getByText('Das kannst du tun: Trag zuerst deine Knoten in p2p.allow_peers ein').waitFor();
+    await problem.getByText('Das kannst du tun: Öffne den Port in der Firewall').waitFor();
   });
 });
 

@@ -66,6 +66,9 @@ public record NetworkOptions(
           .map(IpNetwork::parse)
           .toList();
 
+  private static final List<IpNetwork> LOOPBACK =
+      List.of(IpNetwork.parse("127.0.0.0/8"), IpNetwork.parse("::1"));
+
   public static final NetworkOptions DEFAULT =
       new NetworkOptions(
           List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")),
@@ -139,6 +142,14 @@ public record NetworkOptions(
   boolean dialsStrangers() {
     boolean searches = mdns || kademlia && !bootstrap.stream().allMatch(Reach::isLoopback);
     return searches && rules.allowedPeers().isEmpty();
+  }
+
+  /**
+   * For a local node. Its settings name no other machine, but a peer or a file of an earlier start
+   * could.
+   */
+  NetworkOptions onLoopbackOnly() {
+    return withRules(rules.withAllowedNetworks(LOOPBACK));
   }
 
   /** The options of the libp2p host. */

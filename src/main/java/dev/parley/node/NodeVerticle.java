@@ -16,6 +16,7 @@ import dev.parley.node.network.MembershipClient;
 import dev.parley.node.network.MembershipSetup;
 import dev.parley.node.network.MembershipVerticle;
 import dev.parley.node.network.ThisNode;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
@@ -208,8 +209,11 @@ final class NodeVerticle extends VerticleBase {
     return http == null ? Future.succeededFuture() : http.appointOperator(user);
   }
 
-  /** Gives the node's URL to those who wait for it: the list of nodes, and the first link. */
+  /** Logs who may use the node, and gives its URL to the list of nodes and to the first link. */
   private Future<Void> announce() {
+    if (!options.roles().isEmpty()) {
+      AccessNotice.of(membership).writeTo(LOG);
+    }
     if (!membership.isPrivate()) {
       url.complete();
       return Future.succeededFuture();
@@ -250,8 +254,12 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Future<Void> deployP2p() {
+    ParleyOptions decided = options.withAccess(membership.access());
+    if (membership.access() == Access.LOCAL) {
+      decided = decided.withNetwork(options.network().onLoopbackOnly());
+    }
     P2pVerticle verticle =
-        new P2pVerticle(options, key, Addresses.of(peerId), membership, url.future());
+        new P2pVerticle(decided, key, Addresses.of(peerId), membership, url.future());
     return vertx
         .deployVerticle(verticle)
         .onSuccess(

@@ -14,6 +14,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.node.network.Membership;
+import dev.parley.protocol.Access;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
 import dev.parley.replica.RecordVerifier;
@@ -111,7 +112,7 @@ final class P2pVerticle extends VerticleBase {
   private Future<?> started(Host listening) {
     host = listening;
     reachable = peers.reachable();
-    ListenNotice.of(options.network()).writeTo(LOG);
+    ListenNotice.of(options.network(), membership.access()).writeTo(LOG);
     return Future.all(
             vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
             vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())))
@@ -153,6 +154,9 @@ final class P2pVerticle extends VerticleBase {
   /** The settings don't show everything: remembered and added peers lead to strangers too. */
   private boolean isOpenToStrangers() {
     NetworkOptions network = options.network();
+    if (membership.access() != Access.OPEN) {
+      return false;
+    }
     return network.isOpenToStrangers()
         || network.rules().allowedPeers().isEmpty() && discovery.hasUnnamedPeer();
   }

@@ -10,6 +10,7 @@ import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.Reach;
+import dev.parley.protocol.Access;
 import dev.parley.sync.Sync;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -111,6 +112,11 @@ final class PeerCommands {
     }
     if (!rules(options, peers).allows(peer)) {
       return refused(Refused.INVALID, "the peer is blocked: unblock it first");
+    }
+    if (options.membership().access() == Access.LOCAL && !Reach.isLoopback(address)) {
+      return refused(
+          Refused.INVALID,
+          "this node is local, so it dials no other machine: start it with --join or --open");
     }
     if (Reach.of(address.withoutPeer()) != Reach.ANYWHERE && !isNearby()) {
       return refused(

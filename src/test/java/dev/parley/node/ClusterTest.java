@@ -18,11 +18,13 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -45,6 +47,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -86,6 +89,17 @@ class ClusterTest {
         .withRoles(Set.of(NodeRole.HTTP))
         .withKeyFile(key)
         .withHttp(HttpOptions.defaults().listenOn(LOOPBACK, 0).withInstances(2));
+  }
+
+  private static Parley storeOnly(ParleyOptions options) {
+    return await(Parley.create(storing, options.withRoles(Set.of(NodeRole.STORE))));
+  }
+
+  private static Parley frontWhoseStoreHasStopped(ParleyOptions options) {
+    Parley keeper = await(Parley.create(serving, options.withRoles(Set.of(NodeRole.STORE))));
+    Parley alone = await(Parley.create(serving, frontOptions(options.keyFile())));
+    await(keeper.close());
+    return alone;
   }
 
   @AfterAll
@@ -274,8 +288,7 @@ class ClusterTest {
   @Test
   void a_write_to_a_store_that_has_died_gets_an_answer_and_stays_unconfirmed() {
     ParleyOptions dead = ParleyOptions.at(directory.resolve("dead"));
-    await(Parley.create(serving, dead.withRoles(Set.of(NodeRole.STORE))).compose(Parley::close));
-    Parley alone = await(Parley.create(serving, frontOptions(dead.keyFile())));
+    Parley alone = frontWhoseStoreHasStopped(dead);
     // The cluster still lists the address of a killed process, and nothing answers there.
     await(serving.eventBus().consumer(alone.addresses().writer(), lost -> {}).completion());
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
@@ -292,10 +305,50 @@ class ClusterTest {
   }
 
   @Test
+  void an_http_process_waits_for_the_store_and_is_private_if_the_store_is() {
+    ParleyOptions club = ParleyOptions.at(directory.resolve("club")).withAccess(Access.PRIVATE);
+    await(storeOnly(club).close());
+
+    Future<Parley> starting =
+        Parley.create(serving, frontOptions(club.keyFile()).withAccess(Access.OPEN));
+    Parley keeper = storeOnly(club);
+    Parley door = await(starting);
+    ParleyClient ada =
+        ParleyClient.create(
+            serving, ClientOptions.of(PrivateNetwork.url(door), SigningKey.random()));
+
+    assertThat(door.networkId()).isEqualTo(keeper.networkId());
+    assertThat(refusal(ada.conversations(1, null)).code()).isEqualTo("not_invited");
+    await(LinkClient.of(ada).join(keeper.firstLink()));
+    assertThat(await(ada.requests().get("/network", json -> json)).getString("role"))
+        .isEqualTo("admin");
+    await(ada.close().eventually(door::close).eventually(keeper::close));
+  }
+
+  @Test
+  void an_http_process_that_others_can_reach_does_not_start_for_a_local_store() {
+    ParleyOptions options = frontOptions(directory.resolve("store").resolve("node.key"));
+    ParleyOptions proxied = options.withHttp(options.http().withTrustForwardedFor(true));
+
+    assertThat(catchThrowable(() -> await(Parley.create(serving, proxied))))
+        .hasMessageContainingAll("is local", "--private or --open");
+  }
+
+  @Test
+  void an_http_process_closes_its_port_when_the_store_comes_back_private() {
+    ParleyOptions turning = ParleyOptions.at(directory.resolve("turning"));
+    Parley door = frontWhoseStoreHasStopped(turning);
+
+    Parley keeper = storeOnly(turning.withAccess(Access.PRIVATE));
+
+    Awaitility.await().until(() -> door.httpPort() == -1);
+    await(door.close().eventually(keeper::close));
+  }
+
+  @Test
   void an_http_process_without_its_store_reports_unavailable() {
     ParleyOptions lonely = ParleyOptions.at(directory.resolve("lonely"));
-    await(Parley.create(serving, lonely.withRoles(Set.of(NodeRole.STORE))).compose(Parley::close));
-    Parley alone = await(Parley.create(serving, frontOptions(lonely.keyFile())));
+    Parley alone = frontWhoseStoreHasStopped(lonely);
     URI url = URI.create("http://" + LOOPBACK + ":" + alone.httpPort());
     ParleyClient dave = ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
 

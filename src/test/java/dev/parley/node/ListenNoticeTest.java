@@ -3,6 +3,7 @@ package dev.parley.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,21 +22,33 @@ class ListenNoticeTest {
     return NodeConfig.load(null, Map.of(), flags).options().network();
   }
 
+  private static ListenNotice ofOpen(NetworkOptions options) {
+    return ListenNotice.of(options, Access.OPEN);
+  }
+
+  @Test
+  void a_private_node_gets_no_warning_about_strangers() {
+    NetworkOptions options = options(Map.of("p2p.listen", "/ip4/0.0.0.0/tcp/4001"));
+    ListenNotice notice = ListenNotice.of(options, Access.PRIVATE);
+
+    assertThat(notice.level()).isEqualTo(Level.INFO);
+    assertThat(notice.text()).contains("only the nodes of the network");
+  }
+
   @Test
   void by_default_only_this_machine_can_connect_and_the_log_says_how_to_change_that() {
     for (NetworkOptions options : List.of(NetworkOptions.DEFAULT, options(Map.of()))) {
       assertThat(options.listen()).containsExactly(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001"));
       assertThat(options.isOpenToStrangers()).isFalse();
-      assertThat(ListenNotice.of(options).level()).isEqualTo(Level.INFO);
-      assertThat(ListenNotice.of(options).text()).contains("p2p.listen", "p2p.allow_peers");
+      assertThat(ofOpen(options).level()).isEqualTo(Level.INFO);
+      assertThat(ofOpen(options).text()).contains("p2p.listen");
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"/ip4/0.0.0.0/tcp/0", "/ip6/::/tcp/4001", "/ip4/10.0.0.1/tcp/4001"})
   void a_port_that_is_open_to_every_peer_gets_a_warning(String address) {
-    ListenNotice notice =
-        ListenNotice.of(options(Map.of("p2p.listen", "/ip6/::1/tcp/0," + address)));
+    ListenNotice notice = ofOpen(options(Map.of("p2p.listen", "/ip6/::1/tcp/0," + address)));
 
     assertThat(notice.level()).isEqualTo(Level.WARN);
     assertThat(notice.text()).contains("reaches " + address + " can", "p2p.allow_peers");
@@ -47,8 +60,8 @@ class ListenNoticeTest {
     NetworkOptions options = options(Map.of(name, value));
 
     assertThat(options.isOpenToStrangers()).isTrue();
-    assertThat(ListenNotice.of(options).level()).isEqualTo(Level.WARN);
-    assertThat(ListenNotice.of(options).text()).contains(name, "can copy", "p2p.allow_peers");
+    assertThat(ofOpen(options).level()).isEqualTo(Level.WARN);
+    assertThat(ofOpen(options).text()).contains(name, "can copy", "p2p.allow_peers");
     assertThat(options(Map.of(name, value, "p2p.allow_peers", PEER)).isOpenToStrangers()).isFalse();
   }
 
@@ -65,13 +78,13 @@ class ListenNoticeTest {
         options(Map.of("p2p.listen", "/ip4/0.0.0.0/tcp/4001", "p2p.allow_peers", PEER));
 
     assertThat(options.isOpenToStrangers()).isFalse();
-    assertThat(ListenNotice.of(options).level()).isEqualTo(Level.INFO);
+    assertThat(ofOpen(options).level()).isEqualTo(Level.INFO);
   }
 
   @ParameterizedTest
   @CsvSource({"p2p.mdns, true", "p2p.announce, /dns4/node.example.org/tcp/4001"})
   void a_setting_that_needs_an_open_port_gets_a_warning_on_loopback(String name, String value) {
-    ListenNotice notice = ListenNotice.of(options(Map.of(name, value)));
+    ListenNotice notice = ofOpen(options(Map.of(name, value)));
 
     assertThat(notice.level()).isEqualTo(Level.WARN);
     assertThat(notice.text()).contains(name, "p2p.listen");

@@ -7,6 +7,7 @@ import dev.parley.bus.PeerCommand;
 import dev.parley.bus.PeerCommand.Refused;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.protocol.Access;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
@@ -45,6 +46,7 @@ class OwnNetworkDialAttackTest {
         NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
     ParleyOptions options =
         ParleyOptions.at(directory)
+            .withAccess(Access.OPEN)
             .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
             .withHttp(HttpOptions.defaults().listenOn("0.0.0.0", 3000))
             .withNetwork(network.withRememberPeers(false));

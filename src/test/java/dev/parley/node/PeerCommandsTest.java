@@ -15,6 +15,7 @@ import dev.parley.bus.PeerDifferences.RecordDifference;
 import dev.parley.bus.Submission;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Domain;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -126,9 +127,30 @@ class PeerCommandsTest {
   }
 
   @Test
+  void a_local_node_adds_no_peer_on_another_machine() {
+    Parley one = node(options("one", network()));
+    PeerCommand add = new PeerCommand.AddBootstrap("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
+
+    assertRefused(one, add, Refused.INVALID);
+  }
+
+  @Test
+  void a_local_node_does_not_dial_a_peer_that_was_added_while_it_was_open() {
+    Parley open = node(options("one", network()).withAccess(Access.OPEN));
+    ask(open, new PeerCommand.AddBootstrap("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER));
+    await(open.close());
+
+    Parley local = node(options("one", network()).withAccess(Access.LOCAL));
+
+    Awaitility.await()
+        .until(() -> state(local).discovery().bootstrap().get(0).failure().equals("denied"));
+  }
+
+  @Test
   void peers_from_the_settings_cannot_be_removed() {
     Multiaddr named = Multiaddr.parse("/ip4/192.0.2.1/tcp/4001/p2p/" + STRANGER);
-    Parley one = node(options("one", network().withBootstrap(List.of(named))));
+    Parley one =
+        node(options("one", network().withBootstrap(List.of(named))).withAccess(Access.OPEN));
     assertRefused(one, new PeerCommand.RemoveBootstrap(STRANGER), Refused.IN_SETTINGS);
     NetworkOptions denying =
         network().withRules(network().rules().withDeniedPeers(List.of(named.peer())));

@@ -142,9 +142,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     UNREACHABLE(
         Level.WARNING,
         "Nobody can dial this node",
-        "List your nodes in p2p.allow_peers, or strangers can copy the records too. Then open the"
-            + " port in the firewall and forward it on the router. Until then the node takes part,"
-            + " but others do not find it.",
+        "Open the port in the firewall and forward it on the router. Until then the node takes"
+            + " part, but others do not find it.",
         "run/network"),
     CATCHING_UP(
         Level.NOTE,
@@ -159,7 +158,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     OPEN_TO_STRANGERS(
         Level.NOTE,
         "Any node may join",
-        "List the peer ids of your nodes in p2p.allow_peers, unless a firewall keeps others out.",
+        "Make the network private, or list the peer ids of your nodes in p2p.allow_peers, unless a"
+            + " firewall keeps others out.",
         "run/network#what-a-stranger-can-do"),
     METRICS_EXPOSED(
         Level.NOTE,

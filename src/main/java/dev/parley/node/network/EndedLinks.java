@@ -2,8 +2,10 @@ package dev.parley.node.network;
 
 import dev.parley.bus.Invitation;
 import dev.parley.bus.NetworkClient;
+import dev.parley.bus.NetworkState;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Roster;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -46,11 +48,17 @@ final class EndedLinks {
         .compose(root -> root == null ? Future.succeededFuture() : revokeIfInSync(root));
   }
 
-  /** A node that is catching up may lack joins, which its revocation would make void. */
   private Future<Void> revokeIfInSync(RootOps root) {
-    return peers
-        .currentState(STATE_TIMEOUT_MS)
-        .compose(state -> state.catchingUp() ? Future.succeededFuture() : revoke(root, null));
+    return reader
+        .roster()
+        .compose(
+            roster -> peers.currentState(STATE_TIMEOUT_MS).map(state -> isInSync(roster, state)))
+        .compose(inSync -> inSync ? revoke(root, null) : Future.succeededFuture());
+  }
+
+  /** A node that is catching up or cut off may lack joins, which its revocation would make void. */
+  private static boolean isInSync(Roster roster, NetworkState state) {
+    return !state.catchingUp() && (roster.nodes().size() <= 1 || !state.peers().isEmpty());
   }
 
   private Future<Void> revoke(RootOps root, Address after) {

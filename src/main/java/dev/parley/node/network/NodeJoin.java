@@ -90,18 +90,36 @@ final class NodeJoin {
     if (!preview.forNodes()) {
       throw cannotJoin(FOR_PEOPLE, null);
     }
-    List<Multiaddr> introducers = new ArrayList<>();
+    List<Multiaddr> introducers = new ArrayList<>(addresses(host.peerId(), waysTo(host)));
     preview.nodes().stream()
         .filter(other -> other.peerId() != null && !other.peerId().equals(node.id()))
-        .sorted((one, other) -> Boolean.compare(other.isThis(), one.isThis()))
+        .filter(other -> !other.peerId().equals(host.peerId()))
         .limit(NODES_KEPT)
         .forEach(other -> introducers.addAll(addresses(other.peerId(), other.addresses())));
-    if (preview.nodes().stream().noneMatch(other -> host.peerId().equals(other.peerId()))) {
-      // That node has not published its identity yet.
-      introducers.addAll(0, addresses(host.peerId(), host.addresses()));
-    }
     return NetworkFile.of(
         new Membership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
+  }
+
+  /**
+   * Behind a router or in a container, a node may not know its public address. The host of the link
+   * has just worked, so it comes first, with the port that the node announces.
+   */
+  private List<String> waysTo(NodeInfo host) {
+    List<Multiaddr> announced = host.addresses().stream().flatMap(NodeJoin::dialable).toList();
+    if (announced.isEmpty()) {
+      return List.of();
+    }
+    Multiaddr byLink = Multiaddr.tcp(link.node().getHost(), announced.get(0).port());
+    if (announced.stream().allMatch(Reach::isLoopback) && !Reach.isLoopback(byLink)) {
+      LOG.warn(
+          "the node at {} listens for peers on loopback only. If it is on another machine, set"
+              + " p2p.listen there; see /docs/run/private#add-a-node",
+          link.node());
+    }
+    return Stream.concat(Stream.of(byLink), announced.stream())
+        .map(Multiaddr::toString)
+        .distinct()
+        .toList();
   }
 
   private static List<Multiaddr> addresses(NodeId id, List<String> texts) {

@@ -22,6 +22,8 @@ public final class App {
     Vertx vertx = Vertx.vertx();
     JsonObject settings =
         new JsonObject()
+            // The server below listens on loopback. Without this line, the node would be private.
+            .put("access", "local")
             .put("roles", JsonArray.of("store", "http"))
             .put("http", JsonObject.of("listen", false));
 

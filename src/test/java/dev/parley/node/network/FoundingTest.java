@@ -1,0 +1,229 @@
+package dev.parley.node.network;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.bus.MembersPage.Member;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Submission;
+import dev.parley.bus.Submission.Source;
+import dev.parley.client.Author;
+import dev.parley.client.ParleyClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.Parley;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.protocol.Access;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Founding and the first link, with the disk as a crash after each step leaves it. */
+@Tag("slow")
+@ExtendWith(VertxExtension.class)
+class FoundingTest {
+
+  @TempDir private Path directory;
+
+  private Vertx vertx;
+  private PrivateNetwork network;
+  private Path data;
+
+  @BeforeEach
+  void found(Vertx vertx) {
+    this.vertx = vertx;
+    network = PrivateNetwork.found(vertx, directory);
+    data = network.data("first");
+  }
+
+  @AfterEach
+  void stop() {
+    network.close();
+  }
+
+  private Parley restart() {
+    network.stop("first");
+    return network.start("first");
+  }
+
+  private ReaderClient reader() {
+    return new ReaderClient(vertx, network.first().addresses(), 10);
+  }
+
+  private List<Address> admins() {
+    return network.roster(network.first()).members().stream()
+        .filter(member -> member.role() == Role.ADMIN)
+        .map(Member::address)
+        .toList();
+  }
+
+  private void assertIsFirstAdmin(SigningKey ada) {
+    ParleyClient client = network.client(network.first(), ada);
+    assertThat(admins()).containsExactlyInAnyOrder(network.root().address(), ada.address());
+    assertThat(await(client.overview()).getString("state")).isNotNull();
+    assertThat(network.first().firstLink()).isNull();
+  }
+
+  private void assertCanBeFinished() {
+    Parley node = network.first();
+    assertThat(node.networkId()).isEqualTo(network.id());
+    assertThat(await(reader().roster()).node(Signatures.addressOf(node.peerId()))).isNotNull();
+    assertIsFirstAdmin(network.join(node, node.firstLink()));
+  }
+
+  /** Stores a join as the HTTP server does, without what follows it. */
+  private SigningKey joinUnnoticed(JoinLink link) {
+    SigningKey newcomer = SigningKey.random();
+    Query.InvitationOf query = new Query.InvitationOf(link.key().address(), null);
+    List<Hash> add = List.of(await(reader().invitationOf(query)).network().invitation().op());
+    MemberOp join =
+        new Author(link.key(), SigningString.PLAIN, network.first().peerId())
+            .record(
+                System.currentTimeMillis(),
+                signed ->
+                    MemberOp.of(
+                        network.id(),
+                        newcomer.address(),
+                        OpType.ADD,
+                        Role.MEMBER,
+                        ChatKind.NETWORK,
+                        Bytes.EMPTY,
+                        "",
+                        add,
+                        signed));
+    Submission submission = new Submission(List.of(join), Source.LOCAL, true);
+    await(vertx.eventBus().request(network.first().addresses().writer(), submission));
+    return newcomer;
+  }
+
+  @Test
+  void who_uses_the_first_link_is_admin_and_operator_when_the_join_is_answered() {
+    assertThat(network.first().operatorCode()).isNull();
+    assertThat(await(reader().roster()).name()).isEqualTo("Parley");
+    SigningKey ada = network.join(network.first(), network.first().firstLink());
+
+    assertIsFirstAdmin(ada);
+    restart();
+    assertIsFirstAdmin(ada);
+  }
+
+  @Test
+  void the_first_link_lets_in_one_person() {
+    JoinLink link = network.first().firstLink();
+    network.join(network.first(), link);
+
+    assertThatThrownBy(() -> network.join(network.first(), link)).hasMessageContaining("used up");
+  }
+
+  @Test
+  void another_link_of_the_root_key_makes_no_admin() {
+    network.join(network.first(), network.link(Terms.NONE.with(Term.USES, 1)));
+
+    assertThat(admins()).containsExactly(network.root().address());
+    assertCanBeFinished();
+  }
+
+  @Test
+  void each_start_revokes_the_link_of_the_last_one() {
+    JoinLink old = network.first().firstLink();
+    Parley again = restart();
+
+    assertThatThrownBy(() -> network.join(again, old)).hasMessageContaining("turned off");
+    assertCanBeFinished();
+  }
+
+  @Test
+  void a_crash_before_the_network_was_saved_leaves_nothing_behind() throws IOException {
+    Files.createDirectories(network.data("new"));
+    Files.writeString(network.data("new").resolve("root.key.new"), "half");
+
+    Parley node = network.start("new", options -> options.withAccess(Access.PRIVATE));
+
+    assertThat(node.firstLink()).isNotNull();
+    assertThat(network.data("new").resolve("root.key.new")).doesNotExist();
+  }
+
+  @Test
+  void a_crash_before_the_root_key_got_its_name_is_finished() throws IOException {
+    network.stop("first");
+    NetworkFile.read(data).withFirstLink(null).write(data);
+    Files.move(data.resolve("root.key"), data.resolve("root.key.new"));
+    Files.move(data.resolve("db"), directory.resolve("lost"));
+
+    network.start("first");
+
+    assertCanBeFinished();
+  }
+
+  @Test
+  void a_crash_before_the_ops_or_the_link_were_stored_is_finished() throws IOException {
+    network.stop("first");
+    Files.move(data.resolve("db"), directory.resolve("lost"));
+
+    network.start("first");
+
+    assertCanBeFinished();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_crash_after_the_join_is_finished(boolean wasMadeAdmin) {
+    SigningKey ada = joinUnnoticed(network.first().firstLink());
+    if (wasMadeAdmin) {
+      network.byRoot(OpType.ADD, ada.address(), Role.ADMIN, Terms.NONE);
+    }
+
+    restart();
+
+    assertIsFirstAdmin(ada);
+  }
+
+  @Test
+  void a_lost_database_brings_the_same_create_and_no_new_first_link() throws IOException {
+    network.join(network.first(), network.first().firstLink());
+    Hash add = await(reader().roster()).nodes().get(0).add();
+    network.stop("first");
+    Files.move(data.resolve("db"), directory.resolve("lost"));
+
+    Parley node = network.start("first", options -> options.withAccess(Access.OPEN));
+
+    assertThat(node.networkId()).isEqualTo(network.id());
+    assertThat(node.firstLink()).isNull();
+    assertThat(await(reader().roster()).nodes().get(0).add()).isEqualTo(add);
+  }
+
+  @Test
+  void a_node_runs_without_the_root_key_and_makes_no_link_until_it_is_back() throws IOException {
+    Files.move(data.resolve("root.key"), directory.resolve("safe"));
+    assertThat(restart().firstLink()).isNull();
+
+    Files.move(directory.resolve("safe"), data.resolve("root.key"));
+    restart();
+
+    assertCanBeFinished();
+  }
+}
