@@ -46,8 +46,7 @@ class FrozenGroupAttackTest {
   private TestUser bob;
   private TestUser mallory;
   private Hash chat;
-  private Hash bobAdded;
-  private Hash flooded;
+  private Hash head;
 
   @BeforeEach
   void createGroup() {
@@ -61,7 +60,7 @@ class FrozenGroupAttackTest {
         chat,
         alice.create(chat, nonce, GROUP, "Tea"),
         alice.add(chat, GROUP, bob.address(), Role.ADMIN));
-    bobAdded = node.newestOps.get(chat);
+    head = node.newestOps.get(chat);
   }
 
   @AfterEach
@@ -77,7 +76,7 @@ class FrozenGroupAttackTest {
     Reply removal = alice.ops(chat, alice.json(removeBob()));
     assertThat(removal.status()).isEqualTo(409);
     assertThat(removal.code()).isEqualTo("group_frozen");
-    assertThat(bob.leave(op(bob, OpType.REMOVE, bob.address(), bobAdded)).code())
+    assertThat(bob.leave(op(bob, OpType.REMOVE, bob.address(), head)).code())
         .isEqualTo("group_frozen");
     assertThat(mallory.leave(chat, GROUP).code()).isEqualTo("not_member");
     assertWarned();
@@ -101,12 +100,12 @@ class FrozenGroupAttackTest {
     alice.ops(chat, undoBob().encode(), "");
 
     restart(MAX_OPS);
-    MemberOp title = op(alice, OpType.SET_TITLE, alice.address(), bobAdded);
+    MemberOp title = op(alice, OpType.SET_TITLE, alice.address(), head);
     assertThat(alice.ops(chat, alice.json(title)).code()).isEqualTo("group_frozen");
     assertWarned();
 
     restart(2 * MAX_OPS);
-    title = op(alice, OpType.SET_TITLE, alice.address(), flooded);
+    title = op(alice, OpType.SET_TITLE, alice.address(), head);
     assertThat(alice.ops(chat, alice.json(title)).status()).isEqualTo(202);
     assertThat(members()).hasSize(1);
     assertThat(open("/health/ready").body()).doesNotContain("group_frozen");
@@ -114,7 +113,7 @@ class FrozenGroupAttackTest {
 
   @Test
   void the_repeat_of_a_removal_that_was_undone_is_refused() {
-    MemberOp add = op(alice, OpType.ADD, mallory.address(), bobAdded);
+    MemberOp add = op(alice, OpType.ADD, mallory.address(), head);
     alice.ops(chat, alice.json(add));
     JsonObject removal = bob.json(op(bob, OpType.REMOVE, mallory.address(), add.key()));
     assertThat(bob.ops(chat, removal).status()).isEqualTo(202);
@@ -132,7 +131,7 @@ class FrozenGroupAttackTest {
 
   @Test
   void a_stored_op_without_effect_is_not_answered_as_known() {
-    MemberOp late = op(bob, OpType.ADD, mallory.address(), bobAdded);
+    MemberOp late = op(bob, OpType.ADD, mallory.address(), head);
     alice.ops(chat, alice.json(removeBob()));
     node.store(List.of(replicated(late)), Source.REPLICA);
 
@@ -141,7 +140,7 @@ class FrozenGroupAttackTest {
 
   @Test
   void a_stored_removal_that_loses_against_an_unseen_add_is_not_answered_as_known() {
-    MemberOp add = op(alice, OpType.ADD, bob.address(), bobAdded);
+    MemberOp add = op(alice, OpType.ADD, bob.address(), head);
     MemberOp removal = removeBob();
     node.store(List.of(replicated(add), replicated(removal)), Source.REPLICA);
 
@@ -173,29 +172,28 @@ class FrozenGroupAttackTest {
   }
 
   private MemberOp removeBob() {
-    return op(alice, OpType.REMOVE, bob.address(), bobAdded);
+    return op(alice, OpType.REMOVE, bob.address(), head);
   }
 
   /** Bob adds somebody. Returns the request that removes him and undoes that: it needs a replay. */
   private JsonObject undoBob() {
-    bob.ops(chat, bob.json(op(bob, OpType.ADD, mallory.address(), bobAdded)));
+    bob.ops(chat, bob.json(op(bob, OpType.ADD, mallory.address(), head)));
     return new JsonObject().put("ops", JsonArray.of(alice.json(removeBob()))).put("undo", true);
   }
 
   /** The creator signs a chain of ops. Nobody can make them void. */
   private void flood(int count) {
     List<SignedRecord> ops = new ArrayList<>();
-    flooded = bobAdded;
     while (ops.size() < count) {
-      MemberOp op = op(alice, OpType.CONFIGURE, alice.address(), flooded);
+      MemberOp op = op(alice, OpType.CONFIGURE, alice.address(), head);
       ops.add(replicated(op));
-      flooded = op.key();
+      head = op.key();
     }
     node.store(ops, Source.REPLICA);
   }
 
   private void forceReplay() {
-    MemberOp awaited = op(mallory, OpType.ADD, mallory.address(), bobAdded);
+    MemberOp awaited = op(mallory, OpType.ADD, mallory.address(), head);
     List<SignedRecord> ops = junk(FOR_A_REPLAY, awaited.key());
     ops.add(replicated(awaited));
     node.store(ops, Source.REPLICA);
