@@ -51,9 +51,34 @@ final class GroupVerifier {
       case GroupKeys.LISTED -> {
         OpPlace place = rows.place(chat, Hash.of(value));
         verifier.expect(place != null, Column.MEMBERS, key, "is not of a listed op");
+        verifier.expect(
+            GroupKeys.numberOf(key) <= rows.lastListed(chat),
+            Column.MEMBERS,
+            key,
+            "is after the last number");
       }
-      default -> {}
+      case GroupKeys.LAST_LISTED ->
+          verifier.expect(
+              key.length == GroupKeys.FORM + 1 && value.length == Long.BYTES,
+              Column.MEMBERS,
+              key,
+              "has a wrong length");
+      default -> {
+        if ((key[GroupKeys.FORM] & 0xff) >= GroupKeys.CREATE) {
+          index(key, value);
+        }
+      }
     }
+  }
+
+  private void index(byte[] key, byte[] value) {
+    MemberOp op = rows.op(chat, GroupKeys.opOf(key));
+    boolean isOfOp =
+        op != null
+            && GroupKeys.indexOf(chat, GroupOp.of(op)).stream()
+                .anyMatch(own -> Arrays.equals(own, key));
+    verifier.expect(
+        isOfOp && value.length == 0, Column.MEMBERS, key, "is not an index row of an op");
   }
 
   private void op(byte[] key, byte[] value) {

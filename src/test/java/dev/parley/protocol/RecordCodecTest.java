@@ -61,7 +61,7 @@ class RecordCodecTest {
     String own =
         switch (domain) {
           case MESSAGES -> "msg_id chat_id kind peer msg_type text control";
-          case MEMBERS -> "chat_id target op_type role kind nonce title prev";
+          case MEMBERS -> "chat_id target op_type role kind nonce title prev terms";
           case IDENTITY -> "blob";
           case READS -> "chat_id position";
         };

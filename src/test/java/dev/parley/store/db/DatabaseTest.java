@@ -109,7 +109,7 @@ class DatabaseTest {
     try (TestStore store = new TestStore(directory)) {
       store.database.rocks().put(FORMAT, new byte[] {0, 0, 0, 9});
     }
-    assertRefused(directory, "has format 9; this version reads and writes format 7 only");
+    assertRefused(directory, "has format 9; this version reads and writes format 8 only");
   }
 
   @Test
