@@ -71,7 +71,7 @@ class LayersTest {
           Map.entry("store", "db rows inbox group events"),
           Map.entry("http", "server monitor api events push operator network pages"),
           Map.entry("demos", "proof bus mail server client cli"),
-          Map.entry("cli", "key chat node direct bench"));
+          Map.entry("cli", "key link chat node network direct bench"));
 
   /** Not static: it is large, and would slow down the garbage collection of all later tests. */
   private final JavaClasses classes =

@@ -5,6 +5,7 @@ import dev.parley.cli.chat.ChatCommand;
 import dev.parley.cli.direct.ConnectCommand;
 import dev.parley.cli.direct.ListenCommand;
 import dev.parley.cli.key.KeyCommand;
+import dev.parley.cli.network.NetworkCommand;
 import dev.parley.cli.node.DoctorCommand;
 import dev.parley.cli.node.NodeCommand;
 import dev.parley.cli.node.RepairCommand;
@@ -47,6 +48,7 @@ final class RootCommand extends Command {
                 .description("On failure, show where it happened."))
             .inherited();
     subcommand("node", NodeCommand::new);
+    subcommand("network", NetworkCommand::new);
     subcommand("key", KeyCommand::new);
     subcommand("chat", ChatCommand::new);
     subcommand("listen", ListenCommand::new);

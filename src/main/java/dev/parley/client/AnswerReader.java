@@ -132,6 +132,9 @@ public final class AnswerReader {
                         RecordJson.constant(Role.class, RecordJson.text(item, "role"), "role"),
                         Hlc.parse(RecordJson.text(item, "since"), "since"),
                         Address.parse(RecordJson.text(item, "added_by")),
+                        item.getString("inviter") == null
+                            ? null
+                            : Address.parse(item.getString("inviter")),
                         item.getInteger("rank", 0),
                         read(item, "read")))
             .toList();
@@ -201,6 +204,11 @@ public final class AnswerReader {
             status(code), code, reason, List.of(), null, json.copy().mergeIn(result));
       }
     }
+  }
+
+  /** The joins and links that an op must name too, from the node's refusal of it. */
+  static List<Hash> unseen(JsonObject problem) {
+    return problem.getValue("unseen") == null ? List.of() : RecordJson.hashes(problem, "unseen");
   }
 
   /** A page of ops; a single one that does not verify makes the answer untrusted. */

@@ -86,7 +86,9 @@ public final class ApiException extends RuntimeException {
       int status, String code, String detail, List<FieldError> errors, Duration skew) {
     StringBuilder text = new StringBuilder();
     text.append(code.isEmpty() ? "HTTP " + status : code);
-    if (!detail.isEmpty()) {
+    if (code.equals("not_invited")) {
+      text.append(": this network is private, and you are not in it. Ask a member for a link");
+    } else if (!detail.isEmpty()) {
       text.append(": ").append(detail);
     }
     for (FieldError error : errors) {

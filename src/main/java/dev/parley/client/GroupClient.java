@@ -14,10 +14,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -26,8 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -38,24 +33,19 @@ import java.util.stream.Collectors;
 public final class GroupClient {
 
   private static final int CACHED = 4_096;
-  private static final int ATTEMPTS = 3;
-  private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
-  private static final int OPS_A_REQUEST = 100;
   private static final int PAGE = 500;
 
   /** More ops than an honest group has; a hostile node could send pages forever. */
   private static final int MAX_OPS = 500_000;
 
   private final SignedRequests requests;
+  private final OpSender sender;
 
   /** Null if the device keeps no ops. */
   private final OpStore store;
 
   /** A cache of chat kinds: a kind never changes, and is signed in every message to the group. */
   private final Map<Hash, ChatKind> kinds = Collections.synchronizedMap(new BoundedMap<>(CACHED));
-
-  /** The user's newest op in each group. The next op references it, so no node can roll it back. */
-  private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
 
   /**
    * A signed but unsent op that removes an admin and reverts the admin's changes.
@@ -123,13 +113,16 @@ public final class GroupClient {
     Future<Void> keep(MemberOp op);
   }
 
-  private interface Content {
-    MemberOp of(ChatKind kind, List<Hash> prev, Signed signed);
-  }
-
-  GroupClient(SignedRequests requests, OpStore store) {
+  GroupClient(SignedRequests requests, OpStore store, JoinBudget budget) {
     this.requests = requests;
     this.store = store;
+    this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
+  }
+
+  /** Sends the ops that this class has no method for. */
+  @Internal
+  public OpSender sender() {
+    return sender;
   }
 
   /** Creates a group or channel, with the user as its admin. The receipt has its chat id. */
@@ -139,126 +132,35 @@ public final class GroupClient {
 
   /** Creates a group or channel with initial members. */
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
-    byte[] nonce = new byte[Limits.NONCE_BYTES];
-    SharedRandom.INSTANCE.nextBytes(nonce);
-    return create(kind, Bytes.of(nonce), title, members, ATTEMPTS);
-  }
-
-  private Future<Receipt> create(
-      ChatKind kind, Bytes nonce, String title, Map<Address, Role> members, int attempts) {
-    Hash chat = Ids.groupChat(requests.address(), kind, nonce);
-    kinds.put(chat, kind);
-    return new FoundingOps(requests)
-        .sign(signed -> MemberOp.create(kind, nonce, title, signed), members)
-        .compose(ops -> postAll(chat, ops, 0))
-        .recover(
-            failure ->
-                again(failure, attempts, () -> create(kind, nonce, title, members, attempts - 1)));
-  }
-
-  /** Sends a chain of ops in order; returns the receipt of the first op. */
-  private Future<Receipt> postAll(Hash chat, List<MemberOp> ops, int from) {
-    int to = Math.min(ops.size(), from + OPS_A_REQUEST);
-    return post(chat, ops.subList(from, to), false)
-        .compose(
-            first ->
-                to == ops.size()
-                    ? Future.succeededFuture(first)
-                    : postAll(chat, ops, to).map(first));
+    byte[] random = new byte[Limits.NONCE_BYTES];
+    SharedRandom.INSTANCE.nextBytes(random);
+    Bytes nonce = Bytes.of(random);
+    kinds.put(Ids.groupChat(requests.address(), kind, nonce), kind);
+    return sender.create(
+        signed -> MemberOp.create(kind, nonce, title, signed),
+        members.entrySet().stream().map(one -> Change.add(one.getKey(), one.getValue())).toList());
   }
 
   /** Adds a member, or gives one another role. */
   public Future<Receipt> add(Hash chat, Address target, Role role) {
-    return change(chat, op(chat, target, OpType.ADD, role, ""), ATTEMPTS);
+    return sender.send(chat, Change.add(target, role));
   }
 
+  /**
+   * Removes a member. That ends the member's links; those who came by them stay. It may fail with
+   * {@link ManyJoinsException}.
+   */
   public Future<Receipt> remove(Hash chat, Address target) {
-    return change(chat, op(chat, target, OpType.REMOVE, Role.MEMBER, ""), ATTEMPTS);
+    return sender.send(chat, Change.remove(target, Role.MEMBER));
   }
 
   public Future<Receipt> setTitle(Hash chat, String title) {
-    return change(
-        chat, op(chat, requests.address(), OpType.SET_TITLE, Role.MEMBER, title), ATTEMPTS);
+    return sender.send(chat, Change.title(title));
   }
 
   /** Removes the user from the group. */
   public Future<Receipt> leave(Hash chat) {
     return remove(chat, requests.address());
-  }
-
-  private static Content op(Hash chat, Address target, OpType type, Role role, String title) {
-    return (kind, prev, signed) ->
-        MemberOp.of(chat, target, type, role, kind, Bytes.EMPTY, title, prev, signed);
-  }
-
-  private Future<Receipt> change(Hash chat, Content content, int attempts) {
-    return sign(chat, content)
-        .compose(op -> post(op, false))
-        .recover(failure -> again(failure, attempts, () -> change(chat, content, attempts - 1)));
-  }
-
-  /**
-   * Retries with a new signature if the op was refused as stale, and so not stored. The group may
-   * have changed since the heads were read, or the time may have been wrong.
-   */
-  private static Future<Receipt> again(
-      Throwable failure, int attempts, Supplier<Future<Receipt>> next) {
-    boolean stale = failure instanceof ApiException refusal && STALE.contains(refusal.code());
-    return stale && attempts > 1 ? next.get() : Future.failedFuture(failure);
-  }
-
-  private Future<MemberOp> sign(Hash chat, Content content) {
-    return members(chat, 1, null)
-        .compose(
-            group -> {
-              List<Hash> prev = prev(group);
-              return requests.sign(signed -> content.of(group.kind(), prev, signed));
-            });
-  }
-
-  private List<Hash> prev(MemberPage group) {
-    Set<Hash> prev = new TreeSet<>(group.heads());
-    Hash own = newest.get(group.chat());
-    if (own != null && prev.size() < Limits.PREV_OPS) {
-      prev.add(own);
-    }
-    return List.copyOf(prev);
-  }
-
-  /** Sends one op. The removal of another user is kept, since the node could hide it later. */
-  private Future<Receipt> post(MemberOp op, boolean undo) {
-    Hash chat = op.chat();
-    if (store == null || op.type() != OpType.REMOVE || op.isLeave()) {
-      return post(chat, List.of(op), undo);
-    }
-    return store
-        .read(chat)
-        // Without its ancestors, the kept op would have no effect.
-        .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
-        .compose(complete -> post(chat, List.of(op), undo))
-        .compose(receipt -> store.keep(op.stamped(receipt.hlc())).map(receipt));
-  }
-
-  private Future<Receipt> post(Hash chat, List<MemberOp> ops, boolean undo) {
-    return requests
-        .post(
-            "/groups/" + chat + "/ops",
-            ops.get(0).key(),
-            author -> {
-              JsonArray signed = new JsonArray();
-              ops.forEach(op -> signed.add(RecordJson.op(signedBy(author, op))));
-              JsonObject body = new JsonObject().put("ops", signed);
-              return undo ? body.put("undo", true) : body;
-            },
-            json -> AnswerReader.opReceipt(json, ops))
-        .onSuccess(first -> newest.put(chat, ops.get(ops.size() - 1).key()));
-  }
-
-  /** The same op with the same id, signed for the node that gets it. */
-  private static MemberOp signedBy(Author author, MemberOp op) {
-    return op.signed().origin().equals(author.node())
-        ? op
-        : author.record(op.signed().originTs(), op::signed);
   }
 
   /**
@@ -330,7 +232,7 @@ public final class GroupClient {
   /** Sends a prepared undo. */
   @Internal
   public Future<Receipt> send(Undo undo) {
-    return post(undo.removal(), true);
+    return sender.post(undo.removal(), true);
   }
 
   /**

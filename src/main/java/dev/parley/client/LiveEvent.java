@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
@@ -30,11 +31,17 @@ public sealed interface LiveEvent {
       implements LiveEvent {}
 
   /**
-   * A change to a group.
+   * A change to a group, or to the user's own role in a private network.
    *
    * @param standing the user's current role in the group; null if the user is not a member
    */
-  record GroupChange(String cursor, MemberOp op, Role standing) implements LiveEvent {}
+  record GroupChange(String cursor, MemberOp op, Role standing) implements LiveEvent {
+
+    /** Whether the op is of a roster, which is no conversation. */
+    public boolean isOfNetwork() {
+      return op.kind() == ChatKind.NETWORK;
+    }
+  }
 
   /**
    * Somebody has read a chat, perhaps the user on another device.

@@ -22,12 +22,25 @@ public record MemberPage(
    * One member.
    *
    * @param since the hlc at which the membership began
-   * @param addedBy the user who gave the member the current role
+   * @param addedBy the user or the link that gave the member the current role
+   * @param inviter the maker of that link; null if it was a user
    * @param rank an admin's rank; an admin can remove admins with a higher number. 0 for a member.
    * @param read how far the member has read, null if unknown
    */
   public record Member(
-      Address address, Role role, long since, Address addedBy, int rank, ReadPosition read) {}
+      Address address,
+      Role role,
+      long since,
+      Address addedBy,
+      Address inviter,
+      int rank,
+      ReadPosition read) {
+
+    /** The user who added the member, or who made the link by which the member came. */
+    public Address invitedBy() {
+      return inviter == null ? addedBy : inviter;
+    }
+  }
 
   public MemberPage {
     heads = List.copyOf(heads);

@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -49,14 +50,23 @@ public final class ParleyClient {
   private final SignedRequests requests;
   private final GroupClient groups;
 
+  /** Null if the device keeps no ops. */
+  private final GroupClient.OpStore ops;
+
+  /** Null if the user has agreed to any number of joins. */
+  private final JoinBudget joins;
+
   private ParleyClient(Vertx vertx, SignedRequests requests) {
-    this(vertx, requests, null);
+    this(vertx, requests, null, new JoinBudget());
   }
 
-  private ParleyClient(Vertx vertx, SignedRequests requests, GroupClient.OpStore ops) {
+  private ParleyClient(
+      Vertx vertx, SignedRequests requests, GroupClient.OpStore ops, JoinBudget joins) {
     this.vertx = vertx;
     this.requests = requests;
-    this.groups = new GroupClient(requests, ops);
+    this.ops = ops;
+    this.joins = joins;
+    this.groups = new GroupClient(requests, ops, joins);
   }
 
   /** Creates a client. It connects with the first request. */
@@ -87,9 +97,21 @@ public final class ParleyClient {
     return requests.status();
   }
 
-  /** Like {@link #status}, but signed: an operator of the node also sees the ids of its peers. */
+  /**
+   * Like {@link #status}, but signed: a private node shows its peers only then, and to operators
+   * with their ids.
+   */
   public Future<JsonObject> signedStatus() {
     return requests.get("/node", json -> json);
+  }
+
+  /** Whether the node says that it may still lack records of other nodes. */
+  @Internal
+  public Future<Boolean> isCatchingUp() {
+    return status()
+        .map(
+            node ->
+                node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false));
   }
 
   /** The state of the node with its problems and their remedies, for an operator of the node. */
@@ -209,7 +231,15 @@ public final class ParleyClient {
   /** A client on the same connections whose {@link #groups} use the ops that a device keeps. */
   @Internal
   public ParleyClient keeping(GroupClient.OpStore ops) {
-    return new ParleyClient(vertx, requests, ops);
+    return new ParleyClient(vertx, requests, ops, joins);
+  }
+
+  /**
+   * A client on the same connections that never fails with {@link ManyJoinsException}. Use it for
+   * one change, after the user has agreed.
+   */
+  public ParleyClient allowingManyJoins() {
+    return new ParleyClient(vertx, requests, ops, null);
   }
 
   /**
@@ -354,6 +384,12 @@ public final class ParleyClient {
   @Internal
   public Future<Boolean> isServed() {
     return requests.isServed();
+  }
+
+  /** A client on the same connections that signs with another key, such as that of a link. */
+  @Internal
+  public ParleyClient signedBy(SigningKey key) {
+    return new ParleyClient(vertx, requests.signedBy(key));
   }
 
   /** Signs and sends requests that this class has no method for. */

@@ -50,7 +50,8 @@ public final class Retries {
       int status = refusal.status();
       // An application answers 404 while the node that it embeds is not mounted.
       boolean isAbsent = status == 404 && refusal.code().isEmpty();
-      return status >= 500 || status == 408 || status == 429 || isAbsent;
+      boolean isFull = refusal.code().equals("disk_low");
+      return status >= 500 && !isFull || status == 408 || status == 429 || isAbsent;
     }
     return failure instanceof UnconfirmedException
         ? isTemporary(failure.getCause())

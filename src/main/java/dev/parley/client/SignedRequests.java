@@ -123,7 +123,7 @@ public final class SignedRequests {
     return new Outgoing(author.request("GET", path, nowMs(), NO_BODY), null);
   }
 
-  /** Sends a POST that only reads: its question is too long for a URL. */
+  /** Sends a POST without records of the user, which is safe to repeat. */
   public <T> Future<T> query(String path, JsonObject body, Function<JsonObject, T> parser) {
     byte[] bytes = utf8(body);
     Function<Author, Outgoing> signing =
@@ -338,7 +338,7 @@ public final class SignedRequests {
    * Returns unique times, since two messages with the same text and time would have the same id. A
    * last time far in the future dates from before a clock correction, and is ignored.
    */
-  private long nextTs() {
+  public long nextTs() {
     return lastTs.updateAndGet(
         last -> {
           long now = nowMs();

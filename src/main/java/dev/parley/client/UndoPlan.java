@@ -2,7 +2,6 @@ package dev.parley.client;
 
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -11,23 +10,32 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the ops that the removal of an admin must reference, so that it reverts all of the admin's
- * changes and nothing else.
+ * changes and nothing else. Those who came by the admin's links are thrown out with them.
  */
 final class UndoPlan {
 
   private final SignedRequests requests;
   private final Address admin;
-
-  /** All ops of the group, in topological order: each op comes after the ops it references. */
   private final List<MemberOp> ops;
+  private final Map<Hash, MemberOp> byId = new HashMap<>();
+
+  /** For each op, the ops that reference it. */
+  private final Map<Hash, List<Hash>> next = new HashMap<>();
 
   /** The ops to keep, even if the admin made them or they descend from the admin's ops. */
   private final Set<Hash> kept = new HashSet<>();
@@ -36,6 +44,10 @@ final class UndoPlan {
     this.requests = requests;
     this.admin = admin;
     this.ops = ops;
+    for (MemberOp op : ops) {
+      byId.put(op.key(), op);
+      op.prev().forEach(id -> next.computeIfAbsent(id, none -> new ArrayList<>()).add(op.key()));
+    }
   }
 
   /** Signs the removal. */
@@ -52,10 +64,7 @@ final class UndoPlan {
     ChatKind kind = before.group().kind();
     List<Hash> prev = newestWithoutAdmin(before.counting());
     return requests
-        .sign(
-            signed ->
-                MemberOp.of(
-                    chat, admin, OpType.REMOVE, Role.MEMBER, kind, Bytes.EMPTY, "", prev, signed))
+        .sign(signed -> Change.remove(admin, Role.MEMBER).toOp(chat, kind, prev, signed))
         .compose(
             removal -> {
               GroupState after = with(removal);
@@ -67,42 +76,71 @@ final class UndoPlan {
             });
   }
 
-  private GroupState with(MemberOp next) {
+  private GroupState with(MemberOp removal) {
     List<MemberOp> all = new ArrayList<>(ops);
-    all.add(next);
+    all.add(removal);
     return GroupState.of(all);
   }
 
   /** Keeps the effective ops that add the admin, and their ancestors; false if none is new. */
   private boolean keepAdds(GroupState state) {
-    int before = kept.size();
-    for (int i = ops.size() - 1; i >= 0; i--) {
-      MemberOp op = ops.get(i);
-      boolean isAdd = op.type() == OpType.ADD && op.target().equals(admin);
-      if (isAdd && state.counting().contains(op.key())) {
-        kept.add(op.key());
-      }
-      if (kept.contains(op.key())) {
-        kept.addAll(op.prev());
-      }
-    }
-    return kept.size() > before;
+    List<Hash> adds =
+        ops.stream()
+            .filter(op -> op.type() == OpType.ADD && op.target().equals(admin))
+            .map(MemberOp::key)
+            .filter(state.counting()::contains)
+            .toList();
+    return kept.addAll(reachable(adds, this::prev));
   }
 
-  /** The newest effective ops that do not descend from an op of the admin, except for kept ops. */
+  /**
+   * The newest effective ops that do not descend from an op of the admin, except for kept ops.
+   * Joins are left out, unless one is the admin's own: they count without being referenced.
+   */
   private List<Hash> newestWithoutAdmin(Set<Hash> counting) {
-    Set<Hash> excluded = new HashSet<>();
-    Set<Hash> heads = new TreeSet<>();
-    for (MemberOp op : ops) {
-      boolean isByAdmin =
-          op.author().equals(admin) || op.prev().stream().anyMatch(excluded::contains);
-      if (isByAdmin && !kept.contains(op.key())) {
-        excluded.add(op.key());
-      } else if (counting.contains(op.key())) {
-        op.prev().forEach(heads::remove);
-        heads.add(op.key());
+    List<Hash> byAdmin =
+        ops.stream()
+            .filter(op -> op.author().equals(admin) && !kept.contains(op.key()))
+            .map(MemberOp::key)
+            .toList();
+    Set<Hash> excluded = reachable(byAdmin, id -> next.getOrDefault(id, List.of()));
+    List<MemberOp> staying =
+        ops.stream()
+            .filter(op -> counting.contains(op.key()) && !excluded.contains(op.key()))
+            .filter(op -> !isJoin(op) || op.target().equals(admin))
+            .toList();
+    Set<Hash> heads = new TreeSet<>(staying.stream().map(MemberOp::key).toList());
+    List<Hash> named = staying.stream().flatMap(op -> op.prev().stream()).toList();
+    reachable(named, this::prev).forEach(heads::remove);
+    return Stream.concat(
+            heads.stream().filter(id -> isJoin(byId.get(id))),
+            heads.stream().filter(id -> !isJoin(byId.get(id))))
+        .limit(Limits.PREV_OPS)
+        .toList();
+  }
+
+  /** Whether a link has signed the op: it references only the add of that link. */
+  private boolean isJoin(MemberOp op) {
+    MemberOp add = op.prev().size() == 1 ? byId.get(op.prev().get(0)) : null;
+    return add != null
+        && add.type() == OpType.ADD
+        && add.role().isLimited()
+        && add.target().equals(op.author());
+  }
+
+  private List<Hash> prev(Hash id) {
+    return byId.containsKey(id) ? byId.get(id).prev() : List.of();
+  }
+
+  /** These ops, and all that a step leads to from them. */
+  private static Set<Hash> reachable(Collection<Hash> start, Function<Hash, List<Hash>> step) {
+    Set<Hash> found = new HashSet<>();
+    for (Deque<Hash> open = new ArrayDeque<>(start); !open.isEmpty(); ) {
+      Hash id = open.pop();
+      if (found.add(id)) {
+        open.addAll(step.apply(id));
       }
     }
-    return heads.stream().limit(Limits.PREV_OPS).toList();
+    return found;
   }
 }

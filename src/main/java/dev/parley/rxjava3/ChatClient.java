@@ -194,4 +194,14 @@ public final class ChatClient {
   public Completable close() {
     return completable(() -> delegate.close());
   }
+
+  /** Joins by links, and makes and revokes them. */
+  public LinkClient links() {
+    return LinkClient.newInstance(delegate.links());
+  }
+
+  /** The private network that the node is in, with its people. */
+  public NetworkClient network() {
+    return NetworkClient.newInstance(delegate.network());
+  }
 }

@@ -191,6 +191,11 @@ public final class ParleyClient {
     return flowable(() -> delegate.events(after));
   }
 
+  /** A client on the same connections that confirms any number of joins. */
+  public ParleyClient allowingManyJoins() {
+    return newInstance(delegate.allowingManyJoins());
+  }
+
   /** Closes the client's connections, which completes its events. */
   public Completable close() {
     return completable(() -> delegate.close());

@@ -148,6 +148,16 @@ public abstract class Command {
     return word.equals("-") && !isLiteral ? terminal.readAll() : word;
   }
 
+  /** Asks the user to confirm; throws unless the answer is yes. */
+  public final void confirm(String question) {
+    err().print(question + " [y/N] ");
+    err().flush();
+    String answer = terminal.readLine();
+    if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
+      throw new Failure("nothing was changed");
+    }
+  }
+
   /** Picocli's model of this command. */
   public final CommandSpec spec() {
     return spec;

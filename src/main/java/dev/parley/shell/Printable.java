@@ -25,4 +25,9 @@ public final class Printable {
       safe.append("\\u{").append(Integer.toHexString(point)).append('}');
     }
   }
+
+  /** Quotes untrusted text, so that it cannot imitate the columns next to it. */
+  public static String quoted(String text) {
+    return '"' + of(text).replace('"', '\'') + '"';
+  }
 }

@@ -121,6 +121,7 @@ class GuideIT {
         .containsSubsequence(
             List.of("hello, Bob", "1", "third", "second", "accepted", "eady", "are you there?"))
         .containsSubsequence(List.of("are you there?", "admin", "Alice"));
+    assertThat(told.contains("Carol joined Crew")).as(told).isEqualTo(!command[0].equals("bash"));
     return told;
   }
 

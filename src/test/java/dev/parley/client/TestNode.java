@@ -2,6 +2,7 @@ package dev.parley.client;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
+import dev.parley.bus.Submission;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
@@ -11,6 +12,7 @@ import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -21,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -79,6 +82,16 @@ public final class TestNode implements AutoCloseable {
 
   public NodeId peerId() {
     return peerId;
+  }
+
+  /** Stores stamped records without a check of permissions, as if another node had sent them. */
+  public void receive(List<? extends SignedRecord> records) {
+    for (int from = 0; from < records.size(); from += 500) {
+      List<SignedRecord> some =
+          List.copyOf(records.subList(from, Math.min(records.size(), from + 500)));
+      Submission submission = new Submission(some, Submission.Source.REPLICA, false);
+      await(vertx.eventBus().request(Addresses.of(peerId).writer(), submission));
+    }
   }
 
   public static <T> T await(Future<T> future) {

@@ -60,6 +60,9 @@ final class ChatArrivals {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException ended) {
+      showError(ended);
+      screen.accept("-- no more messages arrive here");
     }
   }
 
@@ -88,7 +91,7 @@ final class ChatArrivals {
   }
 
   private void show(LiveEvent event) {
-    if (event instanceof GroupChange change) {
+    if (event instanceof GroupChange change && !change.isOfNetwork()) {
       show(change);
     } else if (event instanceof Rejected rejected) {
       screen.accept(

@@ -10,7 +10,6 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -21,15 +20,16 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   static final String RECIPIENT = "PEER_OR_GROUP";
 
+  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
+
   private final UserKeyFile keyFile = new UserKeyFile(this);
   private final Argument<List<URI>> nodes =
       repeatableOption(
               "--node",
               "URL",
               URI.class,
-              "The node, by default ${DEFAULT-VALUE}.",
+              "The node, by default " + DEFAULT_NODE + ".",
               "Repeatable: if a node fails, the next one is used.")
-          .byDefault("http://127.0.0.1:3000")
           .inherited();
   private final Argument<Boolean> json = jsonLinesFlag().inherited();
   private final InteractiveChat interactive = new InteractiveChat(this);
@@ -49,6 +49,8 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("block", () -> new BlockCommand(this));
     subcommand("unblock", () -> new UnblockCommand(this));
     subcommand("group", () -> new GroupCommand(this));
+    subcommand("join", () -> new JoinCommand(this));
+    subcommand("link", () -> LinkCommand.toPerson(this));
     subcommand("name", () -> new NameCommand(this));
     subcommand("keys", () -> new ChatKeysCommand(this));
     subcommand("safety", () -> new SafetyCommand(this));
@@ -69,7 +71,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage());
   }
 
-  /** The same, and keeps the messages that are read. */
+  /** The same with another default for the node. */
+  BlockingClient open(URI node) {
+    return BlockingClient.blocking(options(node), storage());
+  }
+
+  /** Connects, and keeps the messages that are read. */
   BlockingClient openWithHistory() {
     return BlockingClient.blocking(options(), storageWithHistory());
   }
@@ -101,16 +108,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return storage().withHistory(keyFile.history(key()));
   }
 
-  /** Asks the user to confirm; throws unless the answer is yes. */
-  void confirm(String question) {
-    err().print(question + " [y/N] ");
-    err().flush();
-    String answer = terminal().readLine();
-    if (answer == null || !answer.strip().equalsIgnoreCase("y")) {
-      throw new Failure("nothing was changed");
-    }
-  }
-
   /** Asks for the passphrase once. */
   private SigningKey key() {
     if (key == null) {
@@ -120,8 +117,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   private ClientOptions options() {
+    return options(DEFAULT_NODE);
+  }
+
+  private ClientOptions options(URI byDefault) {
     try {
-      return ClientOptions.of(nodes.get(), key());
+      return ClientOptions.of(nodes.get().isEmpty() ? List.of(byDefault) : nodes.get(), key());
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     }

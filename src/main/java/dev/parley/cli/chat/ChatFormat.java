@@ -22,16 +22,14 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Printable;
+import dev.parley.shell.TimeText;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TimeZone;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +37,7 @@ import java.util.stream.Stream;
 final class ChatFormat {
 
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
-  private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+  private static final DateTimeFormatter DATE = TimeText.DATE;
 
   private final BlockingClient link;
   private final Address self;
@@ -193,11 +191,6 @@ final class ChatFormat {
     return name == null ? part : part + ' ' + Printable.of(name);
   }
 
-  /** Quotes untrusted text, so that it cannot imitate the columns next to it. */
-  private static String quoted(String text) {
-    return '"' + Printable.of(text).replace('"', '\'') + '"';
-  }
-
   static String rejected(Rejected rejected) {
     return "!! the node sent something whose signature is wrong: "
         + Printable.of(rejected.id() + " " + rejected.reason());
@@ -246,7 +239,7 @@ final class ChatFormat {
     text.append("  ").append(line.recipient());
     String title = line.peer() == null ? line.title() : names.getOrDefault(line.peer(), "");
     if (!title.isEmpty()) {
-      text.append(' ').append(quoted(title));
+      text.append(' ').append(Printable.quoted(title));
     }
     if (line.last() != null) {
       // The name of a dialog's peer is the title.
@@ -268,13 +261,16 @@ final class ChatFormat {
   }
 
   private static String name(String name) {
-    return name == null ? "" : "  " + quoted(name);
+    return name == null ? "" : "  " + Printable.quoted(name);
   }
 
   private static String member(Member member) {
     String role = member.rank() > 0 ? "admin " + member.rank() : member.role().toString();
     String since = time(DATE, Hlc.physicalMs(member.since()));
-    String by = member.addedBy().equals(member.address()) ? "" : " by " + member.addedBy();
+    String by =
+        member.addedBy().equals(member.address())
+            ? ""
+            : " by " + (member.inviter() == null ? "" : "a link of ") + member.invitedBy();
     String read = member.read() == null ? "" : ", last read " + time(DATE, member.read().ts());
     return "%s  %-9s since %s%s%s".formatted(member.address(), role, since, by, read);
   }
@@ -288,11 +284,6 @@ final class ChatFormat {
   }
 
   private static String time(DateTimeFormatter form, Instant time) {
-    // ZoneId.systemDefault() would read Java's time zone database a second time.
-    return form.format(localTime(time, TimeZone.getDefault()));
-  }
-
-  static OffsetDateTime localTime(Instant time, TimeZone zone) {
-    return time.atOffset(ZoneOffset.ofTotalSeconds(zone.getOffset(time.toEpochMilli()) / 1000));
+    return TimeText.of(form, time);
   }
 }

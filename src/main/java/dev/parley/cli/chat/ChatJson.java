@@ -123,6 +123,9 @@ final class ChatJson {
       json.put("rank", member.rank());
     }
     json.put("added_by", member.addedBy().toString());
+    if (member.inviter() != null) {
+      json.put("inviter", member.inviter().toString());
+    }
     json.put("since", Long.toString(member.since()));
     return putRead(json, "read", member.read());
   }

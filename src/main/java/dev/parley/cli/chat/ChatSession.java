@@ -1,9 +1,11 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.GroupChanges;
+import dev.parley.cli.chat.screen.LinkCommands;
 import dev.parley.cli.chat.screen.LocalFile;
 import dev.parley.cli.chat.screen.Notices;
 import dev.parley.cli.chat.screen.TypedLine;
+import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
@@ -17,6 +19,8 @@ import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.history.Answer;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -44,6 +48,8 @@ final class ChatSession implements Callable<Integer> {
           "/inbox",
           "/reply",
           "/group",
+          "/link",
+          "/join",
           "/file",
           "/save",
           "/block",
@@ -64,6 +70,8 @@ final class ChatSession implements Callable<Integer> {
       /reply TEXT              answer the latest message of the others here, and quote it
       /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
       /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
+      /link                    make a link to this group; outside of a group, one to you
+      /join LINK               join a group by a link
       /file PATH [TEXT]        send a file; /save [ID] saves the latest one, or the one with this id
       /block [ADDRESS]         hide what somebody writes; /unblock ADDRESS undoes it, /blocked lists them
       /unencrypted TEXT        write even if it can't be encrypted
@@ -173,6 +181,8 @@ final class ChatSession implements Callable<Integer> {
       case "/to" -> switchTo(Recipient.parse(rest));
       case "/inbox" -> format.inbox(inbox()).forEach(this::say);
       case "/group" -> group(TypedLine.of(rest));
+      case "/link" -> link.await(LinkCommands.link(link.encrypted(), current)).forEach(this::say);
+      case "/join" -> join(JoinLink.parse(rest));
       case "/reply" -> reply(rest);
       case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
       case "/file" -> send(LocalFile.parse(rest));
@@ -183,6 +193,12 @@ final class ChatSession implements Callable<Integer> {
       case "/help" -> say(HELP);
       default -> send(Outgoing.of(TypedLine.message(line)));
     }
+  }
+
+  private void join(JoinLink by) {
+    LinkPreview joined = link.await(LinkCommands.join(link.encrypted(), by));
+    say("You joined " + LinkFormat.destination(joined) + '.');
+    LinkFormat.chat(by, joined).ifPresent(this::switchTo);
   }
 
   private void reply(String text) {

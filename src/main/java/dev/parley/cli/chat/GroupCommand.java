@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.link.LinkActions;
+import dev.parley.client.GroupClient;
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
@@ -11,11 +13,13 @@ import dev.parley.protocol.Role;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** {@code parley chat group}: groups and channels. */
 final class GroupCommand extends Command {
@@ -37,6 +41,7 @@ final class GroupCommand extends Command {
     subcommand("add", Add::new);
     subcommand("create", Create::new);
     subcommand("leave", Leave::new);
+    subcommand("link", () -> LinkCommand.toGroup(chat));
     subcommand("members", Members::new);
     subcommand("remove", Remove::new);
     subcommand("renew", Renew::new);
@@ -89,7 +94,7 @@ final class GroupCommand extends Command {
           chat.confirm(TOO_LARGE);
         }
         Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
-        chat.print(link.await(link.client().groups().add(group.get(), member.get(), role)));
+        change(link, yes.get(), groups -> groups.add(group.get(), member.get(), role));
       }
     }
   }
@@ -99,7 +104,7 @@ final class GroupCommand extends Command {
     private final Argument<Hash> group = parameter(GROUP, Hash.class);
     private final Argument<Address> member = parameter(MEMBER, Address.class);
     private final Argument<Boolean> added =
-        flag("--added", "Also remove all users that the member added.");
+        flag("--added", "Also remove all users that the member added, or let in by a link.");
     private final Argument<Boolean> undo =
         flag(
             "--undo",
@@ -117,7 +122,7 @@ final class GroupCommand extends Command {
         if (undo.get()) {
           undo(link, group.get(), member.get(), yes.get());
         } else {
-          remove(link, group.get(), member.get(), added.get());
+          remove(link, group.get(), member.get(), added.get(), yes.get());
         }
       }
     }
@@ -172,7 +177,7 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        chat.print(link.await(link.client().groups().leave(group.get())));
+        change(link, false, groups -> groups.leave(group.get()));
       }
     }
   }
@@ -199,18 +204,18 @@ final class GroupCommand extends Command {
     }
   }
 
-  private void remove(BlockingClient link, Hash group, Address member, boolean added) {
+  private void remove(BlockingClient link, Hash group, Address member, boolean added, boolean yes) {
     List<Member> members = members(link, group);
     List<Address> others =
         members.stream()
-            .filter(one -> one.addedBy().equals(member) && !one.address().equals(member))
+            .filter(one -> one.invitedBy().equals(member) && !one.address().equals(member))
             .map(Member::address)
             .toList();
     if (!added || members.stream().anyMatch(one -> one.address().equals(member))) {
-      chat.print(link.await(link.client().groups().remove(group, member)));
+      change(link, yes, groups -> groups.remove(group, member));
     }
     if (added) {
-      others.forEach(other -> chat.print(link.await(link.client().groups().remove(group, other))));
+      others.forEach(other -> change(link, yes, groups -> groups.remove(group, other)));
     } else if (!others.isEmpty()) {
       err().println("Still in the group, added by " + member + ":");
       others.forEach(err()::println);
@@ -233,6 +238,13 @@ final class GroupCommand extends Command {
       chat.confirm("Do that?");
     }
     chat.print(link.await(link.client().groups().send(undo)));
+  }
+
+  /** Makes a change that may end the links of an admin. */
+  private void change(
+      BlockingClient link, boolean yes, Function<GroupClient, Future<Receipt>> change) {
+    LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);
+    chat.print(actions.confirmingJoins(client -> change.apply(client.groups())));
   }
 
   private void printChat(Receipt created) {

@@ -4,6 +4,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
@@ -49,9 +50,16 @@ record Blocking(Address self, Set<Address> users) {
     }
     return client
         .groupState(group.chat())
-        .map(state -> state.membership(self))
-        .map(own -> own.isMember() && hides(own.inviter()))
+        .map(state -> state.membership(self).isMember() && hidesInviter(state))
         .otherwise(false);
+  }
+
+  /** Who has made a link can also sign with it, and so add somebody who has never opened it. */
+  private boolean hidesInviter(GroupState state) {
+    Address inviter = state.membership(self).inviter();
+    return hides(inviter)
+        || state.limited().values().stream()
+            .anyMatch(link -> link.key().equals(inviter) && hides(link.maker()));
   }
 
   /** Removes the hidden conversations, and the previews of hidden messages. */

@@ -16,6 +16,8 @@ import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.history.Answer;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -48,11 +50,13 @@ public final class ChatClient {
   private final EncryptedClient client;
   private final ChatStorage storage;
   private final ChatReader reader;
+  private final LinkCleaner cleaner;
 
   private ChatClient(ParleyClient plain, ChatStorage storage) {
     this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
     this.storage = storage;
     this.reader = new ChatReader(client, storage);
+    this.cleaner = new LinkCleaner(client.plain());
   }
 
   /** Creates a client. It connects with the first request. */
@@ -78,6 +82,16 @@ public final class ChatClient {
   /** Creates and changes groups and channels. */
   public GroupClient groups() {
     return client.plain().groups();
+  }
+
+  /** Joins by links, and makes and revokes them. */
+  public LinkClient links() {
+    return LinkClient.of(client.plain());
+  }
+
+  /** The private network that the node is in, with its people. */
+  public NetworkClient network() {
+    return NetworkClient.of(client.plain());
   }
 
   /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
@@ -118,7 +132,15 @@ public final class ChatClient {
    */
   public ReadStream<ChatMessage> incoming() {
     ChatFeed feed = new ChatFeed(client, reader);
-    return client.plain().events(null, event -> feed.apply(event).map(this::incoming));
+    return client.plain().events(null, event -> apply(feed, event).map(this::incoming));
+  }
+
+  /** Events are the clock of a running client, so they also start its regular work. */
+  private Future<List<ChatEvent>> apply(ChatFeed feed, LiveEvent event) {
+    if (!(event instanceof LiveEvent.Interrupted)) {
+      cleaner.runIfDue();
+    }
+    return feed.apply(event);
   }
 
   private List<ChatMessage> incoming(List<ChatEvent> events) {
@@ -156,7 +178,8 @@ public final class ChatClient {
    * @param after the {@link ChatEvent#cursor} of the last event that was handled; null to begin now
    */
   public ReadStream<ChatEvent> events(String after) {
-    return client.plain().events(after, new ChatFeed(client, reader)::apply);
+    ChatFeed feed = new ChatFeed(client, reader);
+    return client.plain().events(after, event -> apply(feed, event));
   }
 
   /** Lists messages of a chat. With a history, it answers from there if no node does. */
@@ -234,7 +257,7 @@ public final class ChatClient {
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
    */
   public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
-    return change.standing() == null
+    return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())
         : client.groupState(change.op().chat()).map(state -> GroupUpdate.of(change.op(), state));
   }

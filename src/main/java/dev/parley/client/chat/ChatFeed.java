@@ -155,7 +155,7 @@ final class ChatFeed {
       return isHidden(it.chat(), it.message().author(), blocking);
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
-    } else if (event instanceof LiveEvent.GroupChange it) {
+    } else if (event instanceof LiveEvent.GroupChange it && !it.isOfNetwork()) {
       if (it.op().target().equals(self)) {
         // A new membership has to be accepted again.
         accepted.remove(new Recipient.Group(it.op().chat()));

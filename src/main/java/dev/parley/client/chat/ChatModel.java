@@ -21,7 +21,9 @@ public final class ChatModel {
   public enum Connection {
     CONNECTING,
     LIVE,
-    OFFLINE
+    OFFLINE,
+    /** The nodes are private, and the user is not in their network. The model stops connecting. */
+    NOT_INVITED
   }
 
   /** What the model asks of a user interface, and tells it. It is called on the model's thread. */
@@ -123,8 +125,10 @@ public final class ChatModel {
    */
   public void tick() {
     loader.loadBlocked();
-    loader.askStatus();
-    outbox.sendNext();
+    if (connection != Connection.NOT_INVITED) {
+      loader.askStatus();
+      outbox.sendNext();
+    }
   }
 
   public Names names() {
@@ -162,6 +166,21 @@ public final class ChatModel {
     chat.title = title;
     chat.activity = created.ts();
     return chat;
+  }
+
+  /** Adds the chat to which a link has led. */
+  public Chat joined(Recipient recipient) {
+    Chat chat = chats.with(recipient);
+    chat.accepted = true;
+    return chat;
+  }
+
+  /** Connects again if the nodes had refused the user, who has now joined their network. */
+  public void admitted() {
+    if (connection == Connection.NOT_INVITED) {
+      connection = Connection.CONNECTING;
+      feed.start();
+    }
   }
 
   /** Loads the next page of earlier messages. */

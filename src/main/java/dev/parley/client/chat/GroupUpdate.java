@@ -10,17 +10,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A change to a group that has taken effect.
+ * A change to the people or the title of a group that has taken effect. Making and revoking links
+ * are none.
  *
  * @param op the signed op that made it
+ * @param actor the author of the op; for a join, the maker of the link
  */
 @Stable
-public record GroupUpdate(Action action, MemberOp op) {
+public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
-  /** What the author of the op did. */
+  /** What the op did. */
   public enum Action {
     CREATED,
     ADDED,
+    /** The op's target came by a link. */
+    JOINED,
     MADE_ADMIN,
     MADE_MEMBER,
     REMOVED,
@@ -30,20 +34,29 @@ public record GroupUpdate(Action action, MemberOp op) {
 
   /** Empty if the op does not count, for example because its author was not an admin. */
   static Optional<GroupUpdate> of(MemberOp op, GroupState state) {
-    if (!state.counting().contains(op.key()) && !state.leaves().contains(op.key())) {
+    boolean tookEffect = state.counting().contains(op.key()) || state.leaves().contains(op.key());
+    if (!tookEffect || op.role().isLimited()) {
       return Optional.empty();
+    }
+    if (state.limitedOps().contains(op.key())) {
+      Address maker = state.limited().get(op.prev().get(0)).maker();
+      return roleBefore(op, state) == null
+          ? Optional.of(new GroupUpdate(Action.JOINED, op, maker))
+          : Optional.empty();
     }
     Action action =
         switch (op.type()) {
           case CREATE -> Action.CREATED;
-          case ADD -> added(op, state.membership(op.target()).roleAt(op.hlc() - 1));
+          case ADD -> added(op, roleBefore(op, state));
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
           case SET_TITLE -> Action.RENAMED;
           case CONFIGURE, PURGE -> null;
         };
-    return action == null || op.role().isLimited()
-        ? Optional.empty()
-        : Optional.of(new GroupUpdate(action, op));
+    return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
+  }
+
+  private static Role roleBefore(MemberOp op, GroupState state) {
+    return state.membership(op.target()).roleAt(op.hlc() - 1);
   }
 
   private static Action added(MemberOp op, Role before) {
@@ -55,21 +68,29 @@ public record GroupUpdate(Action action, MemberOp op) {
 
   /** The users whose names {@link #describe} needs. */
   public List<Address> users() {
-    return action == Action.RENAMED ? List.of(op.author()) : List.of(op.author(), op.target());
+    return action == Action.RENAMED ? List.of(actor) : List.of(actor, op.target());
   }
 
-  /** A sentence in English. A title in it is not escaped. */
+  /**
+   * A sentence in English. A title in it is not escaped.
+   *
+   * @param name returns "You" or "you" for the user
+   */
   public String describe(Function<Address, String> name) {
-    String what =
-        switch (action) {
-          case CREATED -> "created the group";
-          case ADDED -> "added " + name.apply(op.target());
-          case MADE_ADMIN -> "made " + name.apply(op.target()) + " an admin";
-          case MADE_MEMBER -> "made " + name.apply(op.target()) + " a member";
-          case REMOVED -> "removed " + name.apply(op.target());
-          case LEFT -> "left the group";
-          case RENAMED -> "named the group \"" + op.title().replace('"', '\'') + '"';
-        };
-    return name.apply(op.author()) + ' ' + what + '.';
+    String who = name.apply(actor);
+    return switch (action) {
+      case CREATED -> who + " created the group.";
+      case ADDED -> who + " added " + name.apply(op.target()) + '.';
+      case JOINED -> name.apply(op.target()) + " joined with " + possessive(who) + " link.";
+      case MADE_ADMIN -> who + " made " + name.apply(op.target()) + " an admin.";
+      case MADE_MEMBER -> who + " made " + name.apply(op.target()) + " a member.";
+      case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
+      case LEFT -> who + " left the group.";
+      case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";
+    };
+  }
+
+  private static String possessive(String name) {
+    return name.equalsIgnoreCase("you") ? "your" : name + "'s";
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.client.ApiException;
 import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.GroupChange;
@@ -48,7 +49,8 @@ final class LiveFeed {
   }
 
   private void ended(Throwable failure) {
-    model.connection = Connection.OFFLINE;
+    boolean isOut = failure instanceof ApiException refusal && refusal.code().equals("not_invited");
+    model.connection = isOut ? Connection.NOT_INVITED : Connection.OFFLINE;
     model.listener.failed(failure);
   }
 
@@ -151,6 +153,9 @@ final class LiveFeed {
   private void changed(GroupChange change) {
     Recipient group = new Recipient.Group(change.op().chat());
     Optional<Chat> known = model.chats.find(group);
+    if (change.isOfNetwork() && known.isEmpty()) {
+      return;
+    }
     if (known.filter(chat -> chat.accepted).isPresent()) {
       model.requests.checkAll();
     }

@@ -119,6 +119,9 @@ final class Loader {
   /** Opens a conversation and marks it as read. */
   void open(Chat chat) {
     model.chats.open(chat);
+    if (chat.recipient instanceof Recipient.Peer peer) {
+      learnNames(List.of(peer.address()));
+    }
 
     chat.firstNew = chat.unread == 0 ? null : chat.firstNew;
     if (chat.loaded) {
@@ -274,7 +277,7 @@ final class Loader {
   void askStatus() {
     long nowMs = client.encrypted().plain().nowMs();
     model.use(
-        client.encrypted().plain().status(),
+        client.encrypted().plain().signedStatus(),
         status -> model.equalSince = equalSince(status, nowMs),
         failure -> {});
   }

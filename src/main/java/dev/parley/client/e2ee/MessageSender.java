@@ -13,7 +13,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,13 +74,15 @@ final class MessageSender {
         .recover(
             failure ->
                 failure instanceof NoEncryptionException missing
-                    ? client.status().compose(node -> Future.failedFuture(reason(node, missing)))
+                    ? client
+                        .isCatchingUp()
+                        .compose(behind -> Future.failedFuture(reason(behind, missing)))
                     : Future.failedFuture(failure));
   }
 
   /** A node that is catching up may just lack the key. That is no reason to offer plain text. */
-  private static RuntimeException reason(JsonObject node, NoEncryptionException missing) {
-    return OwnKeys.isCatchingUp(node)
+  private static RuntimeException reason(boolean isCatchingUp, NoEncryptionException missing) {
+    return isCatchingUp
         ? new UntrustedAnswerException(
             "it has no key of "
                 + missing.users().get(0)

@@ -9,7 +9,6 @@ import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Identity;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +71,7 @@ public final class OwnKeys {
             found ->
                 found.isPresent()
                     ? check(found.get())
-                    : isCatchingUp().compose(this::checkAbsence));
+                    : client.isCatchingUp().compose(this::checkAbsence));
   }
 
   private Future<KeyStatus> check(Identity served) {
@@ -101,7 +100,8 @@ public final class OwnKeys {
 
   /** Waits while the node is catching up: it may still get an even newer identity. */
   private Future<KeyStatus> publishAgain(DeviceState state) {
-    return isCatchingUp()
+    return client
+        .isCatchingUp()
         .compose(
             catchingUp ->
                 publishIfPresent(
@@ -113,19 +113,10 @@ public final class OwnKeys {
                                 .or(() -> state.own().key().flatMap(state.keyring()::secret))));
   }
 
-  private Future<Boolean> isCatchingUp() {
-    return client.status().map(OwnKeys::isCatchingUp);
-  }
-
   private DeviceState noted(DeviceState state, Contact own) {
     Keyring keyring =
         own.key().map(key -> state.keyring().announced(key, own.ts())).orElse(state.keyring());
     return state.withOwn(own.checked(client.nowMs())).withKeyring(keyring);
-  }
-
-  /** Whether a node's status says that it may still lack records of other nodes. */
-  static boolean isCatchingUp(JsonObject node) {
-    return node.getJsonObject("network", new JsonObject()).getBoolean("catching_up", false);
   }
 
   private Future<KeyStatus> checkAbsence(boolean catchingUp) {

@@ -5,19 +5,26 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Membership.Standing;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The state of a group, computed from its signed ops without trusting the node.
@@ -26,12 +33,39 @@ import java.util.TreeSet;
  */
 record VerifiedGroup(GroupState state, History history) {
 
+  private static final int MAX_VOID_JOINS = 1_000;
+
   static VerifiedGroup of(History history) {
     GroupState state = GroupState.of(history.ops());
     if (state.group() == null) {
       throw new UntrustedAnswerException("it lacks the op that created the group");
     }
-    return new VerifiedGroup(state, history);
+    return new VerifiedGroup(state, withoutVoidJoins(history, state));
+  }
+
+  /**
+   * A device keeps the ops that a node no longer lists, but a flood of joins that was thrown out
+   * must not stay with it for good. They take nothing back, and the node lists them again if they
+   * count again.
+   */
+  private static History withoutVoidJoins(History history, GroupState state) {
+    Set<Hash> named = new HashSet<>();
+    history.ops().forEach(op -> named.addAll(op.prev()));
+    Predicate<MemberOp> isVoidJoin =
+        op -> {
+          LimitedAdd link = op.prev().size() == 1 ? state.limited().get(op.prev().get(0)) : null;
+          return link != null
+              && link.ended()
+              && link.key().equals(op.author())
+              && op.type() == OpType.ADD
+              && !state.counting().contains(op.key())
+              && !named.contains(op.key());
+        };
+    if (history.ops().stream().filter(isVoidJoin).count() <= MAX_VOID_JOINS) {
+      return history;
+    }
+    List<MemberOp> kept = history.ops().stream().filter(isVoidJoin.negate()).toList();
+    return new History(kept, history.heads(), history.cursor());
   }
 
   ChatKind kind() {
@@ -70,14 +104,19 @@ record VerifiedGroup(GroupState state, History history) {
             .toList();
     Map<Address, Integer> ranks = new HashMap<>();
     admins.forEach(admin -> ranks.put(admin, ranks.size() + 1));
+    Map<Address, Address> makers = new HashMap<>();
+    state.limited().values().forEach(link -> makers.putIfAbsent(link.key(), link.maker()));
     return members().stream()
-        .map(user -> member(user, ranks.getOrDefault(user, 0), reads.get(user)))
+        .map(user -> member(user, makers, ranks.getOrDefault(user, 0), reads.get(user)))
         .toList();
   }
 
-  private Member member(Address user, int rank, ReadPosition read) {
+  private Member member(Address user, Map<Address, Address> makers, int rank, ReadPosition read) {
     Membership its = state.membership(user);
-    return new Member(user, its.role(), its.since(), its.origin().by(), rank, read);
+    Grant origin = its.origin();
+    Address inviter =
+        state.limitedOps().contains(origin.place().op()) ? makers.get(origin.by()) : null;
+    return new Member(user, its.role(), its.since(), origin.by(), inviter, rank, read);
   }
 
   /** The members at the time of a stamp. */

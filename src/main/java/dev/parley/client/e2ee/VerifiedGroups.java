@@ -112,7 +112,7 @@ final class VerifiedGroups {
             : VerifiedGroup.of(history);
     memory.put(chat, new Entry(group, readMs));
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
-      disk.write(chat, history);
+      disk.write(chat, group.history());
     }
     return group;
   }

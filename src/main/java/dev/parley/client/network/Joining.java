@@ -4,6 +4,9 @@ import dev.parley.base.Malformed;
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
 import dev.parley.client.Author;
+import dev.parley.client.Change;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.network.LinkPreview.Destination;
@@ -12,10 +15,9 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.JoinLink.Form;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
@@ -30,13 +32,15 @@ import java.util.stream.Stream;
 /** Looks at one link, and joins by it. */
 final class Joining {
 
+  private final ParleyClient client;
   private final SignedRequests newcomer;
   private final JoinLink link;
   private final SigningKey linkKey;
   private final SignedRequests asLink;
 
-  Joining(SignedRequests newcomer, JoinLink link) {
-    this.newcomer = newcomer;
+  Joining(ParleyClient client, JoinLink link) {
+    this.client = client;
+    this.newcomer = client.requests();
     this.link = link;
     this.linkKey = link.key();
     this.asLink = newcomer.signedBy(linkKey);
@@ -95,7 +99,11 @@ final class Joining {
                 Reason wrong = preview.forNodes() ? Reason.FOR_NODES : Reason.FOR_PEOPLE;
                 throw new LinkRefusedException(wrong, preview.inviter());
               }
-              return sign(preview, role).compose(this::post).recover(this::explain).map(preview);
+              return sign(preview, role)
+                  .compose(this::post)
+                  .recover(this::explain)
+                  .compose(joined -> accept(preview.group(), joined))
+                  .map(preview);
             });
   }
 
@@ -110,24 +118,12 @@ final class Joining {
   }
 
   private Future<MemberOp> add(Destination to, Role role) {
-    Address target = newcomer.key().address();
-    return asLink.sign(
-        signed ->
-            MemberOp.of(
-                to.chat(),
-                target,
-                OpType.ADD,
-                role,
-                to.kind(),
-                Bytes.EMPTY,
-                "",
-                List.of(to.add()),
-                signed));
+    Change add = Change.add(newcomer.key().address(), role);
+    return asLink.sign(signed -> add.toOp(to.chat(), to.kind(), List.of(to.add()), signed));
   }
 
-  private Future<?> post(List<MemberOp> ops) {
-    return newcomer.post(
-        "/join", ops.get(0).key(), author -> body(ops, author), Joining::requireAccepted);
+  private Future<Long> post(List<MemberOp> ops) {
+    return newcomer.post("/join", ops.get(0).key(), author -> body(ops, author), Joining::stamp);
   }
 
   /** An op is signed for one node, so the link signs again for the node that gets the request. */
@@ -142,9 +138,24 @@ final class Joining {
     return new JsonObject().put("invitation", linkKey.address().toString()).put("ops", items);
   }
 
-  private static JsonObject requireAccepted(JsonObject json) {
+  /** The stamp of the last op; 0 if the newcomer was in already. */
+  private static long stamp(JsonObject json) {
     AnswerReader.requireAccepted(json);
-    return json;
+    List<JsonObject> results = AnswerReader.objects(json, "results");
+    if (results.isEmpty()) {
+      throw new Malformed("results", "must be one for each op");
+    }
+    JsonObject last = results.get(results.size() - 1);
+    boolean isKnown = RecordJson.text(last, "status").equals("known");
+    return isKnown ? 0 : Hlc.parse(RecordJson.text(last, "hlc"), "hlc");
+  }
+
+  /** A read position accepts the group, so that it is no message request. */
+  private Future<?> accept(Destination group, long joined) {
+    return group == null || joined == 0
+        ? Future.succeededFuture()
+        // The user is in, whatever happens to this request.
+        : client.markRead(new Recipient.Group(group.chat()), joined).otherwiseEmpty();
   }
 
   private <T> Future<T> explain(Throwable failure) {

@@ -2,19 +2,35 @@ package dev.parley.client.network;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
-/** Joins groups and private networks by links. Thread-safe. */
+/**
+ * Joins groups and private networks by links, and makes, lists and revokes links. It needs none of
+ * a group's ops, so it also works in a group that somebody has flooded. Thread-safe.
+ */
 @Stable
 public final class LinkClient {
 
   private final ParleyClient client;
+  private final Lists lists;
+  private final LinkMaker maker;
+  private final LinkRevoker revoker;
 
   private LinkClient(ParleyClient client) {
     this.client = client;
+    this.lists = new Lists(client);
+    this.maker = new LinkMaker(client, lists);
+    this.revoker = new LinkRevoker(client, lists);
   }
 
   /** Uses the client's key and nodes. A newcomer creates the client for {@link JoinLink#node}. */
@@ -27,20 +43,96 @@ public final class LinkClient {
    * LinkRefusedException} if the link is unknown or has ended.
    */
   public Future<LinkPreview> look(JoinLink link) {
-    return new Joining(client.requests(), link).look();
+    return new Joining(client, link).look();
   }
 
   /**
-   * Joins the network and the group that a link leads to. Fails with {@link LinkRefusedException}
-   * if the link does not let the user in.
+   * Joins the network and the group that a link leads to, and accepts that group. Fails with {@link
+   * LinkRefusedException} if the link does not let the user in.
    */
   public Future<LinkPreview> join(JoinLink link) {
-    return new Joining(client.requests(), link).join(Role.MEMBER);
+    return new Joining(client, link).join(Role.MEMBER);
   }
 
   /** Joins a network as a node. The client's key must be the key in the node's peer id. */
   @Internal
   public Future<LinkPreview> joinAsNode(JoinLink link) {
-    return new Joining(client.requests(), link).join(Role.NODE);
+    return new Joining(client, link).join(Role.NODE);
+  }
+
+  /**
+   * Makes a link into the private network, which leads to a dialog with the user. That of the root
+   * key leads to the network alone. Fails with {@link NotPrivateException} at other nodes.
+   */
+  public Future<NewLink> forPerson(LinkOptions options) {
+    return maker.forPerson(options);
+  }
+
+  /** Makes a link into a group or channel of which the user is an admin, and into its network. */
+  public Future<NewLink> forGroup(Hash group, LinkOptions options) {
+    return maker.forGroup(group, options);
+  }
+
+  /** Makes a link into the private network alone. */
+  public Future<NewLink> forNetwork(LinkOptions options) {
+    return maker.forNetwork(options);
+  }
+
+  /** Makes a link by which another node joins the private network. It is for admins. */
+  public Future<NewLink> forNode(LinkOptions options) {
+    return maker.forNode(options);
+  }
+
+  /**
+   * The links that no admin has revoked, newest first: all of them for an admin, and for another
+   * member the member's own.
+   *
+   * @param chat a group, or {@link Network#id}
+   */
+  public Future<List<Link>> list(Hash chat) {
+    return lists
+        .links(chat, link -> true)
+        .map(
+            all ->
+                all.stream().sorted(Comparator.comparingLong(Link::created).reversed()).toList());
+  }
+
+  /** The secrets of those links that the user has made, on any device, by {@link Link#address}. */
+  public Future<Map<Address, JoinLink>> recover(List<Link> links) {
+    return lists
+        .network()
+        .compose(network -> client.compute(() -> recover(network.orElse(null), links)));
+  }
+
+  private Map<Address, JoinLink> recover(Network network, List<Link> links) {
+    Map<Address, JoinLink> own = new HashMap<>();
+    for (Link link : links) {
+      maker.recover(network, link).ifPresent(secret -> own.put(link.address(), secret));
+    }
+    return own;
+  }
+
+  /**
+   * Turns a link off, in its group and in the network as far as the user may. Those who came by it
+   * stay. It may fail with {@link ManyJoinsException}.
+   */
+  public Future<Void> revoke(Link link) {
+    return revoker.revoke(link, false);
+  }
+
+  /** Turns a link off, and removes all who came by it wherever the user is an admin. */
+  public Future<Void> throwOut(Link link) {
+    return revoker.revoke(link, true);
+  }
+
+  /**
+   * Revokes the links of a chat that have not been live for an hour. Until an admin does that, a
+   * dishonest node can still let people in by them. It does nothing while the node is catching up,
+   * and skips links with too many joins. A running {@code ChatClient} calls it every hour.
+   *
+   * @param chat a group, or {@link Network#id}, of which the user is an admin
+   */
+  public Future<Void> revokeEnded(Hash chat) {
+    return revoker.revokeEnded(chat);
   }
 }

@@ -9,7 +9,11 @@ import dev.parley.client.IdentityBlob;
 import dev.parley.client.RecordJson;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -42,12 +46,14 @@ final class NetworkAnswers {
     Address address = address(json, "address");
     JsonObject identity = json.getJsonObject("identity");
     return new Inviter(
-        address,
-        identity == null
-            ? ""
-            : IdentityBlob.parse(AnswerReader.identity(identity, address).blob())
-                .flatMap(IdentityBlob::name)
-                .orElse(""));
+        address, name(identity == null ? null : AnswerReader.identity(identity, address)));
+  }
+
+  /** The name in an identity; empty if it has none, or is null. */
+  static String name(Identity identity) {
+    return identity == null
+        ? ""
+        : IdentityBlob.parse(identity.blob()).flatMap(IdentityBlob::name).orElse("");
   }
 
   static List<NetworkNode> nodes(JsonObject answer) {
@@ -80,6 +86,64 @@ final class NetworkAnswers {
     } catch (URISyntaxException notAUrl) {
       return null;
     }
+  }
+
+  static Network network(JsonObject json) {
+    JsonObject settings = json.getJsonObject("settings");
+    return new Network(
+        hash(json, "id"),
+        json.getString("name", ""),
+        address(json, "root"),
+        RecordJson.number(json, "people").intValue(),
+        RecordJson.constant(Role.class, text(json, "role"), "role"),
+        number(json, "stored", 0),
+        new NetworkSettings(
+            settings.getLong("message_days"),
+            settings.getLong("file_days"),
+            settings.getLong("quota"),
+            settings.getLong("largest_file"),
+            settings.getBoolean("members_invite")),
+        nodes(json));
+  }
+
+  static Storage storage(JsonObject json) {
+    return new Storage(
+        number(json, "total", 0),
+        number(json, "strangers", 0),
+        objects(json, "authors").stream()
+            .map(
+                item ->
+                    new Storage.Author(
+                        address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
+            .toList(),
+        objects(json, "peers").stream()
+            .map(
+                item ->
+                    new Storage.Peer(
+                        NodeId.parse(text(item, "peer_id")),
+                        number(item, "bytes", 0),
+                        number(item, "stranger_bytes", 0)))
+            .toList());
+  }
+
+  /** An entry of a chat's list of invitations. */
+  static Link link(JsonObject json, Hash chat) {
+    String group = json.getString("group");
+    return new Link(
+        address(json, "address"),
+        chat,
+        hash(json, "op_id"),
+        address(json, "author"),
+        address(json, "maker"),
+        number(json, "created", 0),
+        number(json, "expires", Link.NO_LIMIT),
+        number(json, "uses", Link.NO_LIMIT),
+        RecordJson.number(json, "used").intValue(),
+        json.getBoolean("for_nodes", false),
+        group == null ? null : Hash.parse(group),
+        RecordJson.constant(Link.State.class, text(json, "state"), "state"),
+        number(json, "ended", 0),
+        strings(json, "joined").stream().map(Address::parse).toList());
   }
 
   private static Address address(JsonObject json, String field) {

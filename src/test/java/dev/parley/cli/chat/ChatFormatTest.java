@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.shell.TimeText;
 import java.time.Instant;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,13 @@ class ChatFormatTest {
     "America/St_Johns, 2026-01-01T00:00:00Z, 2025-12-31T20:30-03:30"
   })
   void a_time_uses_the_utc_offset_of_its_own_date(String zone, Instant time, String local) {
-    assertThat(ChatFormat.localTime(time, TimeZone.getTimeZone(zone))).hasToString(local);
+    assertThat(TimeText.localTime(time, TimeZone.getTimeZone(zone))).hasToString(local);
   }
 
   @Test
   void a_time_out_of_range_is_clamped_to_the_last_year() {
     assertThat(
-            ChatFormat.localTime(ChatMessage.time(Long.MAX_VALUE), TimeZone.getTimeZone("UTC"))
+            TimeText.localTime(ChatMessage.time(Long.MAX_VALUE), TimeZone.getTimeZone("UTC"))
                 .getYear())
         .isEqualTo(9999);
   }

@@ -31,6 +31,8 @@ public final class LyingNode implements AutoCloseable {
 
   private final Map<String, Boolean> hidden = new ConcurrentHashMap<>();
 
+  private final Map<String, JsonObject> invented = new ConcurrentHashMap<>();
+
   private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
@@ -54,6 +56,11 @@ public final class LyingNode implements AutoCloseable {
     lies.put(path, lie);
   }
 
+  /** Answers the requests for a path without asking the honest node. */
+  public void answer(String path, JsonObject answer) {
+    invented.put(path, answer);
+  }
+
   /** Claims that there is nothing at a path. */
   void hide(String path) {
     hidden.put(path, true);
@@ -72,6 +79,7 @@ public final class LyingNode implements AutoCloseable {
   public void tellTheTruth() {
     lies.clear();
     hidden.clear();
+    invented.clear();
     failing.clear();
   }
 
@@ -79,6 +87,10 @@ public final class LyingNode implements AutoCloseable {
     requests.add(request.path());
     if (failing.contains(request.path())) {
       request.response().setStatusCode(503).end(JsonObject.of("code", "unavailable").encode());
+      return;
+    }
+    if (invented.containsKey(request.path())) {
+      request.response().end(invented.get(request.path()).encode());
       return;
     }
     if (hidden.containsKey(request.path())) {

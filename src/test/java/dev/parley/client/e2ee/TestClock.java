@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /** A clock that runs like the system's, and can jump ahead. */
-final class TestClock implements InstantSource {
+public final class TestClock implements InstantSource {
 
   private volatile Duration ahead = Duration.ZERO;
 
@@ -14,7 +14,7 @@ final class TestClock implements InstantSource {
     return Instant.now().plus(ahead);
   }
 
-  void advance(Duration time) {
+  public void advance(Duration time) {
     ahead = ahead.plus(time);
   }
 }

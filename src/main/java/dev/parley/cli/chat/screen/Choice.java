@@ -2,6 +2,7 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
+import dev.parley.client.network.Colleague;
 import java.util.List;
 
 /**
@@ -16,9 +17,11 @@ record Choice(List<Line> lines, int chosen) {
   /**
    * One result.
    *
+   * @param chat null for a colleague with whom the user has no conversation yet
    * @param message the message that was found, null for the conversation
+   * @param colleague null unless {@code chat} is
    */
-  record Line(Chat chat, Entry message) {}
+  record Line(Chat chat, Entry message, Colleague colleague) {}
 
   Choice {
     lines = List.copyOf(lines);

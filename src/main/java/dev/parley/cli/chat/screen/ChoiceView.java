@@ -43,6 +43,9 @@ final class ChoiceView {
   }
 
   private String text(Choice.Line line) {
+    if (line.chat() == null) {
+      return Colleagues.label(line.colleague());
+    }
     String chat = model.names.of(line.chat());
     if (line.message() == null) {
       return chat;

@@ -1,6 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
+import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
@@ -8,6 +9,7 @@ import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -20,6 +22,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Handles a typed line: sends it as a message, or runs it as a command. */
@@ -31,6 +34,9 @@ final class Commands {
           "/reply",
           "/group",
           "/members",
+          "/link",
+          "/join",
+          "/people",
           "/block",
           "/blocked",
           "/unblock",
@@ -47,7 +53,7 @@ final class Commands {
       """
       Alt+A               next conversation with unread messages
       Alt+1 … Alt+9       a conversation by its number; Alt+↑ Alt+↓ the one above, below
-      Ctrl+K              go to a conversation by its name
+      Ctrl+K              go to a conversation or a person by name
       Ctrl+F              search
       PgUp PgDn           read back and forth
       Tab                 complete a name or command
@@ -61,6 +67,9 @@ final class Commands {
       /group create TITLE [ADDRESS…], /group channel TITLE
       /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
       /members            who is in this group
+      /link               make a link to this group; outside of a group, one to you
+      /join LINK          join a group by a link
+      /people [TEXT]      who is in your private network
       /block [WHO]        hide what somebody writes; /unblock WHO undoes it, /blocked lists them
       /name NAME          what others see as your name
       /ask [WHO]          ask for the keys of messages that you can't read here
@@ -71,6 +80,15 @@ final class Commands {
       /quit               leave"""
           .lines()
           .toList();
+
+  /** An address or a chat id. No colleague can take its place by using it as a name. */
+  private static final Pattern ID = Pattern.compile("(?i)0x.*|\\p{XDigit}{64}");
+
+  /** A name may be that of a colleague, but the list of colleagues has to be loaded first. */
+  private static final class UnknownName extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+  }
 
   private final EncryptedClient client;
   private final ScreenModel model;
@@ -88,6 +106,7 @@ final class Commands {
   boolean run(String line) {
     TypedLine typed = TypedLine.of(line);
     String rest = typed.rest();
+    Chat open = model.chats.open();
     try {
       switch (typed.command()) {
         case "" -> {}
@@ -98,6 +117,9 @@ final class Commands {
         case "/reply" -> reply(rest);
         case "/group" -> group(TypedLine.of(rest));
         case "/members" -> showMembers();
+        case "/link" -> link();
+        case "/join" -> join(JoinLink.parse(rest));
+        case "/people" -> model.colleagues.load(() -> showPeople(rest));
         case "/block" -> block(rest);
         case "/blocked" -> showBlocked();
         case "/unblock" -> unblock(rest);
@@ -112,11 +134,47 @@ final class Commands {
         case "/help" -> model.page = HELP;
         default -> send(Outgoing.of(TypedLine.message(line)));
       }
+    } catch (UnknownName e) {
+      model.colleagues.load(() -> runAgain(line, open));
     } catch (Malformed e) {
       model.notice = e.getMessage();
       model.input().replace(line);
     }
     return true;
+  }
+
+  /** Runs a line that has waited for the list of people, unless the user has gone elsewhere. */
+  private void runAgain(String line, Chat open) {
+    if (model.chats.open() == open) {
+      run(line);
+    }
+  }
+
+  private void link() {
+    Chat open = model.chats.open();
+    model.core.use(
+        LinkCommands.link(client, open == null ? null : open.recipient()),
+        lines -> model.page = lines);
+  }
+
+  private void join(JoinLink link) {
+    model.core.use(
+        LinkCommands.join(client, link),
+        joined -> {
+          model.core.admitted();
+          LinkFormat.chat(link, joined).ifPresent(chat -> model.open(model.core.joined(chat)));
+          model.notice = "You joined " + LinkFormat.destination(joined) + '.';
+        });
+  }
+
+  private void showPeople(String text) {
+    List<String> lines =
+        model
+            .colleagues
+            .containing(text)
+            .map(one -> one.address() + "  " + Cells.visible(one.name()))
+            .toList();
+    model.page = lines.isEmpty() ? List.of("Nobody found.") : lines;
   }
 
   private void reply(String text) {
@@ -236,6 +294,12 @@ final class Commands {
           .map(Recipient.Peer::new)
           .filter(member -> !named.contains(member))
           .forEach(named::add);
+    }
+    if (named.isEmpty() && !ID.matcher(who).matches()) {
+      if (!model.colleagues.isFresh()) {
+        throw new UnknownName();
+      }
+      model.colleagues.named(who).forEach(person -> named.add(new Recipient.Peer(person)));
     }
     if (named.size() > 1) {
       throw new Malformed(named.size() + " have this name; use the address");

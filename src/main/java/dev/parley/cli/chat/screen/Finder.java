@@ -3,13 +3,21 @@ package dev.parley.cli.chat.screen;
 import dev.parley.cli.chat.screen.Choice.Line;
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Entry;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Incremental search: finds conversations by name and messages by words, as the user types. */
+/**
+ * Incremental search: finds conversations and colleagues by name, and messages by words, as the
+ * user types.
+ */
 final class Finder {
 
   private static final int MAX_FOUND = 200;
@@ -28,6 +36,9 @@ final class Finder {
     model.mode = mode;
     model.question.replace("");
     update();
+    if (mode == Mode.JUMP) {
+      model.colleagues.load(this::addColleagues);
+    }
   }
 
   void close() {
@@ -49,12 +60,30 @@ final class Finder {
     return model.question.text().strip();
   }
 
+  /** The matching conversations, and then the matching colleagues who have none. */
   private List<Line> chats(String words) {
-    return model.chats.sorted().stream()
-        .filter(chat -> contains(model.names.of(chat) + ' ' + chat.recipient(), words))
+    List<Chat> all = model.chats.sorted();
+    Set<Recipient> known = all.stream().map(Chat::recipient).collect(Collectors.toSet());
+    return Stream.concat(
+            all.stream()
+                .filter(chat -> contains(model.names.of(chat) + ' ' + chat.recipient(), words))
+                .map(chat -> new Line(chat, null, null)),
+            model
+                .colleagues
+                .containing(words)
+                .filter(person -> !known.contains(new Recipient.Peer(person.address())))
+                .map(person -> new Line(null, null, person)))
         .limit(MAX_FOUND)
-        .map(chat -> new Line(chat, null))
         .toList();
+  }
+
+  /** Keeps the cursor where it is: colleagues come after the lines that the user has seen. */
+  private void addColleagues() {
+    if (model.mode == Mode.JUMP) {
+      int chosen = model.choice.chosen();
+      update();
+      model.choice = model.choice.move(chosen);
+    }
   }
 
   /** Searches the local history, with at most one search running at a time. */
@@ -82,7 +111,7 @@ final class Finder {
     model.choice =
         new Choice(
             found.stream()
-                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one)))
+                .map(one -> new Line(model.chats.with(one.chat()), Entry.of(one), null))
                 .toList(),
             0);
     if (!words.equals(words())) {
@@ -102,6 +131,10 @@ final class Finder {
     Line line = model.choice.lines().get(model.choice.chosen());
     close();
     model.page = List.of();
-    model.open(line.chat(), line.message());
+    Chat chat =
+        line.chat() != null
+            ? line.chat()
+            : model.chats.with(new Recipient.Peer(line.colleague().address()));
+    model.open(chat, line.message());
   }
 }

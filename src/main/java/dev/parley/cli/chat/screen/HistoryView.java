@@ -178,7 +178,8 @@ final class HistoryView {
   }
 
   private String describe(GroupUpdate update) {
-    boolean isByOther = !update.op().author().equals(model.self);
+    boolean isJoin = update.action() == GroupUpdate.Action.JOINED;
+    boolean isByOther = !(isJoin ? update.op().target() : update.actor()).equals(model.self);
     return update.describe(
         user -> isByOther && user.equals(model.self) ? "you" : model.names.of(user));
   }

@@ -11,6 +11,8 @@ public final class Notices {
 
   public static final String NOBODY_BLOCKED = "You have blocked nobody.";
 
+  static final String NOT_INVITED = "You are not in this private network. Ask a member for a link.";
+
   private Notices() {}
 
   public static String blocked(Address user) {
@@ -45,6 +47,13 @@ public final class Notices {
   private static String of(ApiException refusal) {
     return switch (refusal.code()) {
       case "not_member" -> "You are no longer in this group.";
+      case "not_invited" -> NOT_INVITED;
+      case "quota_exceeded" ->
+          "Your storage is full. Short texts still work. Ask an admin of the network for more space.";
+      case "disk_low" ->
+          "The node's disk is almost full. Short texts still work. Tell its operator.";
+      case "node_removed" ->
+          "This node was removed from the network. Use another one, with --node.";
       case "not_admin" -> "Only admins can do that.";
       case "group_busy" -> "This change is taking longer than usual. Check the group in a moment.";
       case "group_frozen" ->

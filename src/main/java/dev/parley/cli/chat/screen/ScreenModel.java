@@ -34,6 +34,7 @@ final class ScreenModel implements ChatModel.Listener {
   final Names names;
 
   final ChatList chats;
+  final Colleagues colleagues;
 
   /** The input line for searches and jumps, also used while no conversation is open. */
   final InputLine question = new InputLine();
@@ -63,6 +64,7 @@ final class ScreenModel implements ChatModel.Listener {
     this.self = client.address();
     this.chats = core.chats();
     this.names = core.names();
+    this.colleagues = new Colleagues(this, client.encrypted().plain());
     this.bell = bell;
   }
 

@@ -195,6 +195,7 @@ final class ScreenView {
           case CONNECTING -> "Connecting…";
           case LIVE -> nodes == 1 ? "Connected." : "Connected, " + nodes + " nodes.";
           case OFFLINE -> "Offline. You can read and write; it is sent later.";
+          case NOT_INVITED -> Notices.NOT_INVITED;
         };
     if (unread > 0) {
       text += " " + unread + " unread.";

@@ -25,7 +25,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,11 +32,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.jline.terminal.Size;
-import org.jline.terminal.Terminal;
-import org.jline.terminal.impl.LineDisciplineTerminal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,21 +47,16 @@ class ChatWindowTest {
   private final SigningKey alice = SigningKey.random();
   private final SigningKey bob = SigningKey.random();
   private final Vertx vertx = Vertx.vertx();
-  private final ByteArrayOutputStream screen = new ByteArrayOutputStream();
 
   private TestNode node;
   private EncryptedClient bobClient;
-  private LineDisciplineTerminal terminal;
-  private CompletableFuture<Integer> window;
+  private TestWindow window;
 
   @BeforeEach
   void open() throws IOException {
     node = TestNode.start(data.resolve("node"));
     bobClient = client(bob).encrypted();
-    ChatClient client = client(alice);
-    terminal = new LineDisciplineTerminal("test", "xterm", screen, StandardCharsets.UTF_8);
-    terminal.setSize(new Size(100, 24));
-    window = CompletableFuture.supplyAsync(() -> run(client));
+    window = new TestWindow(client(alice), data);
     sees("Connected.");
   }
 
@@ -81,18 +70,9 @@ class ChatWindowTest {
     return client;
   }
 
-  private int run(ChatClient client) {
-    try (Terminal opened = terminal) {
-      return new ChatWindow(opened, client, data, true, true).run();
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   @AfterEach
   void close() throws Exception {
-    type("\u0003\u0003");
-    assertThat(window.get(30, TimeUnit.SECONDS)).isEqualTo(KeyActions.INTERRUPTED);
+    window.close();
     node.close();
     done(vertx.close());
   }
@@ -102,19 +82,11 @@ class ChatWindowTest {
   }
 
   private void type(String text) throws IOException {
-    terminal.processInputBytes(text.getBytes(StandardCharsets.UTF_8));
+    window.type(text);
   }
 
-  /** Waits for a text. Only what has changed is drawn, so all is drawn again each time. */
   private void sees(String text) {
-    await()
-        .untilAsserted(
-            () -> {
-              type("\f");
-              String all = screen.toString(StandardCharsets.UTF_8);
-              String last = all.substring(Math.max(0, all.lastIndexOf("\u001b[2J")));
-              assertThat(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", "")).contains(text);
-            });
+    window.sees(text);
   }
 
   private void bobSends(String text) {

@@ -1,0 +1,99 @@
+package dev.parley.cli.link;
+
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.network.Link;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.NewLink;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.shell.Await;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Prints, lists and revokes links for a command.
+ *
+ * @param json whether to print JSON
+ * @param yes whether the user has agreed in advance to all questions
+ */
+public record LinkActions(Command command, ParleyClient client, boolean json, boolean yes) {
+
+  /** Prints the link alone, so that a script can take it; the rest goes to standard error. */
+  public void print(NewLink made) {
+    command.out().println(json ? LinkFormat.json(made).encode() : made.link().url());
+    command.out().flush();
+    if (!json) {
+      command.err().println(LinkFormat.limits(made));
+    }
+  }
+
+  public void list(Hash chat, Predicate<Link> wanted) {
+    LinkClient links = LinkClient.of(client);
+    List<Link> listed = Await.await(links.list(chat)).stream().filter(wanted).toList();
+    Map<Address, JoinLink> own = Await.await(links.recover(listed));
+    for (Link link : listed) {
+      if (json) {
+        command.out().println(LinkFormat.json(link, own.get(link.address())).encode());
+      } else {
+        LinkFormat.lines(link, own.get(link.address())).forEach(command.out()::println);
+      }
+    }
+    command.out().flush();
+    if (listed.isEmpty() && !json) {
+      command.err().println("There are no links.");
+    }
+  }
+
+  /** The address of a link, from that address or from the whole link. */
+  public static Address address(String text) {
+    return text.contains("#") ? JoinLink.parse(text).key().address() : Address.parse(text);
+  }
+
+  public Optional<Link> find(Hash chat, Address address) {
+    return Await.await(LinkClient.of(client).list(chat)).stream()
+        .filter(link -> link.address().equals(address))
+        .findFirst();
+  }
+
+  public void revoke(Hash chat, Address address, boolean throwOut) {
+    revoke(
+        find(chat, address)
+            .orElseThrow(
+                () -> new Failure(address + " is not among the links that you can revoke here")),
+        throwOut);
+  }
+
+  public void revoke(Link link, boolean throwOut) {
+    if (throwOut) {
+      if (!yes && link.used() > 0) {
+        command.confirm("Remove all who came by this link (" + link.used() + ")?");
+      }
+      Await.await(LinkClient.of(client).throwOut(link));
+    } else {
+      confirmingJoins(allowed -> LinkClient.of(allowed).revoke(link));
+    }
+    command.out().println(json ? LinkFormat.revoked(link).encode() : "revoked " + link.address());
+    command.out().flush();
+  }
+
+  /** Makes a change. If it would keep very many joins, the user is asked first. */
+  public <T> T confirmingJoins(Function<ParleyClient, Future<T>> change) {
+    try {
+      return Await.await(change.apply(client));
+    } catch (ManyJoinsException many) {
+      if (!yes) {
+        command.err().println("Stopped, because " + many.getMessage() + '.');
+        command.confirm("Keep all who joined? To remove them instead, answer no and see --help.");
+      }
+      return Await.await(change.apply(client.allowingManyJoins()));
+    }
+  }
+}

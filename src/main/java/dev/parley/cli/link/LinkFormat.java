@@ -1,0 +1,139 @@
+package dev.parley.cli.link;
+
+import dev.parley.client.Recipient;
+import dev.parley.client.network.Link;
+import dev.parley.client.network.LinkPreview;
+import dev.parley.client.network.LinkPreview.Destination;
+import dev.parley.client.network.NewLink;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.shell.Printable;
+import dev.parley.shell.TimeText;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats links for people and for scripts. The JSON has the names of the HTTP API. */
+public final class LinkFormat {
+
+  private LinkFormat() {}
+
+  /** What the maker should know about a new link. */
+  public static String limits(NewLink made) {
+    return "%s %s, until %s."
+        .formatted(
+            made.membersOnly()
+                ? "You may not invite new people, so only members of the network can join with this link:"
+                : "Anyone with this link can join:",
+            made.uses() == 1 ? "once" : made.uses() + " times",
+            TimeText.date(made.expires()));
+  }
+
+  public static JsonObject json(NewLink made) {
+    return new JsonObject()
+        .put("url", made.link().url())
+        .put("address", made.link().key().address().toString())
+        .put("expires", made.expires())
+        .put("uses", made.uses())
+        .put("members_only", made.membersOnly());
+  }
+
+  /**
+   * The lines of a listed link.
+   *
+   * @param secret null unless the user has made it
+   */
+  public static List<String> lines(Link link, JoinLink secret) {
+    String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
+    String until =
+        link.expires() == Link.NO_LIMIT ? "" : ", until " + TimeText.date(link.expires());
+    String target =
+        link.forNodes() ? ", for nodes" : link.group() == null ? "" : ", to group " + link.group();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s  %s, used %d%s%s%s, made by %s"
+            .formatted(
+                link.address(),
+                link.state().toString().replace('_', ' '),
+                link.used(),
+                uses,
+                until,
+                target,
+                link.maker()));
+    if (secret != null && link.state() == Link.State.LIVE) {
+      lines.add("  " + secret.url());
+    }
+    link.joined().forEach(user -> lines.add("  joined: " + user));
+    return lines;
+  }
+
+  /**
+   * @param secret null unless the user has made it
+   */
+  public static JsonObject json(Link link, JoinLink secret) {
+    return new JsonObject()
+        .put("address", link.address().toString())
+        .put("state", link.state().toString())
+        .put("maker", link.maker().toString())
+        .put("created", link.created())
+        .put("expires", link.expires() == Link.NO_LIMIT ? null : link.expires())
+        .put("uses", link.uses() == Link.NO_LIMIT ? null : link.uses())
+        .put("used", link.used())
+        .put("for_nodes", link.forNodes())
+        .put("group", link.group() == null ? null : link.group().toHex())
+        .put("joined", new JsonArray(link.joined().stream().map(Address::toString).toList()))
+        .put("url", secret == null ? null : secret.url());
+  }
+
+  static JsonObject revoked(Link link) {
+    return new JsonObject().put("revoked", link.address().toString());
+  }
+
+  /** Where a link leads, such as: the group "Rowing" in the network "Club". */
+  public static String destination(LinkPreview preview) {
+    if (preview.group() == null) {
+      return name(preview.network());
+    }
+    return name(preview.group())
+        + (preview.network() == null ? "" : " in " + name(preview.network()));
+  }
+
+  /** The chat that a link leads to; empty if it leads to the network alone. */
+  public static Optional<Recipient> chat(JoinLink link, LinkPreview preview) {
+    return switch (link.form()) {
+      case GROUP -> Optional.of(new Recipient.Group(preview.group().chat()));
+      case PERSON -> Optional.of(new Recipient.Peer(preview.inviter().address()));
+      case NETWORK -> Optional.empty();
+    };
+  }
+
+  private static String name(Destination to) {
+    return "the " + to.kind() + ' ' + Printable.quoted(to.title());
+  }
+
+  public static JsonObject json(LinkPreview preview) {
+    JsonObject inviter =
+        preview.inviter() == null
+            ? null
+            : new JsonObject()
+                .put("address", preview.inviter().address().toString())
+                .put("name", preview.inviter().name());
+    return new JsonObject()
+        .put("network", json(preview.network()))
+        .put("group", json(preview.group()))
+        .put("inviter", inviter)
+        .put("for_nodes", preview.forNodes());
+  }
+
+  private static JsonObject json(Destination to) {
+    return to == null
+        ? null
+        : new JsonObject()
+            .put("chat_id", to.chat().toHex())
+            .put("kind", to.kind().toString())
+            .put("title", to.title())
+            .put("members", to.members());
+  }
+}

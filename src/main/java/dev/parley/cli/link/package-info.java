@@ -1,0 +1,2 @@
+/** What the commands for links share: their options, and how links are shown. */
+package dev.parley.cli.link;

@@ -1,0 +1,50 @@
+package dev.parley.cli.network;
+
+import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.protocol.Role;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** {@code parley network add}: adds people and nodes without a link. */
+final class AddCommand extends Command implements Runnable {
+
+  private final NetworkCommand parent;
+  private final Argument<List<String>> who =
+      parameters("ADDRESS", String.class, "The address of a person, or the peer id of a node.");
+  private final Argument<Boolean> admin =
+      flag("--admin", "As an admin. Without it, an admin becomes an ordinary member.");
+
+  AddCommand(NetworkCommand parent) {
+    super("Add a person or a node without a link, or change a person's role.");
+    this.parent = parent;
+  }
+
+  @Override
+  public void run() {
+    if (who.get().stream().anyMatch(text -> text.contains("#"))) {
+      throw wrongUsage("a link can't be added: `parley chat join` joins by it");
+    }
+    List<Target> targets = who.get().stream().map(Target::parse).toList();
+    if (admin.get() && targets.stream().anyMatch(Target::isPeerId)) {
+      throw wrongUsage("a node can't be an admin");
+    }
+    parent.run(this, session -> targets.forEach(target -> add(session, target)));
+  }
+
+  private void add(Session session, Target target) {
+    if (target.address().equals(session.network().root())) {
+      throw new Failure("this is the root key, whose role can't be changed");
+    }
+    Role role = target.isPeerId() ? Role.NODE : admin.get() ? Role.ADMIN : Role.MEMBER;
+    session
+        .links(false)
+        .confirmingJoins(client -> NetworkClient.of(client).add(target.address(), role));
+    session.print(
+        "added " + target.address() + " as " + role,
+        new JsonObject().put("added", target.address().toString()).put("role", role.toString()));
+  }
+}

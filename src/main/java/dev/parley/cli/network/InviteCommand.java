@@ -1,0 +1,37 @@
+package dev.parley.cli.network;
+
+import dev.parley.cli.link.LinkLimits;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.NewLink;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+
+/** {@code parley network invite}: makes a link for people or for a node. */
+final class InviteCommand extends Command implements Runnable {
+
+  private final NetworkCommand parent;
+  private final LinkLimits limits = new LinkLimits(this, "1", "7d; for a node 1d");
+  private final Argument<Boolean> forNode =
+      flag("--for-node", "A link for `parley node --join`, and not for people.");
+
+  InviteCommand(NetworkCommand parent) {
+    super("Make a link that lets a person or a node into the network, and print it.");
+    this.parent = parent;
+  }
+
+  @Override
+  public void run() {
+    LinkOptions options = limits.over(forNode.get() ? LinkOptions.NODE : LinkOptions.PERSON);
+    parent.run(
+        this,
+        session -> {
+          LinkClient links = LinkClient.of(session.link().client());
+          NewLink made =
+              session
+                  .link()
+                  .await(forNode.get() ? links.forNode(options) : links.forPerson(options));
+          session.links(false).print(made);
+        });
+  }
+}

@@ -1,0 +1,100 @@
+package dev.parley.cli.network;
+
+import dev.parley.cli.key.UserKeyFile;
+import dev.parley.client.ClientOptions;
+import dev.parley.crypto.HexSecretFile;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.FailureText;
+import dev.parley.node.UrlFile;
+import dev.parley.node.network.RootKeyFile;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The options that select the node to ask, and the key that signs. */
+final class NetworkAccess {
+
+  private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
+  private static final Path DEFAULT_DATA = Path.of("data");
+
+  private final Command command;
+  private final Argument<URI> node;
+  private final Argument<Path> data;
+  private final Argument<Path> rootKey;
+  private final Argument<Path> key;
+  private final Argument<Path> passphraseFile;
+
+  NetworkAccess(Command command) {
+    this.command = command;
+    node =
+        command
+            .option(
+                "--node",
+                "URL",
+                URI.class,
+                "The node (default: the one of the data directory, or else " + DEFAULT_NODE + ").")
+            .inherited();
+    data =
+        path("--data", "DIR", "The node's data directory (default: ./data). Its root.key signs.");
+    rootKey =
+        path("--root-key", "FILE", "The root key, if you have moved it out of the data directory.");
+    key = path("--key", "FILE", "Your own key file, to sign with in place of the root key.");
+    passphraseFile =
+        path("--passphrase-file", "FILE", "A file whose first line is the passphrase of --key.");
+  }
+
+  private Argument<Path> path(String name, String label, String help) {
+    return command.option(name, label, Path.class, help).inherited();
+  }
+
+  ClientOptions options() {
+    if (key.get() != null && rootKey.get() != null) {
+      throw command.wrongUsage("give either --key or --root-key");
+    }
+    SigningKey signer =
+        key.get() != null ? new UserKeyFile(command, key, passphraseFile).unlock() : root();
+    try {
+      return ClientOptions.of(url(), signer);
+    } catch (IllegalArgumentException e) {
+      throw command.wrongUsage(e.getMessage(), e);
+    }
+  }
+
+  private Path directory() {
+    return data.get() == null ? DEFAULT_DATA : data.get();
+  }
+
+  private SigningKey root() {
+    Path file = rootKey.get() == null ? RootKeyFile.in(directory()) : rootKey.get();
+    if (rootKey.get() == null && Files.notExists(file)) {
+      throw new Failure(
+          "there is no "
+              + file
+              + ". Only the node that founded a private network has it: name its directory with"
+              + " --data, or your own key file with --key");
+    }
+    try {
+      return SigningKey.of(HexSecretFile.read(file));
+    } catch (IOException e) {
+      throw new Failure("cannot read " + file + ": " + FailureText.of(e), e);
+    }
+  }
+
+  private URI url() {
+    if (node.get() != null) {
+      return node.get();
+    }
+    if (data.get() == null) {
+      return UrlFile.read(DEFAULT_DATA).orElse(DEFAULT_NODE);
+    }
+    return UrlFile.read(data.get())
+        .orElseThrow(
+            () ->
+                new Failure(
+                    "cannot read the node's address from " + data.get() + ": name it with --node"));
+  }
+}

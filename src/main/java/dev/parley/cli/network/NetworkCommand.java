@@ -1,0 +1,71 @@
+package dev.parley.cli.network;
+
+import dev.parley.cli.link.LinkActions;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.Network;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Printable;
+import io.vertx.core.json.JsonObject;
+import java.util.function.Consumer;
+
+/** {@code parley network}: shows and changes a private network through one of its nodes. */
+public final class NetworkCommand extends Command {
+
+  private final NetworkAccess access = new NetworkAccess(this);
+  private final Argument<Boolean> json = jsonLinesFlag().inherited();
+
+  /** A connection to a node, and the network that it is in. */
+  record Session(Command command, BlockingClient link, Network network, boolean json) {
+
+    NetworkClient admin() {
+      return NetworkClient.of(link.client());
+    }
+
+    LinkActions links(boolean yes) {
+      return new LinkActions(command, link.client(), json, yes);
+    }
+
+    void print(String text, JsonObject object) {
+      command.out().println(json ? object.encode() : text);
+    }
+  }
+
+  public NetworkCommand() {
+    super(
+        "Manage the people, nodes and settings of a private network.",
+        "On a node's machine it signs with the network's root key; elsewhere with your own key.");
+    subcommand("invite", () -> new InviteCommand(this));
+    subcommand("links", () -> new LinksCommand(this));
+    subcommand("members", () -> new MembersCommand(this));
+    subcommand("add", () -> new AddCommand(this));
+    subcommand("remove", () -> new RemoveCommand(this));
+    subcommand("status", () -> new StatusCommand(this));
+    subcommand("set", () -> new SetCommand(this));
+    subcommand("purge", () -> new PurgeCommand(this));
+  }
+
+  /** Runs a subcommand. An admin then also revokes the links that have ended. */
+  void run(Command command, Consumer<Session> action) {
+    try (BlockingClient link = BlockingClient.blocking(access.options())) {
+      Network network = link.await(NetworkClient.of(link.client()).get());
+      action.accept(new Session(command, link, network, json.get()));
+      command.out().flush();
+      if (network.isAdmin()) {
+        link.await(
+            LinkClient.of(link.client())
+                .revokeEnded(network.id())
+                .onFailure(this::warn)
+                .otherwiseEmpty());
+      }
+    }
+  }
+
+  private void warn(Throwable failure) {
+    err()
+        .println(
+            "Ended links were not revoked: " + Printable.of(String.valueOf(failure.getMessage())));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.parley.cli.network;
+
+import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.client.Receipt;
+import dev.parley.client.network.Purge;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/** {@code parley network purge}: makes all nodes delete records. */
+final class PurgeCommand extends Command implements Runnable {
+
+  private final NetworkCommand parent;
+  private final Argument<List<Hash>> messages =
+      repeatableOption("--message", "ID", Hash.class, "A message, by its whole id; repeatable.");
+  private final Argument<List<Hash>> chats =
+      repeatableOption(
+          "--chat", "ID", Hash.class, "A whole chat, which can never be used again; repeatable.");
+  private final Argument<List<Address>> authors =
+      repeatableOption(
+          "--author",
+          "ADDRESS",
+          Address.class,
+          "All that a key has written until now; repeatable.");
+  private final Argument<Boolean> strangers =
+      flag("--strangers", "All that was written by keys that were never in the network.");
+  private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
+
+  PurgeCommand(NetworkCommand parent) {
+    super(
+        "Delete messages, chats or what some keys have written from all nodes.",
+        "Devices keep what they have. A purge removes nobody from the network.");
+    this.parent = parent;
+  }
+
+  @Override
+  public void run() {
+    Purge purge = new Purge(messages.get(), chats.get(), authors.get(), strangers.get());
+    if (purge.isEmpty()) {
+      throw wrongUsage("name what to delete with --message, --chat, --author or --strangers");
+    }
+    parent.run(this, session -> purge(session, purge));
+  }
+
+  private void purge(Session session, Purge purge) {
+    if (purge.chats().contains(session.network().id())) {
+      throw new Failure("this is the id of the network itself, which can't be purged");
+    }
+    if (!yes.get()) {
+      confirm("All nodes of the network will delete this. Do that?");
+    }
+    Receipt receipt = session.link().await(session.admin().purge(purge));
+    session.print("purged " + receipt.key(), new JsonObject().put("op_id", receipt.key().toHex()));
+  }
+}

@@ -1,0 +1,87 @@
+package dev.parley.cli.network;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.parley.base.Malformed;
+import dev.parley.cli.network.NetworkCommand.Session;
+import dev.parley.client.network.Network;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+
+/** {@code parley network set}: changes the name and the settings of the network. */
+final class SetCommand extends Command implements Runnable {
+
+  private final NetworkCommand parent;
+  private final Argument<String> name =
+      option("--name", "NAME", String.class, "The network's name.");
+  private final Argument<Long> messageDays =
+      option("--message-days", "DAYS", Long.class, "How long nodes keep messages; 0 is for ever.")
+          .parsedBy(SetCommand::days);
+  private final Argument<Long> fileDays =
+      option("--file-days", "DAYS", Long.class, "How long nodes keep files; 0 is for ever.")
+          .parsedBy(SetCommand::days);
+  private final Argument<Long> quota =
+      option(
+              "--quota",
+              "SIZE",
+              Long.class,
+              "How much each person may store, such as 2GB; 0 is no limit.")
+          .parsedBy(Sizes::parse);
+  private final Argument<Long> largestFile =
+      option("--largest-file", "SIZE", Long.class, "The largest file, such as 50MB; 0 is no limit.")
+          .parsedBy(Sizes::parse);
+  private final Argument<String> membersInvite =
+      option(
+              "--members-invite",
+              "yes|no",
+              String.class,
+              "Whether all members may invite people, or only admins.")
+          .parsedBy(SetCommand::yesOrNo);
+
+  SetCommand(NetworkCommand parent) {
+    super("Change the name or settings for all nodes, and show them.");
+    this.parent = parent;
+  }
+
+  private static long days(String text) {
+    if (!text.matches("\\d{1,6}")) {
+      throw new Malformed("write a number of days");
+    }
+    return Long.parseLong(text);
+  }
+
+  private static String yesOrNo(String text) {
+    if (!text.equals("yes") && !text.equals("no")) {
+      throw new Malformed("write yes or no");
+    }
+    return text;
+  }
+
+  @Override
+  public void run() {
+    parent.run(this, this::set);
+  }
+
+  private void set(Session session) {
+    NetworkSettings before = session.network().settings();
+    NetworkSettings wanted =
+        new NetworkSettings(
+            requireNonNullElse(messageDays.get(), before.messageDays()),
+            requireNonNullElse(fileDays.get(), before.fileDays()),
+            requireNonNullElse(quota.get(), before.quota()),
+            requireNonNullElse(largestFile.get(), before.largestFile()),
+            membersInvite.get() == null
+                ? before.membersInvite()
+                : membersInvite.get().equals("yes"));
+    if (name.get() != null) {
+      session.link().await(session.admin().rename(name.get()));
+    }
+    if (!wanted.equals(before)) {
+      session.link().await(session.admin().configure(wanted));
+    }
+    Network now = session.link().await(session.admin().get());
+    session.print(
+        String.join(System.lineSeparator(), NetworkFormat.settings(now)), NetworkFormat.json(now));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.parley.client;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.Terms;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * What an op does, before it has a place among the ops of its group.
+ *
+ * @param target null for the op's author
+ */
+public record Change(OpType type, Address target, Role role, String title, Terms terms) {
+
+  public static Change add(Address target, Role role) {
+    return new Change(OpType.ADD, target, role, "", Terms.NONE);
+  }
+
+  /** {@link Role#MEMBER} removes an admin too. */
+  public static Change remove(Address target, Role role) {
+    return new Change(OpType.REMOVE, target, role, "", Terms.NONE);
+  }
+
+  public static Change title(String title) {
+    return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE);
+  }
+
+  public static Change invite(Address link, Terms terms) {
+    return new Change(OpType.ADD, link, Role.INVITATION, "", terms);
+  }
+
+  public static Change configure(Terms terms) {
+    return new Change(OpType.CONFIGURE, null, Role.MEMBER, "", terms);
+  }
+
+  public static Change purge(Terms terms) {
+    return new Change(OpType.PURGE, null, Role.MEMBER, "", terms);
+  }
+
+  /** Whether the user leaves by it, or stops being an admin. */
+  boolean lowers(Address user) {
+    return user.equals(target) && role == Role.MEMBER;
+  }
+
+  public MemberOp toOp(Hash chat, ChatKind kind, Collection<Hash> prev, Signed signed) {
+    Address whom = target == null ? signed.author() : target;
+    List<Hash> ascending = List.copyOf(new TreeSet<>(prev));
+    return MemberOp.of(chat, whom, type, role, kind, Bytes.EMPTY, title, ascending, terms, signed);
+  }
+}

@@ -1,0 +1,314 @@
+package dev.parley.client;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.GroupClient.History;
+import dev.parley.client.GroupClient.OpStore;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
+ * node knows. If the node refuses it as stale, it is signed again with the new heads, and with the
+ * joins that the node says it lacks.
+ */
+public final class OpSender {
+
+  private static final int CACHED = 4_096;
+  private static final int ATTEMPTS = 3;
+
+  /** How often one op is signed again with further joins; a hostile node has no end of them. */
+  private static final int ROUNDS = 200;
+
+  private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
+  private static final int OPS_A_REQUEST = 100;
+
+  /** Fewer of the ops that have terms or many ids, so that a request stays small. */
+  private static final int LARGE_OPS_A_REQUEST = 25;
+
+  private final SignedRequests requests;
+  private final Function<Hash, Future<MemberPage>> heads;
+
+  /** Null if the device keeps no ops. */
+  private final OpStore store;
+
+  /** Null if the user has agreed to any number of joins. */
+  private final JoinBudget budget;
+
+  /** The user's newest op in each group. The next op references it, so no node can roll it back. */
+  private final Map<Hash, Hash> newest = Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  OpSender(
+      SignedRequests requests,
+      Function<Hash, Future<MemberPage>> heads,
+      OpStore store,
+      JoinBudget budget) {
+    this.requests = requests;
+    this.heads = heads;
+    this.store = store;
+    this.budget = budget;
+  }
+
+  /** Makes a change that voids nothing. It may fail with {@link ManyJoinsException}. */
+  public Future<Receipt> send(Hash chat, Change change) {
+    return ownAdds(chat, change).compose(own -> new Sending(chat, change, own).attempt());
+  }
+
+  /** Makes changes that take nothing back, in order. The receipt is that of the first. */
+  public Future<Receipt> sendAll(Hash chat, List<Change> changes) {
+    return heads
+        .apply(chat)
+        .compose(group -> chain(chat, group.kind(), named(group, List.of()), changes))
+        .compose(ops -> postAll(ops, LARGE_OPS_A_REQUEST));
+  }
+
+  /** Makes a change after the heads alone. It voids the joins that no admin's op has named. */
+  public Future<Receipt> sendVoiding(Hash chat, Change change) {
+    return heads
+        .apply(chat)
+        .compose(group -> sign(chat, group.kind(), named(group, List.of()), change))
+        .compose(op -> post(op, true));
+  }
+
+  /**
+   * Makes a change after exactly these ops.
+   *
+   * @param undo whether it is meant to void ops that it is not after
+   */
+  public Future<Receipt> sendAfter(
+      Hash chat, ChatKind kind, List<Hash> prev, Change change, boolean undo) {
+    return sign(chat, kind, prev, change).compose(op -> post(op, undo));
+  }
+
+  /** Sends a create, and then changes. The receipt is that of the create. */
+  Future<Receipt> create(Function<Signed, MemberOp> create, List<Change> changes) {
+    return create(create, changes, ATTEMPTS);
+  }
+
+  private Future<Receipt> create(
+      Function<Signed, MemberOp> create, List<Change> changes, int attempts) {
+    return requests
+        .sign(create)
+        .compose(
+            first ->
+                chain(first.chat(), first.kind(), List.of(first.key()), changes)
+                    .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
+        .compose(ops -> postAll(ops, OPS_A_REQUEST))
+        .recover(
+            failure ->
+                isStale(failure) && attempts > 1
+                    ? create(create, changes, attempts - 1)
+                    : Future.failedFuture(failure));
+  }
+
+  /** Whether an op was not stored because the group had changed, or its time was wrong. */
+  private static boolean isStale(Throwable failure) {
+    return failure instanceof ApiException refusal && STALE.contains(refusal.code());
+  }
+
+  /**
+   * The adds that a leave takes back. It names them itself, since it stays valid through them even
+   * if the heads turn void. A node that can't list them must not keep the user from leaving.
+   */
+  private Future<List<Hash>> ownAdds(Hash chat, Change change) {
+    if (!change.lowers(requests.address())) {
+      return Future.succeededFuture(List.of());
+    }
+    return requests
+        .get(
+            "/groups/" + chat + "/invitations?limit=1", json -> RecordJson.hashes(json, "own_adds"))
+        .recover(
+            failure ->
+                failure instanceof ApiException
+                    ? Future.succeededFuture(List.of())
+                    : Future.failedFuture(failure));
+  }
+
+  /** The heads, the user's adds and the user's newest op, as far as one op can name them. */
+  private List<Hash> named(MemberPage group, List<Hash> ownAdds) {
+    return Stream.of(
+            group.heads().stream(), ownAdds.stream(), Stream.ofNullable(newest.get(group.chat())))
+        .flatMap(ids -> ids)
+        .distinct()
+        .limit(Limits.PREV_OPS)
+        .toList();
+  }
+
+  /** The attempts to make one change. */
+  private final class Sending {
+
+    private final Hash chat;
+    private final Change change;
+    private final List<Hash> ownAdds;
+
+    /** All the limited ops that the node has asked for. */
+    private final Set<Hash> asked = new HashSet<>();
+
+    /** Those of them that no stored op has named yet. */
+    private final Set<Hash> unseen = new LinkedHashSet<>();
+
+    private int attempts = ATTEMPTS;
+    private int rounds = ROUNDS;
+
+    Sending(Hash chat, Change change, List<Hash> ownAdds) {
+      this.chat = chat;
+      this.change = change;
+      this.ownAdds = ownAdds;
+    }
+
+    Future<Receipt> attempt() {
+      return heads
+          .apply(chat)
+          .compose(group -> prev(group).compose(prev -> sign(chat, group.kind(), prev, change)))
+          .compose(op -> post(op, false))
+          .recover(this::again);
+    }
+
+    private Future<Receipt> again(Throwable failure) {
+      if (!isStale(failure)) {
+        return Future.failedFuture(failure);
+      }
+      List<Hash> more =
+          AnswerReader.read(((ApiException) failure).problem(), AnswerReader::unseen).stream()
+              .filter(asked::add)
+              .toList();
+      if (more.isEmpty() ? --attempts == 0 : --rounds == 0) {
+        return Future.failedFuture(failure);
+      }
+      if (budget != null) {
+        budget.spend(more.size(), requests.nowMs());
+      }
+      unseen.addAll(more);
+      return attempt();
+    }
+
+    /** The ids for the op. Those that don't fit are first named by a chain of configures. */
+    private Future<Collection<Hash>> prev(MemberPage group) {
+      Set<Hash> all = new LinkedHashSet<>(named(group, ownAdds));
+      all.addAll(unseen);
+      if (all.size() <= Limits.PREV_OPS) {
+        return Future.succeededFuture(all);
+      }
+      Deque<Hash> left = new ArrayDeque<>(all);
+      List<MemberOp> chain = new ArrayList<>();
+      Future<?> signed = Future.succeededFuture();
+      for (int count = all.size(); count > Limits.PREV_OPS; count -= Limits.PREV_OPS - 1) {
+        signed = signed.compose(before -> nameFirst(group.kind(), left)).map(chain::add);
+      }
+      return signed
+          .compose(done -> postAll(chain, LARGE_OPS_A_REQUEST))
+          .map(
+              stored -> {
+                unseen.retainAll(left);
+                return left;
+              });
+    }
+
+    /** Replaces the first ids with that of a configure which names them. */
+    private Future<MemberOp> nameFirst(ChatKind kind, Deque<Hash> ids) {
+      List<Hash> first = Stream.generate(ids::pop).limit(Limits.PREV_OPS).toList();
+      return sign(chat, kind, first, Change.configure(Terms.NONE))
+          .map(
+              op -> {
+                ids.push(op.key());
+                return op;
+              });
+    }
+  }
+
+  private Future<MemberOp> sign(Hash chat, ChatKind kind, Collection<Hash> prev, Change change) {
+    return requests.sign(signed -> change.toOp(chat, kind, prev, signed));
+  }
+
+  /** Signs ops of which each names the one before it. */
+  private Future<List<MemberOp>> chain(
+      Hash chat, ChatKind kind, List<Hash> start, List<Change> changes) {
+    List<MemberOp> ops = new ArrayList<>();
+    Future<List<Hash>> last = Future.succeededFuture(start);
+    for (Change change : changes) {
+      last =
+          last.compose(prev -> sign(chat, kind, prev, change))
+              .map(
+                  op -> {
+                    ops.add(op);
+                    return List.of(op.key());
+                  });
+    }
+    return last.map(ops);
+  }
+
+  /** Sends a chain of ops in order; returns the receipt of the first op. */
+  private Future<Receipt> postAll(List<MemberOp> ops, int each) {
+    Future<Receipt> done = post(ops.subList(0, Math.min(ops.size(), each)), false);
+    for (int from = each; from < ops.size(); from += each) {
+      List<MemberOp> some = ops.subList(from, Math.min(ops.size(), from + each));
+      done = done.compose(first -> post(some, false).map(first));
+    }
+    return done;
+  }
+
+  /** Sends one op. The removal of another user is kept, since the node could hide it later. */
+  Future<Receipt> post(MemberOp op, boolean undo) {
+    boolean isKept = op.type() == OpType.REMOVE && !op.isLeave() && op.kind() != ChatKind.NETWORK;
+    if (store == null || !isKept) {
+      return post(List.of(op), undo);
+    }
+    if (op.role() == Role.INVITATION) {
+      // Revoking must work in a group whose ops can't be loaded, so keeping it may fail.
+      return post(List.of(op), undo).compose(receipt -> keep(op, receipt).otherwise(receipt));
+    }
+    return store
+        .read(op.chat())
+        // Without its ancestors, the kept op would have no effect.
+        .map(known -> new History(known.ops(), op.prev(), "").requireComplete())
+        .compose(complete -> post(List.of(op), undo))
+        .compose(receipt -> keep(op, receipt));
+  }
+
+  private Future<Receipt> keep(MemberOp op, Receipt receipt) {
+    return store.keep(op.stamped(receipt.hlc())).map(receipt);
+  }
+
+  private Future<Receipt> post(List<MemberOp> ops, boolean undo) {
+    MemberOp last = ops.get(ops.size() - 1);
+    return requests
+        .post(
+            "/groups/" + last.chat() + "/ops",
+            ops.get(0).key(),
+            author -> {
+              JsonArray signed = new JsonArray();
+              ops.forEach(op -> signed.add(RecordJson.op(signedBy(author, op))));
+              JsonObject body = new JsonObject().put("ops", signed);
+              return undo ? body.put("undo", true) : body;
+            },
+            json -> AnswerReader.opReceipt(json, ops))
+        .onSuccess(first -> newest.put(last.chat(), last.key()));
+  }
+
+  /** The same op with the same id, signed for the node that gets it. */
+  private static MemberOp signedBy(Author author, MemberOp op) {
+    return op.signed().origin().equals(author.node())
+        ? op
+        : author.record(op.signed().originTs(), op::signed);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.parley.client.network;
+
+import dev.parley.client.AnswerReader;
+import dev.parley.client.ApiException;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.RecordJson;
+import dev.parley.client.SignedRequests;
+import dev.parley.client.UntrustedAnswerException;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Reads the node's lists of links and members. They need none of a group's ops. */
+final class Lists {
+
+  private static final int PAGE = 500;
+
+  /** A hostile node could send pages forever. */
+  private static final int MAX_PAGES = 400;
+
+  private record Page<T>(List<T> items, String next) {}
+
+  private final ParleyClient client;
+
+  Lists(ParleyClient client) {
+    this.client = client;
+  }
+
+  /** Empty at a node that is not private. */
+  Future<Optional<Network>> network() {
+    return client
+        .requests()
+        .get("/network", json -> Optional.of(NetworkAnswers.network(json)))
+        .recover(
+            failure ->
+                failure instanceof ApiException refusal && refusal.code().equals("not_found")
+                    ? Future.succeededFuture(Optional.empty())
+                    : Future.failedFuture(failure));
+  }
+
+  Future<Network> requireNetwork() {
+    return network().map(network -> network.orElseThrow(NotPrivateException::new));
+  }
+
+  /** The ops that make the user an admin or a member. */
+  Future<List<Hash>> ownAdds(Hash chat) {
+    return invitations(chat, 1, null, json -> RecordJson.hashes(json, "own_adds"));
+  }
+
+  Future<List<Link>> links(Hash chat, Predicate<Link> wanted) {
+    return all(after -> invitations(chat, PAGE, after, json -> links(json, chat)), wanted);
+  }
+
+  private static Page<Link> links(JsonObject json, Hash chat) {
+    return new Page<>(
+        AnswerReader.objects(json, "invitations").stream()
+            .map(item -> NetworkAnswers.link(item, chat))
+            .toList(),
+        json.getString("next"));
+  }
+
+  private <T> Future<T> invitations(
+      Hash chat, int limit, String after, Function<JsonObject, T> parser) {
+    return client
+        .requests()
+        .get("/groups/" + chat + "/invitations" + SignedRequests.page(limit, after), parser);
+  }
+
+  Future<List<Member>> members(Hash chat, Predicate<Member> wanted) {
+    return all(
+        after ->
+            client
+                .groups()
+                .members(chat, PAGE, after)
+                .map(page -> new Page<>(page.members(), page.next())),
+        wanted);
+  }
+
+  private static <T> Future<List<T>> all(
+      Function<String, Future<Page<T>>> read, Predicate<T> wanted) {
+    return all(read, wanted, new ArrayList<>(), null, MAX_PAGES);
+  }
+
+  private static <T> Future<List<T>> all(
+      Function<String, Future<Page<T>>> read,
+      Predicate<T> wanted,
+      List<T> found,
+      String after,
+      int pagesLeft) {
+    return read.apply(after == null ? null : URLEncoder.encode(after, StandardCharsets.UTF_8))
+        .compose(
+            page -> {
+              if (page.items().size() > PAGE || page.next() != null && pagesLeft == 1) {
+                throw new UntrustedAnswerException("its list is too long");
+              }
+              page.items().stream().filter(wanted).forEach(found::add);
+              return page.next() == null
+                  ? Future.succeededFuture(found)
+                  : all(read, wanted, found, page.next(), pagesLeft - 1);
+            });
+  }
+
+  /** Runs a task for each item, one after the other, until one fails. */
+  static <T> Future<Void> forEach(List<T> items, Function<T, Future<?>> task) {
+    Future<Void> done = Future.succeededFuture();
+    for (T item : items) {
+      done = done.compose(before -> task.apply(item).mapEmpty());
+    }
+    return done;
+  }
+}

@@ -1,0 +1,43 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.Role;
+import java.util.List;
+
+/**
+ * A private network, as a node reports it to one user.
+ *
+ * @param id the chat id of its roster
+ * @param name not escaped
+ * @param root the address of its root key, which belongs to no person
+ * @param role the user's
+ * @param stored how many bytes the node stores for the user
+ */
+@Stable
+public record Network(
+    Hash id,
+    String name,
+    Address root,
+    int people,
+    Role role,
+    long stored,
+    NetworkSettings settings,
+    List<NetworkNode> nodes) {
+
+  public Network {
+    nodes = List.copyOf(nodes);
+  }
+
+  /** Whether the user is an admin of the network. */
+  public boolean isAdmin() {
+    return role == Role.ADMIN;
+  }
+
+  /** Whether this is the address of one of its nodes. */
+  public boolean hasNode(Address address) {
+    return nodes.stream().anyMatch(node -> node.address().equals(address));
+  }
+}

@@ -1,0 +1,172 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.client.Change;
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads the private network that a node is in, and lets its admins change it. It needs none of the
+ * roster's ops, so it also works in a roster that somebody has flooded. Thread-safe.
+ *
+ * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
+ * NotPrivateException}.
+ */
+@Stable
+public final class NetworkClient {
+
+  private final ParleyClient client;
+  private final Lists lists;
+
+  private NetworkClient(ParleyClient client) {
+    this.client = client;
+    this.lists = new Lists(client);
+  }
+
+  /** Uses the client's key and nodes. */
+  public static NetworkClient of(ParleyClient client) {
+    return new NetworkClient(client);
+  }
+
+  /** The network with its settings and nodes; empty if the node is local or open. */
+  public Future<Optional<Network>> find() {
+    return lists.network();
+  }
+
+  /** The same for a program that needs a private network. */
+  public Future<Network> get() {
+    return lists.requireNetwork();
+  }
+
+  /** All people of the network, with their names, ordered by address. */
+  public Future<List<Colleague>> colleagues() {
+    return get()
+        .compose(
+            network ->
+                lists
+                    .members(network.id(), member -> !member.address().equals(network.root()))
+                    .compose(
+                        members ->
+                            client
+                                .identities(members.stream().map(Member::address).toList())
+                                .map(identities -> colleagues(network, members, identities))));
+  }
+
+  private static List<Colleague> colleagues(
+      Network network, List<Member> members, Map<Address, Identity> identities) {
+    return members.stream()
+        .map(
+            member ->
+                new Colleague(
+                    member.address(),
+                    NetworkAnswers.name(identities.get(member.address())),
+                    member.role(),
+                    Hlc.physicalMs(member.since()),
+                    member.invitedBy().equals(network.root()) ? null : member.invitedBy()))
+        .toList();
+  }
+
+  /** Whether a key is an admin or a member of the network. */
+  @Internal
+  public Future<Boolean> isPerson(Address address) {
+    return get()
+        .compose(network -> lists.members(network.id(), member -> member.address().equals(address)))
+        .map(found -> !found.isEmpty());
+  }
+
+  /** Adds a person or a node without a link, or gives a person another role. */
+  public Future<Receipt> add(Address address, Role role) {
+    return send(network -> Change.add(address, role));
+  }
+
+  /**
+   * Removes a person or a node, and so ends their links. Those who came by these links stay. It may
+   * fail with {@link ManyJoinsException}.
+   */
+  public Future<Receipt> remove(Address address) {
+    return send(
+        network -> Change.remove(address, network.hasNode(address) ? Role.NODE : Role.MEMBER));
+  }
+
+  /** The people whom a person has added, or who came by a link of this person or node. */
+  public Future<List<Address>> letInBy(Address address) {
+    return get().compose(network -> new Removal(client, network, address).letIn());
+  }
+
+  /** Removes a person or a node, and the people of {@link #letInBy} except for the user. */
+  public Future<Void> throwOut(Address address) {
+    return get().compose(network -> new Removal(client, network, address).throwOut());
+  }
+
+  /** Gives the network another name. */
+  public Future<Receipt> rename(String name) {
+    return send(network -> Change.title(name));
+  }
+
+  /**
+   * Changes the settings. The op has only those that differ from {@link Network#settings}, so it
+   * does not undo what another admin changes at the same time.
+   */
+  public Future<Receipt> configure(NetworkSettings settings) {
+    return send(network -> Change.configure(difference(network.settings(), settings)));
+  }
+
+  private static Terms difference(NetworkSettings now, NetworkSettings wanted) {
+    long[] before = values(now);
+    long[] after = values(wanted);
+    Terms terms = Terms.NONE;
+    for (int i = 0; i < after.length; i++) {
+      Term term = NetworkSettings.TERMS.get(i);
+      terms = before[i] == after[i] ? terms : terms.with(term, after[i]);
+    }
+    return terms;
+  }
+
+  /** In the order of {@link NetworkSettings#TERMS}. */
+  private static long[] values(NetworkSettings it) {
+    return new long[] {
+      it.messageDays(), it.fileDays(), it.quota(), it.largestFile(), it.membersInvite() ? 1 : 0
+    };
+  }
+
+  private Future<Receipt> send(Function<Network, Change> change) {
+    return get()
+        .compose(network -> client.groups().sender().send(network.id(), change.apply(network)));
+  }
+
+  /**
+   * Who stores how much at the node. It is for admins, and for the node's operators.
+   *
+   * @param authors how many of the largest authors to list, at most 10 000
+   */
+  public Future<Storage> storage(int authors) {
+    return client.requests().get("/network/storage?limit=" + authors, NetworkAnswers::storage);
+  }
+
+  /**
+   * Makes all nodes delete and refuse records. Devices keep what they have. A long purge takes
+   * several ops; the receipt is that of the first.
+   */
+  public Future<Receipt> purge(Purge purge) {
+    List<Change> ops = purge.split().stream().map(Change::purge).toList();
+    return ops.isEmpty()
+        ? Future.failedFuture(new Malformed("a purge must name something"))
+        : get().compose(network -> client.groups().sender().sendAll(network.id(), ops));
+  }
+}

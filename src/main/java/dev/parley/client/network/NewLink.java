@@ -1,0 +1,15 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.crypto.JoinLink;
+
+/**
+ * A link that the user has just made.
+ *
+ * @param link its {@link JoinLink#url} is what the user passes on
+ * @param expires in Unix milliseconds
+ * @param membersOnly whether it leads into a group only those who are in the private network
+ *     already, because the user may not invite new people
+ */
+@Stable
+public record NewLink(JoinLink link, long expires, int uses, boolean membersOnly) {}

@@ -1,0 +1,57 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What all nodes of a network shall delete.
+ *
+ * @param messages by their ids
+ * @param chats these chats, with their ops
+ * @param authors what these keys have written until now
+ * @param strangers the same for all keys that were never in the network
+ */
+@Stable
+public record Purge(
+    List<Hash> messages, List<Hash> chats, List<Address> authors, boolean strangers) {
+
+  /** The type and the length before the value of a term. */
+  private static final int TERM_HEAD = 3;
+
+  public Purge {
+    messages = List.copyOf(messages);
+    chats = List.copyOf(chats);
+    authors = List.copyOf(authors);
+  }
+
+  /** Whether it names nothing. */
+  public boolean isEmpty() {
+    return split().isEmpty();
+  }
+
+  /** The terms of as many ops as it takes. */
+  List<Terms> split() {
+    List<Terms> ops = new ArrayList<>();
+    split(Term.RECORDS, messages, ops);
+    split(Term.CHATS, chats, ops);
+    split(Term.AUTHORS, authors, ops);
+    if (strangers) {
+      ops.add(Terms.NONE.with(Term.STRANGERS));
+    }
+    return ops;
+  }
+
+  private static void split(Term term, List<? extends Bytes> all, List<Terms> ops) {
+    int each = (Limits.TERMS_BYTES - TERM_HEAD) / term.length();
+    for (int from = 0; from < all.size(); from += each) {
+      ops.add(Terms.NONE.with(term, all.subList(from, Math.min(all.size(), from + each))));
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.NodeId;
+import java.util.List;
+
+/**
+ * Who stores how many bytes at a node.
+ *
+ * @param strangers the bytes of keys that were never in the network
+ * @param authors the largest first
+ */
+@Stable
+public record Storage(long total, long strangers, List<Author> authors, List<Peer> peers) {
+
+  /**
+   * One author.
+   *
+   * @param standing {@code admin}, {@code member}, {@code node}, {@code former} or {@code stranger}
+   */
+  public record Author(Address address, long bytes, String standing) {}
+
+  /** The bytes of new records that another node has brought in the last day. */
+  public record Peer(NodeId peerId, long bytes, long strangerBytes) {}
+
+  public Storage {
+    authors = List.copyOf(authors);
+    peers = List.copyOf(peers);
+  }
+}

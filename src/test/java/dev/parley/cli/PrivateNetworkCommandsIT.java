@@ -1,0 +1,122 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell.Result;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A club founds a network, lets people in by links, and throws one out, all with commands. */
+@Tag("slow")
+class PrivateNetworkCommandsIT {
+
+  private static final String PUBLIC_URL = "https://club.example";
+
+  @TempDir private Path directory;
+
+  private String url;
+
+  private Result run(String input, Stream<String> first, String... words) {
+    return new Shell()
+        .environment("PARLEY_PASSPHRASE", "secret")
+        .input(input)
+        .run(Stream.concat(first, Stream.of(words)).toArray(String[]::new));
+  }
+
+  private Result network(String... words) {
+    return run("", Stream.of("network", "--data", directory.resolve("data").toString()), words);
+  }
+
+  private Result chat(String user, String... words) {
+    return run("", Stream.of("chat", "--node", url, "--key", key(user)), words);
+  }
+
+  /** Without --node, so the link has to name the node's real address. */
+  private Result join(String user, String link) {
+    return run(
+        link.replace(PUBLIC_URL, url),
+        Stream.of("chat", "--key", key(user)),
+        "join",
+        "-",
+        "--name",
+        user);
+  }
+
+  private String key(String user) {
+    return directory.resolve(user + ".json").toString();
+  }
+
+  private static String ok(Result result) {
+    assertThat(result.code()).as(result.err()).isZero();
+    return result.out().strip();
+  }
+
+  private static String failure(Result result) {
+    assertThat(result.code()).as(result.out()).isEqualTo(1);
+    return result.err();
+  }
+
+  @Test
+  void a_club_is_run_with_commands() throws IOException {
+    String ada = KeyFiles.create(key("Ada"), "secret");
+    String mara = KeyFiles.create(key("Mara"), "secret");
+    String eve = KeyFiles.create(key("Eve"), "secret");
+    try (JarNode node =
+        JarNode.in(
+            directory, Map.of("PARLEY_HTTP_URL", PUBLIC_URL), "--data", "data", "--private")) {
+      url = node.url().toString();
+      assertThat(ok(network("set", "--name", "Riverside", "--quota", "2GB"))).contains("2.0 GB");
+      assertThat(failure(chat("Ada", "inbox"))).contains("Ask a member for a link");
+
+      String first = ok(network("invite", "--expires", "2h"));
+      assertThat(first).matches(PUBLIC_URL + "/#join=\\S+");
+      assertThat(ok(join("Ada", first))).isEqualTo("You joined the network \"Riverside\".");
+      assertThat(failure(join("Eve", first))).contains("used up. Ask");
+      assertThat(failure(join("Ada", first))).contains("you are in the network already");
+      assertThat(failure(join("Eve", first.substring(0, first.length() - 3))))
+          .contains("copy all of it");
+      ok(network("add", ada, "--admin"));
+
+      String group = ok(chat("Ada", "group", "create", "Rowing"));
+      String link = ok(chat("Ada", "group", "link", group, "--uses", "5"));
+      assertThat(ok(join("Mara", link))).contains("the group \"Rowing\"", "from Ada (" + ada);
+      ok(chat("Mara", "send", group, "hello"));
+      assertThat(ok(chat("Ada", "read", group))).endsWith("Mara> hello");
+      assertThat(ok(chat("Ada", "group", "members", group))).contains("by a link of " + ada);
+      assertThat(ok(chat("Ada", "group", "link", group, "--list")))
+          .contains("used 1 of 5", link, "joined: " + mara);
+      ok(chat("Ada", "group", "link", group, "--revoke", link));
+      assertThat(failure(join("Eve", link))).contains("turned off. Ask Ada");
+
+      ok(join("Eve", ok(chat("Mara", "link"))));
+      assertThat(ok(network("members"))).contains("by " + mara + "  \"Eve\"");
+      Result removal = network("remove", mara);
+      assertThat(ok(removal)).isEqualTo("removed " + mara);
+      assertThat(removal.err()).contains(eve, "--throw-out");
+      assertThat(failure(chat("Mara", "send", group, "hello?"))).contains("you are not in it");
+      assertThat(failure(network("remove", mara, "--throw-out"))).contains("nothing was changed");
+      assertThat(ok(network("remove", mara, "--throw-out", "--yes"))).isEqualTo("removed " + eve);
+      assertThat(failure(network("remove", eve))).contains("is no person, node or link");
+
+      ok(network("purge", "--author", mara, "--yes"));
+      Result status =
+          run("", Stream.of("network", "status", "--json", "--node", url, "--key", key("Ada")));
+      JsonObject json = new JsonObject(ok(status));
+      assertThat(json.getInteger("people")).isEqualTo(1);
+      assertThat(json.getJsonObject("storage").getLong("total")).isPositive();
+      assertThat(ok(network("status")))
+          .contains("this node  " + PUBLIC_URL, ada + "  admin  \"Ada\"");
+      for (String wrong :
+          List.of("invite --expires soon", "invite --uses 0", "set --quota much", "purge")) {
+        assertThat(network(wrong.split(" ")).code()).as(wrong).isEqualTo(2);
+      }
+    }
+  }
+}

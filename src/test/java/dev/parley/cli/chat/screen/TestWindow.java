@@ -1,0 +1,59 @@
+package dev.parley.cli.chat.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.client.chat.ChatClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.impl.LineDisciplineTerminal;
+
+/** The full-screen chat on a terminal in memory. */
+final class TestWindow {
+
+  final ByteArrayOutputStream screen = new ByteArrayOutputStream();
+  final LineDisciplineTerminal terminal;
+
+  private final CompletableFuture<Integer> exitCode;
+
+  TestWindow(ChatClient client, Path downloads) throws IOException {
+    terminal = new LineDisciplineTerminal("test", "xterm", screen, StandardCharsets.UTF_8);
+    terminal.setSize(new Size(100, 24));
+    exitCode = CompletableFuture.supplyAsync(() -> run(client, downloads));
+  }
+
+  private int run(ChatClient client, Path downloads) {
+    try (Terminal opened = terminal) {
+      return new ChatWindow(opened, client, downloads, true, true).run();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  void type(String text) throws IOException {
+    terminal.processInputBytes(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Waits for a text. Only what has changed is drawn, so all is drawn again each time. */
+  void sees(String text) {
+    await()
+        .untilAsserted(
+            () -> {
+              type("\f");
+              String all = screen.toString(StandardCharsets.UTF_8);
+              String last = all.substring(Math.max(0, all.lastIndexOf("\u001b[2J")));
+              assertThat(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", "")).contains(text);
+            });
+  }
+
+  void close() throws Exception {
+    type("\u0003\u0003");
+    assertThat(exitCode.get(30, TimeUnit.SECONDS)).isEqualTo(KeyActions.INTERRUPTED);
+  }
+}

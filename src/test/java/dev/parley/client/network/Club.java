@@ -1,0 +1,86 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.TestNode.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.TestClock;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A private network with one node, and users who chat in it. All have one clock. */
+public final class Club implements AutoCloseable {
+
+  public final TestClock clock = new TestClock();
+  public final PrivateNetwork network;
+
+  private final Vertx vertx = Vertx.vertx();
+  private final ParleyClient connections;
+
+  public Club(Path directory) {
+    network = PrivateNetwork.found(vertx, directory, options -> options.withClock(clock));
+    connections = ParleyClient.create(vertx, options(network.root()));
+  }
+
+  private ClientOptions options(SigningKey key) {
+    return ClientOptions.of(PrivateNetwork.url(network.first()), key).withClock(clock);
+  }
+
+  public ParleyClient root() {
+    return connections;
+  }
+
+  /** A user who is not in the network. */
+  public ChatClient stranger() {
+    return chat(SigningKey.random());
+  }
+
+  /** A user of the network, with a name and a published key. */
+  public ChatClient person(String name, Role role) {
+    ChatClient chat = chat(network.addPerson(role));
+    await(chat.encrypted().keys().check());
+    await(chat.encrypted().setName(name));
+    return chat;
+  }
+
+  private ChatClient chat(SigningKey key) {
+    ChatStorage storage = ChatStorage.inMemory();
+    OwnKeys.create(storage.keys(), new SecureRandom());
+    return ChatClient.create(vertx, options(key), storage);
+  }
+
+  /** New people who join by a link. */
+  public List<Address> join(JoinLink link, int count) {
+    return Stream.generate(SigningKey::random)
+        .limit(count)
+        .map(
+            key -> {
+              await(LinkClient.of(connections.signedBy(key)).join(link));
+              return key.address();
+            })
+        .toList();
+  }
+
+  public List<Address> people() {
+    return await(NetworkClient.of(connections).colleagues()).stream()
+        .map(Colleague::address)
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    network.close();
+    await(vertx.close());
+  }
+}

@@ -1,0 +1,256 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.ManyJoinsException;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.network.LinkRefusedException.Reason;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.Role;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class LinkClientTest {
+
+  private Club club;
+  private ChatClient ada;
+  private Hash group;
+
+  @BeforeEach
+  void found(@TempDir Path directory) {
+    club = new Club(directory);
+    ada = club.person("Ada", Role.ADMIN);
+    group = groupOf(ada);
+  }
+
+  @AfterEach
+  void close() {
+    club.close();
+  }
+
+  private static Hash groupOf(ChatClient admin) {
+    return await(admin.groups().create(ChatKind.GROUP, "Rowing")).chat();
+  }
+
+  private JoinLink groupLink(LinkOptions options) {
+    return await(ada.links().forGroup(group, options)).link();
+  }
+
+  private static Link listed(ChatClient user, Hash chat, JoinLink link) {
+    return await(user.links().list(chat)).stream()
+        .filter(one -> one.address().equals(link.key().address()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private List<Address> members() {
+    return await(ada.encrypted().members(group)).members().stream().map(Member::address).toList();
+  }
+
+  private static LinkRefusedException refusal(ChatClient user, JoinLink link) {
+    return (LinkRefusedException) catchThrowable(() -> await(user.links().join(link))).getCause();
+  }
+
+  @Test
+  void one_link_brings_a_newcomer_into_the_network_and_an_encrypted_group() {
+    JoinLink link = JoinLink.parse(groupLink(LinkOptions.GROUP).url());
+    ChatClient mara = club.stranger();
+
+    LinkPreview preview = await(mara.links().look(link));
+    assertThat(preview.group().title()).isEqualTo("Rowing");
+    assertThat(preview.inviter()).isEqualTo(new Inviter(ada.address(), "Ada"));
+    assertThat(club.people()).doesNotContain(mara.address());
+
+    await(mara.links().join(link));
+    await(mara.encrypted().keys().check());
+    Recipient chat = new Recipient.Group(group);
+    assertThat(await(ada.send(chat, "welcome")).excluded()).isEmpty();
+    assertThat(await(mara.messages(chat, MessageFilter.latest(5))).page().messages())
+        .extracting(ChatMessage::text)
+        .containsExactly("welcome");
+    assertThat(members()).containsExactlyInAnyOrder(ada.address(), mara.address());
+    assertThat(await(mara.conversations(InboxFilter.ALL, 5, null)).page().conversations())
+        .singleElement()
+        .matches(line -> line.accepted() && line.unread() == 1);
+    Map<Address, String> names = Map.of(ada.address(), "Ada", mara.address(), "Mara");
+    assertThat(await(mara.group(group)).updates())
+        .extracting(update -> update.describe(names::get))
+        .containsExactly("Ada created the group.", "Mara joined with Ada's link.");
+  }
+
+  @Test
+  void a_member_invites_a_person_and_the_next_one_is_told_whom_to_ask() {
+    ChatClient ben = club.person("Ben", Role.MEMBER);
+    JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
+    ChatClient mara = club.stranger();
+
+    assertThat(await(mara.links().join(link)).inviter().address()).isEqualTo(ben.address());
+
+    assertThat(refusal(club.stranger(), link))
+        .hasMessage("This link has been used up. Ask Ben (" + ben.address() + ") for a new one.");
+    assertThat(await(mara.network().colleagues()))
+        .filteredOn(person -> person.address().equals(mara.address()))
+        .extracting(Colleague::invitedBy)
+        .containsExactly(ben.address());
+  }
+
+  @Test
+  void a_member_sees_a_link_again_and_revokes_it_with_its_own_key() {
+    ChatClient ben = club.person("Ben", Role.MEMBER);
+    JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
+    Link listed = listed(ben, club.network.id(), link);
+
+    assertThat(await(ben.links().recover(List.of(listed))).get(listed.address()).url())
+        .isEqualTo(link.url());
+    assertThat(await(ada.links().recover(List.of(listed)))).isEmpty();
+    await(ben.links().revoke(listed));
+
+    assertThat(refusal(club.stranger(), link).reason()).isEqualTo(Reason.REVOKED);
+  }
+
+  @Test
+  void a_link_says_that_it_is_unknown_expired_or_for_nodes() {
+    JoinLink unknown =
+        JoinLink.random(URI.create("http://x"), JoinLink.Form.GROUP, group, new SecureRandom());
+    JoinLink forNode = await(ada.links().forNode(LinkOptions.NODE)).link();
+    JoinLink brief = groupLink(LinkOptions.GROUP.withLifetime(Duration.ofMinutes(1)));
+    club.clock.advance(Duration.ofMinutes(2));
+    ChatClient mara = club.stranger();
+
+    assertThat(refusal(mara, unknown).reason()).isEqualTo(Reason.UNKNOWN);
+    assertThat(refusal(mara, forNode).reason()).isEqualTo(Reason.FOR_NODES);
+    assertThat(refusal(mara, brief)).hasMessageStartingWith("This link has expired. Ask Ada");
+  }
+
+  @Test
+  void without_the_right_to_invite_a_link_to_a_group_is_for_colleagues_only() {
+    await(ada.network().configure(new NetworkSettings(365, 30, 0, 0, false)));
+    ChatClient ben = club.person("Ben", Role.MEMBER);
+
+    NewLink made = await(ben.links().forGroup(groupOf(ben), LinkOptions.GROUP));
+
+    assertThat(made.membersOnly()).isTrue();
+    assertThat(refusal(club.stranger(), made.link()).reason()).isEqualTo(Reason.MEMBERS_ONLY);
+    assertThat(await(ada.links().join(made.link())).network()).isNull();
+  }
+
+  @Test
+  void a_link_that_the_network_refuses_is_not_left_in_the_group() {
+    ChatClient ben = club.person("Ben", Role.MEMBER);
+    Hash own = groupOf(ben);
+
+    assertThatThrownBy(() -> await(ben.links().forGroup(own, LinkOptions.GROUP.withUses(5_000))))
+        .hasCauseInstanceOf(ApiException.class);
+
+    assertThat(await(ben.links().list(own))).isEmpty();
+  }
+
+  @Test
+  void revoking_keeps_more_joins_than_one_op_can_name_in_the_group_and_in_the_network() {
+    JoinLink link = groupLink(LinkOptions.GROUP);
+    List<Address> joined = club.join(link, 35);
+
+    await(ada.links().revoke(listed(ada, group, link)));
+
+    assertThat(members()).containsAll(joined);
+    assertThat(club.people()).containsAll(joined);
+    assertThat(listed(ada, group, link)).isNull();
+    assertThat(listed(ada, club.network.id(), link)).isNull();
+    assertThat(refusal(club.stranger(), link).reason()).isEqualTo(Reason.REVOKED);
+  }
+
+  @Test
+  void throwing_out_removes_those_who_came_by_this_link_and_no_others() {
+    JoinLink leaked = groupLink(LinkOptions.GROUP);
+    Address stays = club.join(groupLink(LinkOptions.GROUP), 1).get(0);
+    club.join(leaked, 3);
+
+    await(ada.links().throwOut(listed(ada, club.network.id(), leaked)));
+
+    assertThat(members()).containsExactlyInAnyOrder(ada.address(), stays);
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), stays);
+  }
+
+  @Test
+  void the_user_is_asked_before_more_than_200_joins_are_confirmed_in_a_day() {
+    JoinLink link = groupLink(LinkOptions.GROUP.withUses(101));
+    List<Address> joined = club.join(link, 101);
+
+    assertThatThrownBy(() -> await(ada.links().revoke(listed(ada, group, link))))
+        .hasCauseInstanceOf(ManyJoinsException.class);
+
+    LinkClient allowed = LinkClient.of(ada.encrypted().plain().allowingManyJoins());
+    await(allowed.revoke(listed(ada, club.network.id(), link)));
+    assertThat(club.people()).containsAll(joined);
+    assertThat(listed(ada, club.network.id(), link)).isNull();
+  }
+
+  @Test
+  void those_who_came_by_a_link_can_leave_and_can_be_removed() {
+    JoinLink link = groupLink(LinkOptions.GROUP);
+    ChatClient mara = club.stranger();
+    await(mara.links().join(link));
+    Address other = club.join(link, 1).get(0);
+
+    await(mara.groups().leave(group));
+    await(ada.groups().remove(group, other));
+
+    assertThat(members()).containsExactly(ada.address());
+  }
+
+  @Test
+  void undoing_an_admin_throws_out_the_admins_guests_but_not_those_of_others() {
+    JoinLink link = groupLink(LinkOptions.GROUP);
+    List<Address> guests = club.join(link, 20);
+    ChatClient eve = club.stranger();
+    await(eve.links().join(link));
+    await(ada.groups().add(group, eve.address(), Role.ADMIN));
+    club.join(await(eve.links().forGroup(group, LinkOptions.GROUP)).link(), 2);
+
+    await(ada.groups().send(await(ada.groups().prepareUndo(group, eve.address()))));
+
+    assertThat(members()).hasSize(21).contains(ada.address()).containsAll(guests);
+  }
+
+  @Test
+  void a_link_is_revoked_an_hour_after_it_has_ended_and_its_joins_stay() {
+    JoinLink live = groupLink(LinkOptions.GROUP);
+    JoinLink usedUp = groupLink(LinkOptions.GROUP.withUses(1));
+    Address joined = club.join(usedUp, 1).get(0);
+
+    club.clock.advance(Duration.ofMinutes(50));
+    await(ada.links().revokeEnded(group));
+    assertThat(listed(ada, group, usedUp)).isNotNull();
+
+    club.clock.advance(Duration.ofMinutes(11));
+    ada.events().handler(event -> {});
+    Awaitility.await().until(() -> listed(ada, group, usedUp) == null);
+    assertThat(listed(ada, club.network.id(), usedUp)).isNull();
+    assertThat(listed(ada, group, live)).isNotNull();
+    assertThat(members()).contains(joined);
+  }
+}

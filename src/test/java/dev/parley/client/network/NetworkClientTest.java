@@ -1,0 +1,136 @@
+package dev.parley.client.network;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.Retries;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class NetworkClientTest {
+
+  private Club club;
+  private ChatClient ada;
+  private ChatClient ben;
+  private NetworkClient admin;
+
+  @BeforeEach
+  void found(@TempDir Path directory) {
+    club = new Club(directory);
+    ada = club.person("Ada", Role.ADMIN);
+    ben = club.person("Ben", Role.MEMBER);
+    admin = ada.network();
+  }
+
+  @AfterEach
+  void close() {
+    club.close();
+  }
+
+  private Address guestOfBen() {
+    return club.join(await(ben.links().forPerson(LinkOptions.PERSON)).link(), 1).get(0);
+  }
+
+  @Test
+  void colleagues_have_names_and_roles_and_the_root_key_is_none() {
+    await(admin.add(ben.address(), Role.ADMIN));
+
+    assertThat(await(ben.network().colleagues()))
+        .extracting(Colleague::name, Colleague::role, Colleague::invitedBy)
+        .containsExactlyInAnyOrder(
+            tuple("Ada", Role.ADMIN, null), tuple("Ben", Role.ADMIN, ada.address()));
+  }
+
+  @Test
+  void a_removal_keeps_whom_the_person_let_in_and_ends_the_stream_for_good() throws Exception {
+    Address guest = guestOfBen();
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    CompletableFuture<Throwable> ended = new CompletableFuture<>();
+    ben.events().exceptionHandler(ended::complete).handler(event -> ready.complete(null));
+    ready.get(30, TimeUnit.SECONDS);
+
+    await(admin.remove(ben.address()));
+
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), guest);
+    assertThat(await(admin.letInBy(ben.address()))).containsExactly(guest);
+    assertThat(ended.get(30, TimeUnit.SECONDS))
+        .hasMessageContaining("Ask a member for a link")
+        .matches(failure -> !Retries.isTemporary(failure));
+  }
+
+  @Test
+  void throwing_a_person_out_also_removes_joins_that_an_admin_has_confirmed() {
+    JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
+    club.join(link, 1);
+    await(ada.links().revoke(await(ben.links().list(club.network.id())).get(0)));
+    guestOfBen();
+
+    await(admin.throwOut(ben.address()));
+
+    assertThat(club.people()).containsExactly(ada.address());
+  }
+
+  @Test
+  void a_node_that_joined_by_a_link_is_thrown_out_and_the_guests_of_another_stay() {
+    Address guest = guestOfBen();
+    Address node = Signatures.addressOf(club.network.addNode("second").peerId());
+
+    await(admin.throwOut(node));
+
+    assertThat(await(admin.get()).hasNode(node)).isFalse();
+    assertThat(club.people()).contains(guest);
+  }
+
+  @Test
+  void only_an_admin_changes_the_name_and_the_settings() {
+    NetworkSettings wanted = new NetworkSettings(0, 30, 5_000, 100L << 20, true);
+
+    await(admin.rename("Riverside"));
+    await(admin.configure(wanted));
+
+    Network network = await(ben.network().get());
+    assertThat(network.name()).isEqualTo("Riverside");
+    assertThat(network.settings()).isEqualTo(wanted);
+    assertThatThrownBy(() -> await(ben.network().configure(NetworkSettings.DEFAULTS)))
+        .cause()
+        .isInstanceOfSatisfying(
+            ApiException.class, it -> assertThat(it.code()).isEqualTo("not_admin"));
+  }
+
+  @Test
+  void a_long_purge_takes_several_ops() {
+    List<Address> authors = Stream.generate(() -> SigningKey.random().address()).limit(60).toList();
+
+    await(admin.purge(new Purge(List.of(), List.of(), authors, true)));
+
+    List<MemberOp> purges =
+        await(club.root().groups().ops(club.network.id())).stream()
+            .filter(op -> op.type() == OpType.PURGE)
+            .toList();
+    assertThat(purges).hasSize(4).anyMatch(op -> op.terms().has(Term.STRANGERS));
+    assertThat(purges.stream().flatMap(op -> op.terms().addresses(Term.AUTHORS).stream()))
+        .containsExactlyInAnyOrderElementsOf(authors);
+  }
+}
