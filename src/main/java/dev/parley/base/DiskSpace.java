@@ -21,6 +21,11 @@ public final class DiskSpace {
         : OptionalLong.of(disk.getUsableSpace());
   }
 
+  /** The size of the file system; 0 if it doesn't report it. */
+  public static long total(Path directory) {
+    return directory.toFile().getTotalSpace();
+  }
+
   /** Whether fewer than {@code bytes} are known to be free. */
   public static boolean isBelow(Path directory, long bytes) {
     return free(directory).orElse(bytes) < bytes;

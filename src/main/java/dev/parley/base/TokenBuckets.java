@@ -15,9 +15,14 @@ public final class TokenBuckets<K> {
 
   /** Takes a token of the key's bucket if there is one; time is in milliseconds. */
   public boolean tryTake(K key, long now) {
+    return tryTake(key, 1, now);
+  }
+
+  /** The same for several tokens. */
+  public boolean tryTake(K key, int tokens, long now) {
     return buckets
         .computeIfAbsent(key, absent -> new TokenBucket(perSecond, burst, now))
-        .tryTake(now);
+        .tryTake(tokens, now);
   }
 
   /** Removes full buckets, since they are equal to new ones. */

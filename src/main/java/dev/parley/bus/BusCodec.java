@@ -39,6 +39,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Standing.Page.class,
           OptionalAnswer.Kind.class,
           OptionalAnswer.Profile.class,
+          Storage.class,
           StoreStats.class,
           StoreCondition.class,
           CheckTables.class,

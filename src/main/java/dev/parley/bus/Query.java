@@ -18,6 +18,7 @@ public sealed interface Query
         Query.CurrentRoster,
         Query.StandingsOf,
         Query.StoredBy,
+        Query.LargestAuthors,
         Query.KindOf,
         Query.IdentityOf,
         Query.Stats,
@@ -89,6 +90,13 @@ public sealed interface Query
 
   /** How many bytes a user stores, answered by a {@link Long}. */
   record StoredBy(Address user) implements Query {}
+
+  /**
+   * The authors who store the most, answered by {@link Storage}.
+   *
+   * @param only their standing in the roster; null for any
+   */
+  record LargestAuthors(int limit, Standing only) implements Query {}
 
   /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}

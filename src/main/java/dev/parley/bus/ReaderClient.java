@@ -84,6 +84,10 @@ public final class ReaderClient {
     return ask(new Query.StoredBy(user));
   }
 
+  public Future<Storage> largestAuthors(Query.LargestAuthors query) {
+    return ask(query);
+  }
+
   /** The kind of a group, null if there is no such group. */
   public Future<ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);

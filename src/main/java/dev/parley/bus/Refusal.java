@@ -31,6 +31,12 @@ public enum Refusal {
   GROUP_FULL,
   /** The member has too many live invitations, or has asked for too many in a day. */
   TOO_MANY_INVITATIONS,
+  /** The message is large, and its author is above the quota. */
+  QUOTA_EXCEEDED,
+  /** The author is above the quota, and has used up the little that is allowed then. */
+  TOO_FAST_ABOVE_QUOTA,
+  /** The message is large, and the disk is low. */
+  DISK_LOW,
   /** The record was signed so long ago that other nodes would refuse it. */
   STALE,
   /** The read position is in the future. */

@@ -7,7 +7,9 @@ import java.util.List;
  *
  * @param refusal why writes are refused, empty while they are accepted
  * @param freeBytes free space on the disk, 0 if unknown
+ * @param lowFreeBytes with less free space, large messages of clients are refused
  * @param minFreeBytes with less free space, writes are refused
+ * @param messageDays how long messages are kept now, 0 for ever
  * @param messages messages stored since the start
  * @param commitP50Micros median time that records of the last minutes waited for their commit; 0 if
  *     there were none
@@ -17,7 +19,9 @@ import java.util.List;
 public record StoreCondition(
     String refusal,
     long freeBytes,
+    long lowFreeBytes,
     long minFreeBytes,
+    long messageDays,
     long messages,
     long commitP50Micros,
     long commitP99Micros,
@@ -44,5 +48,5 @@ public record StoreCondition(
 
   /** Shown while the store does not answer. */
   public static final StoreCondition UNKNOWN =
-      new StoreCondition("the store does not answer", 0, 0, 0, 0, 0, TableCheck.NONE);
+      new StoreCondition("the store does not answer", 0, 0, 0, 0, 0, 0, 0, TableCheck.NONE);
 }

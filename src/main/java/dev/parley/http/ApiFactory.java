@@ -36,13 +36,17 @@ import dev.parley.http.network.NodeList;
 import dev.parley.http.network.PrivateEntrance;
 import dev.parley.http.network.RosterVerticle;
 import dev.parley.http.operator.AdminApi;
+import dev.parley.http.operator.BlockedUsers;
+import dev.parley.http.operator.BlockedUsersApi;
 import dev.parley.http.operator.HealthVerticle;
 import dev.parley.http.operator.LogLevel;
+import dev.parley.http.operator.OpenEntrance;
 import dev.parley.http.operator.OperatorAccess;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.operator.Operators;
 import dev.parley.http.operator.PeerAdminApi;
 import dev.parley.http.operator.ReplayGuard;
+import dev.parley.http.operator.StorageApi;
 import dev.parley.http.pages.Pages;
 import dev.parley.http.pages.PagesApi;
 import dev.parley.http.push.PushApi;
@@ -60,6 +64,7 @@ import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.HttpMetrics;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
+import dev.parley.http.server.WriteLimit;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -106,6 +111,10 @@ final class ApiFactory {
   private final Address self;
   private final Members members;
   private final Guests guests;
+  private final WriteLimit writeLimit;
+
+  /** Null at a private node. */
+  private final BlockedUsers blocked;
 
   /** Blocks on the disk. */
   ApiFactory(
@@ -142,6 +151,9 @@ final class ApiFactory {
     self = Signatures.addressOf(node.id());
     members = new Members(self);
     guests = new Guests(vertx, addresses.guests(), clock);
+    long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
+    writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
+    blocked = isPrivate ? null : BlockedUsers.load(operatorOptions.blockedFile());
   }
 
   HttpMetrics metrics() {
@@ -219,6 +231,8 @@ final class ApiFactory {
     new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
         .addTo(actions);
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
+    new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
+    new StorageApi(authenticator, operators, reader, network).addTo(actions);
     new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
@@ -229,11 +243,16 @@ final class ApiFactory {
 
   private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
     if (!isPrivate) {
-      return Entrance.OPEN;
+      return new OpenEntrance(blocked, operators, writeLimit, authenticator);
     }
     GuestsApi guestsApi = new GuestsApi(authenticator, guests);
     guestsApi.addTo(actions);
     return new PrivateEntrance(members, operators::contains, authenticator, reader, guestsApi);
+  }
+
+  private void disconnect(Address user) {
+    push.subscriptions().removeAll(user);
+    streamQuota.endAll(user::equals);
   }
 
   /** Whether the entrance lets users in. */

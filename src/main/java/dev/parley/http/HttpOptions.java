@@ -22,6 +22,7 @@ import java.util.function.Consumer;
  * @param streams limits of event streams
  * @param perAddress rate limit of one user, 200/s and 1 000 at once
  * @param perIp rate limit of one IPv4 address or IPv6 /64, 2 000/s and 10 000 at once
+ * @param ipBytesPerDay what one such address may write at an open node, 200 MB; 0 for no limit
  * @param trustForwardedFor whether the last entry of X-Forwarded-For is the client's address, off;
  *     only safe behind a proxy that appends it
  * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
@@ -40,6 +41,7 @@ public record HttpOptions(
     StreamLimits streams,
     RateLimit perAddress,
     RateLimit perIp,
+    long ipBytesPerDay,
     boolean trustForwardedFor,
     List<String> corsOrigins,
     boolean showPeers,
@@ -61,6 +63,9 @@ public record HttpOptions(
     if (instances < 1) {
       throw new IllegalArgumentException("instances must be at least 1");
     }
+    if (ipBytesPerDay < 0) {
+      throw new IllegalArgumentException("ipBytesPerDay must not be negative");
+    }
     corsOrigins = List.copyOf(corsOrigins);
   }
 
@@ -75,6 +80,7 @@ public record HttpOptions(
         StreamLimits.defaults(),
         new RateLimit(200, 1_000),
         new RateLimit(2_000, 10_000),
+        200_000_000,
         false,
         List.of(),
         false,
@@ -137,6 +143,10 @@ public record HttpOptions(
         });
   }
 
+  public HttpOptions withIpBytesPerDay(long ipBytesPerDay) {
+    return with(copy -> copy.ipBytesPerDay = ipBytesPerDay);
+  }
+
   public HttpOptions withTrustForwardedFor(boolean trustForwardedFor) {
     return with(copy -> copy.trustForwardedFor = trustForwardedFor);
   }
@@ -180,6 +190,7 @@ public record HttpOptions(
     StreamLimits streams = streams();
     RateLimit perAddress = perAddress();
     RateLimit perIp = perIp();
+    long ipBytesPerDay = ipBytesPerDay();
     boolean trustForwardedFor = trustForwardedFor();
     List<String> corsOrigins = corsOrigins();
     boolean showPeers = showPeers();
@@ -197,6 +208,7 @@ public record HttpOptions(
           streams,
           perAddress,
           perIp,
+          ipBytesPerDay,
           trustForwardedFor,
           corsOrigins,
           showPeers,

@@ -36,11 +36,15 @@ public record LoadReport(
 
   /** The environment in which a node has no rate limits. */
   public static final List<String> LIMITS_OFF =
-      List.of("PARLEY_HTTP_LIMITS_ADDRESS_RATE=0", "PARLEY_HTTP_LIMITS_IP_RATE=0");
+      List.of(
+          "PARLEY_HTTP_LIMITS_ADDRESS_RATE=0",
+          "PARLEY_HTTP_LIMITS_IP_RATE=0",
+          "PARLEY_HTTP_LIMITS_IP_MB_PER_DAY=0");
 
   /** What to do about status 429. */
   public static final String RATE_LIMITED =
-      "The node's rate limits were hit: raise http.limits.address_rate and ip_rate, or start it with "
+      "The node's rate limits were hit: raise http.limits.address_rate, ip_rate and ip_mb_per_day, or"
+          + " start it with "
           + String.join(" ", LIMITS_OFF);
 
   private static final int TOO_MANY_REQUESTS = 429;

@@ -258,6 +258,9 @@ public record NodeConfig(
         streams(settings, defaults.streams()),
         rate(settings, "address", defaults.perAddress()),
         rate(settings, "ip", defaults.perIp()),
+        settings.number(
+                "http.limits.ip_mb_per_day", defaults.ipBytesPerDay() / 1_000_000, 0, 1_000_000)
+            * 1_000_000,
         settings.flag("http.trust_forwarded_for", defaults.trustForwardedFor()),
         settings.list("http.cors_origins", defaults.corsOrigins()),
         settings.flag("http.show_peers", defaults.showPeers()),

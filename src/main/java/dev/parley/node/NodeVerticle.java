@@ -308,7 +308,8 @@ final class NodeVerticle extends VerticleBase {
   private Future<Void> deployHttp() {
     OperatorOptions operators =
         new OperatorOptions(
-            options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log());
+                options.operators(), operatorFile(), OperatorKey.of(key).address(), options.log())
+            .withBlockedFile(options.data().resolve("blocked-users"));
     return HttpService.open(
             vertx,
             options

@@ -36,6 +36,7 @@ public final class RecordWrites implements AutoCloseable {
   private final InboxRows inbox;
   private final MemberWrites members;
   private final ReadMarkWrites reads;
+  private final ClientLimits limits;
   private final Map<Domain, RecordTable.Writer> writers = new EnumMap<>(Domain.class);
 
   RecordWrites(
@@ -53,6 +54,7 @@ public final class RecordWrites implements AutoCloseable {
     inbox = new InboxRows(database, batch);
     members = new MemberWrites(database, batch, clock, inbox, roster);
     reads = new ReadMarkWrites(database, batch, clock, inbox);
+    limits = new ClientLimits(database, batch, clock, roster);
     WriteContext context = new WriteContext(database, batch, clock, retention, inbox, members);
     for (Domain domain : Domain.values()) {
       writers.put(domain, RecordTable.of(domain).writer(context));
@@ -70,6 +72,11 @@ public final class RecordWrites implements AutoCloseable {
     } else if (isLate(record) && !(record instanceof MemberOp op && members.isStored(op))) {
       // Other nodes would refuse the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
+    } else {
+      Refusal refusal = limits.check(record, source);
+      if (refusal != null) {
+        return Outcome.refused(record.key(), refusal);
+      }
     }
     return writers.get(record.domain()).apply(record, source);
   }
@@ -96,6 +103,11 @@ public final class RecordWrites implements AutoCloseable {
     batch.write();
     roster.publish();
     return batch.takeCommitted();
+  }
+
+  /** Sets whether the large messages of clients are refused. */
+  void setDiskLow(boolean isLow) {
+    limits.setDiskLow(isLow);
   }
 
   /** The writer of groups, which replays need. */

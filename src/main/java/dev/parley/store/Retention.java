@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
@@ -39,7 +41,7 @@ public final class Retention {
   private static final int ROW_BYTES = 380;
 
   private final Database database;
-  private final Duration window;
+  private final Supplier<Duration> window;
   private final ExpiryClock time;
 
   /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
@@ -51,10 +53,21 @@ public final class Retention {
   /** The messages that one call deletes, and their chats. */
   record Expired(int count, Set<Hash> chats) {}
 
-  Retention(Database database, Duration window, ExpiryClock time) {
+  private Retention(Database database, Supplier<Duration> window, ExpiryClock time) {
     this.database = database;
     this.window = window;
     this.time = time;
+  }
+
+  /** The retention of a private node's roster, or else that of the options. */
+  static Retention of(Database database, RosterTracker roster, ExpiryClock time) {
+    if (roster.current().id() == null) {
+      return new Retention(database, database.options()::retention, time);
+    }
+    MessageDays days = new MessageDays(database, time::nowMs);
+    days.update(roster.current());
+    roster.onChange(days::update);
+    return new Retention(database, () -> Duration.ofDays(days.inForce()), time);
   }
 
   /** A retention without limit. */
@@ -64,7 +77,13 @@ public final class Retention {
 
   /** The time before which messages are deleted and not accepted any more. */
   public long cutoffMs() {
-    return time == null ? 0 : Admission.cutoffMs(time.nowMs(), window);
+    return time == null ? 0 : Admission.cutoffMs(time.nowMs(), window.get());
+  }
+
+  /** How many days messages are kept now; 0 for ever. */
+  long days() {
+    long days = window.get().toDays();
+    return days == MessageDays.FOREVER ? 0 : days;
   }
 
   /** Stores the current time. */

@@ -70,7 +70,8 @@ public final class Store implements AutoCloseable {
     this.expiryClock = expiryClock;
     this.clock = new HybridClock(time);
     this.roster = new RosterTracker(database, time.millis());
-    this.retention = new Retention(database, options.retention(), expiryClock);
+    this.retention = Retention.of(database, roster, expiryClock);
+    health.setMessageDays(retention::days);
     this.reads = new StoreReads(database, trees, recent, queued, health, roster, time::millis);
     this.sync = new SyncReads(database, index, retention::cutoffMs, clock);
   }

@@ -21,7 +21,6 @@ import dev.parley.store.group.Invitations;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
-import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
@@ -64,6 +63,7 @@ public final class StoreReads {
   private final ReadPositions positions;
   private final MessageReads messages;
   private final InboxReads inbox;
+  private final StorageReads storage;
   private final NotificationReads notifications;
   private final OpCursors opCursors = new OpCursors();
 
@@ -83,6 +83,7 @@ public final class StoreReads {
     this.roster = roster;
     rosterRows = new RosterRows(database);
     invitations = new Invitations(groups, roster, nowMs);
+    storage = new StorageReads(database);
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
@@ -115,7 +116,9 @@ public final class StoreReads {
     } else if (query instanceof Query.IdentityOf asked) {
       return new OptionalAnswer.Profile(identity(asked.user()));
     } else if (query instanceof Query.StoredBy asked) {
-      return new AuthorBytes(database).of(asked.user());
+      return storage.storedBy(asked.user());
+    } else if (query instanceof Query.LargestAuthors asked) {
+      return storage.largest(asked);
     } else if (query instanceof Query.Condition) {
       return health.condition(database.damage().check());
     } else {

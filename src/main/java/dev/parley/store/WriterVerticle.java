@@ -4,6 +4,7 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Committed;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
+import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
@@ -46,6 +47,7 @@ final class WriterVerticle extends VerticleBase {
   private final StoreHealth health;
   private final Database database;
   private final DiskGuard disk;
+  private final DiskReserve reserve;
   private MessageConsumer<Submission> consumer;
   private WriteQueue<Submission> queue;
   private GroupReplayQueue replays;
@@ -65,6 +67,7 @@ final class WriterVerticle extends VerticleBase {
     this.health = health;
     this.database = database;
     this.disk = new DiskGuard(options, database, health);
+    this.reserve = new DiskReserve(database, health);
   }
 
   @Override
@@ -82,6 +85,7 @@ final class WriterVerticle extends VerticleBase {
     expiry = new Expiry(vertx, addresses.writer(), database, writes);
     expiry.schedule(Expiry.FIRST_RUN_MS);
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
+    queue.useReserveFor(submission -> submission.records().stream().anyMatch(reserve::admits));
     consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
     return consumer.completion();
   }
@@ -115,6 +119,7 @@ final class WriterVerticle extends VerticleBase {
     List<Outcomes> outcomes = new ArrayList<>(taken.size());
     long messages;
     disk.writing();
+    writes.setDiskLow(health.isDiskLow());
     try {
       for (Message<Submission> message : taken) {
         outcomes.add(apply(message.body()));
@@ -151,7 +156,10 @@ final class WriterVerticle extends VerticleBase {
   private Outcomes apply(Submission submission) throws RocksDBException {
     List<Outcome> outcomes = new ArrayList<>(submission.records().size());
     for (SignedRecord record : submission.records()) {
-      outcomes.add(writes.apply(record, submission.source()));
+      outcomes.add(
+          disk.isFull() && !reserve.admits(record)
+              ? Outcome.refused(record.key(), Refusal.UNAVAILABLE)
+              : writes.apply(record, submission.source()));
     }
     return new Outcomes(outcomes);
   }
@@ -160,12 +168,22 @@ final class WriterVerticle extends VerticleBase {
     return taken.stream().anyMatch(message -> message.body().untilDurable());
   }
 
-  private static void reply(
-      List<Message<Submission>> taken, List<Outcomes> outcomes, boolean durable) {
+  private void reply(List<Message<Submission>> taken, List<Outcomes> outcomes, boolean durable) {
     for (int i = 0; i < taken.size(); i++) {
       if (taken.get(i).body().untilDurable() == durable) {
-        taken.get(i).reply(outcomes.get(i));
+        reply(taken.get(i), outcomes.get(i));
       }
+    }
+  }
+
+  /** Sync must learn that the disk is full, also if some ops were stored in the reserve. */
+  private void reply(Message<Submission> request, Outcomes outcomes) {
+    if (disk.isFull()
+        && request.body().source() == Submission.Source.REPLICA
+        && outcomes.outcomes().stream().anyMatch(one -> one.refusal() == Refusal.UNAVAILABLE)) {
+      queue.refuseAll(List.of(request));
+    } else {
+      request.reply(outcomes);
     }
   }
 

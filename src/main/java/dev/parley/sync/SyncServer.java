@@ -172,13 +172,14 @@ final class SyncServer {
   private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
+    long cutoffMs = replica.cutoffMs();
     askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);
     // This node's edge applies to both nodes, because the request has none.
-    span = new Span(Math.max(hello.cutoffMs(), replica.cutoffMs()), edge);
+    span = new Span(Math.max(hello.cutoffMs(), cutoffMs), edge);
     shared.sketches().remove(session);
     shared.sketches().expire(replica.nowMs());
-    return new SyncAnswer.Hello(nonce, replica.cutoffMs(), edge);
+    return new SyncAnswer.Hello(nonce, cutoffMs, edge);
   }
 
   /** Answers requests that need a {@link SyncRequest.Hello} before them. */

@@ -59,6 +59,8 @@ class BusCodecTest {
             List.of(
                 new News(random.hash(), random.address(), false),
                 new News(random.hash(), null, true))),
+        new Query.LargestAuthors(50, null),
+        new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, Standing.FORMER))),
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),

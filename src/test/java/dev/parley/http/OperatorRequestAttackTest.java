@@ -50,7 +50,11 @@ class OperatorRequestAttackTest {
             .toList();
     assertThat(all).hasSizeGreaterThan(8);
     for (Endpoint endpoint : all) {
-      String path = endpoint.template().replace("{peer_id}", id(1));
+      String path =
+          endpoint
+              .template()
+              .replace("{address}", key.address().toString())
+              .replace("{peer_id}", id(1));
       String body = endpoint.method().equals(HttpMethod.POST) ? "{}" : null;
       Reply reply = mallory.signed(endpoint.method().name(), path, body);
       assertThat(reply.code()).as(path).isEqualTo("not_operator");

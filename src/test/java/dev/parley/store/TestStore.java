@@ -100,7 +100,7 @@ public final class TestStore implements AutoCloseable {
             Hlc.physicalMs(Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE)),
             health.warnings());
     roster = new RosterTracker(database, startMs);
-    retention = new Retention(database, options.retention(), expiryClock);
+    retention = Retention.of(database, roster, expiryClock);
     writes = new RecordWrites(database, index, recentMessages, clock, retention, roster);
     sync = new SyncReads(database, index, retention::cutoffMs, clock);
     reads = readsWith(recentMessages);

@@ -145,6 +145,29 @@ class RangeSyncTest {
     assertThat(ann.size(Domain.MESSAGES)).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void old_messages_come_back_only_when_both_keep_them_for_ever(boolean askerHasThem) {
+    MemoryReplica keeper = askerHasThem ? ann : bob;
+    MemoryReplica other = askerHasThem ? bob : ann;
+    keeper.cutoffMs = 0;
+    other.cutoffMs = NOW - DAYS * Hlc.DAY_MS;
+    for (int day = 100; day < 2_000; day++) {
+      keeper.add(message(NOW - day * Hlc.DAY_MS));
+    }
+    both(message(NOW - HOUR));
+    assertThat(sync().equal()).isTrue();
+    assertThat(channel.requests).isEqualTo(2);
+
+    other.cutoffMs = 0;
+    SyncReport report = sync();
+    assertThat(report.missing() + report.surplus()).isEqualTo(1_900);
+    TestSessions.asker(other, new CountedChannel(TestSessions.server(keeper, random)), random)
+        .run();
+    assertThat(other.export(Domain.MESSAGES)).isEqualTo(keeper.export(Domain.MESSAGES));
+    assertThat(sync().equal()).isTrue();
+  }
+
   @Test
   void equal_replicas_send_as_much_for_ten_years_as_for_a_month() {
     for (int day = 0; day < 3_650; day++) {

@@ -3,9 +3,12 @@ package dev.parley.http.api;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.StoreCondition;
+import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
 import dev.parley.http.monitor.NetworkJson;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.monitor.RecentAnswer;
 import dev.parley.http.monitor.StoreWarnings;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
@@ -19,6 +22,7 @@ import io.vertx.core.Future;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -33,9 +37,11 @@ public final class NodeApi {
   private final Predicate<Address> isOperator;
   private final boolean showPeers;
   private final NetworkClient network;
-  private final StoreWarnings warnings;
+  private final RecentAnswer<List<Warning>> warnings;
+  private final RecentAnswer<Long> messageDays;
   private NetworkState cachedState;
   private List<Warning> cachedWarnings;
+  private Long cachedDays;
   private JsonWriter answer;
   private JsonWriter answerWithoutPeers;
 
@@ -61,7 +67,12 @@ public final class NodeApi {
     this.isOperator = isOperator;
     this.authenticator = authenticator;
     this.network = network;
-    this.warnings = new StoreWarnings(reader, System::nanoTime);
+    this.warnings =
+        new RecentAnswer<>(
+            () -> reader.stats().map(StoreStats::warnings), List.of(), System::nanoTime);
+    this.messageDays =
+        new RecentAnswer<>(
+            () -> reader.condition().map(StoreCondition::messageDays), null, System::nanoTime);
   }
 
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
@@ -72,30 +83,36 @@ public final class NodeApi {
     boolean isSigned = call.credentials() != null;
     if (isSigned) {
       authenticator.requireRequest(call);
-    } else if (access == Access.PRIVATE) {
-      call.then(network.state(), state -> call.answer(200, forStrangers(state)));
+    }
+    Future<NetworkState> state = network.state();
+    Future<Long> days = messageDays.latest();
+    if (!isSigned && access == Access.PRIVATE) {
+      call.then(
+          Future.all(state, days),
+          both -> call.answer(200, forStrangers(state.result(), days.result())));
       return;
     }
     boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials().user());
     Future<List<Warning>> known = warnings.latest();
     call.then(
-        network.state().compose(state -> known.map(found -> answer(state, found, withPeers))),
-        json -> call.answer(200, json));
+        Future.all(state, days, known),
+        all -> call.answer(200, answer(state.result(), days.result(), known.result(), withPeers)));
   }
 
   /** What a client needs to sign and a node to join, and nothing about peers or traffic. */
-  private JsonWriter forStrangers(NetworkState state) {
-    JsonWriter json = basics(state).name("network").object();
+  private JsonWriter forStrangers(NetworkState state, Long days) {
+    JsonWriter json = basics(state, days).name("network").object();
     return json.field("catching_up", state.catchingUp()).end().end();
   }
 
   /** Caches the response until the state changes, because the endpoint needs no signature. */
-  private JsonWriter answer(NetworkState state, List<Warning> found, boolean withPeers) {
-    if (state != cachedState || found != cachedWarnings) {
-      answer = node(state, found, true);
-      answerWithoutPeers = node(state, found, false);
+  private JsonWriter answer(NetworkState state, Long days, List<Warning> found, boolean withPeers) {
+    if (state != cachedState || found != cachedWarnings || !Objects.equals(days, cachedDays)) {
+      answer = node(state, days, found, true);
+      answerWithoutPeers = node(state, days, found, false);
       cachedState = state;
       cachedWarnings = found;
+      cachedDays = days;
     }
     return withPeers ? answer : answerWithoutPeers;
   }
@@ -103,20 +120,26 @@ public final class NodeApi {
   /**
    * @param withPeers whether to include the peers' identities
    */
-  private JsonWriter node(NetworkState state, List<Warning> found, boolean withPeers) {
-    JsonWriter json = basics(state);
+  private JsonWriter node(NetworkState state, Long days, List<Warning> found, boolean withPeers) {
+    JsonWriter json = basics(state, days);
     // Warnings may name peers.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);
     json.field("peers", state.peers().size()).name("network");
     return new NetworkJson(clock.millis()).write(json, state, withPeers).end();
   }
 
-  private JsonWriter basics(NetworkState state) {
+  /**
+   * @param days how long messages are kept; null if the store has not answered yet
+   */
+  private JsonWriter basics(NetworkState state, Long days) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
     json.field("access", access.toString());
+    if (days != null) {
+      json.field("message_days", days);
+    }
     return limits(json.name("limits").object()).end();
   }
 

@@ -202,7 +202,8 @@ final class EventStream {
       exchange.fail(
           switch (reason) {
             case LIMIT -> HttpError.tooManyStreams("of this node");
-            case REMOVED -> HttpError.because(ErrorCode.UNAVAILABLE, "the roster has changed");
+            case REMOVED ->
+                HttpError.because(ErrorCode.UNAVAILABLE, "you may no longer use this node");
             case SLOW, STOPPING -> HttpError.because(ErrorCode.UNAVAILABLE, "the node is stopping");
           });
       return;

@@ -72,13 +72,13 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     DISK_LOW(
         Level.WARNING,
         "The disk is nearly full",
-        "Free space or enlarge the disk. Below the limit the node takes no more messages.",
+        "Free space or enlarge the disk. The operator's page shows who stores the most.",
         "run/problems"),
     DISK_FILLING(
         Level.WARNING,
         "The disk will be full soon",
-        "Enlarge the disk, or keep messages for fewer days (store.retention_days, the same on all"
-            + " nodes).",
+        "Enlarge the disk, or keep messages for fewer days: a setting of a private network, or else"
+            + " store.retention_days on all nodes.",
         "run/problems"),
     P2P_SILENT(
         Level.WARNING,

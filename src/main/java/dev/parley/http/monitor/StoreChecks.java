@@ -13,9 +13,6 @@ final class StoreChecks {
 
   private static final long SOON_MS = TimeUnit.DAYS.toMillis(30);
 
-  /** Disk space is low below this multiple of the minimum free space. */
-  private static final int LOW = 4;
-
   /** Half of the writer's queue. */
   private static final int MANY_QUEUED = 8_192;
 
@@ -31,6 +28,7 @@ final class StoreChecks {
       return;
     }
     long free = condition.freeBytes();
+    long low = condition.lowFreeBytes();
     long min = condition.minFreeBytes();
     if (!condition.refusal().isEmpty()) {
       String reason =
@@ -41,13 +39,14 @@ final class StoreChecks {
       found.add(Finding.of(Code.NOT_WRITABLE, reason));
       return;
     }
-    if (free > 0 && free < LOW * min) {
+    if (free > 0 && free < low) {
       found.add(
           new Finding(
               Code.DISK_LOW,
-              "%s are free. Below %s, messages are refused."
-                  .formatted(HumanFormat.bytes(free), HumanFormat.bytes(min)),
-              Map.of("free", free, "min_free", min)));
+              "%s are free. Below %s, photos and files are refused, and below %s all messages."
+                  .formatted(
+                      HumanFormat.bytes(free), HumanFormat.bytes(low), HumanFormat.bytes(min)),
+              Map.of("free", free, "low_free", low, "min_free", min)));
     } else if (fullInMs != null && fullInMs < SOON_MS) {
       found.add(
           new Finding(

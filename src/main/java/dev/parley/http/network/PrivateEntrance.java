@@ -92,7 +92,7 @@ public final class PrivateEntrance implements Entrance {
   private static boolean isForOperators(Endpoint endpoint) {
     return endpoint.maySign()
         || endpoint.template().startsWith(Endpoint.OPERATOR.template())
-        || endpoint.template().equals("/network/storage");
+        || endpoint == Endpoint.STORAGE;
   }
 
   private void lookUp(HttpCall call, Consumer<HttpCall> endpoint) {

@@ -13,9 +13,15 @@ import java.util.List;
  * @param machine the operator address derived from the node's key; null for none
  * @param log changes the log level; null if operators cannot
  * @param offersCode whether the node makes a one-time code if it has no operator
+ * @param blockedFile where the blocked users are saved; null to keep them in memory only
  */
 public record OperatorOptions(
-    List<Address> named, Path file, Address machine, LogControl log, boolean offersCode) {
+    List<Address> named,
+    Path file,
+    Address machine,
+    LogControl log,
+    boolean offersCode,
+    Path blockedFile) {
 
   /** No operators. */
   public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
@@ -25,11 +31,15 @@ public record OperatorOptions(
   }
 
   public OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
-    this(named, file, machine, log, true);
+    this(named, file, machine, log, true, null);
+  }
+
+  public OperatorOptions withBlockedFile(Path blockedFile) {
+    return new OperatorOptions(named, file, machine, log, offersCode, blockedFile);
   }
 
   /** For a new network, whose first admin becomes the operator. */
   public OperatorOptions withoutCode() {
-    return new OperatorOptions(named, file, machine, log, false);
+    return new OperatorOptions(named, file, machine, log, false, blockedFile);
   }
 }

@@ -32,6 +32,7 @@ public enum Endpoint {
   UNSUBSCRIBE(HttpMethod.DELETE, "/push/{id}", Access.REQUEST),
   NODE(HttpMethod.GET, "/node", Access.OPEN),
   NETWORK(HttpMethod.GET, "/network", Access.REQUEST),
+  STORAGE(HttpMethod.GET, "/network/storage", Access.REQUEST, "limit", "standing"),
   INVITE(HttpMethod.POST, "/network/invitations", Access.REQUEST, "wait"),
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),
   JOIN(HttpMethod.POST, "/join", Access.REQUEST, "wait"),
@@ -43,6 +44,9 @@ public enum Endpoint {
   REMOVE_BOOTSTRAP(HttpMethod.DELETE, "/operator/bootstrap/{peer_id}", Access.REQUEST),
   BLOCK(HttpMethod.POST, "/operator/blocked", Access.REQUEST),
   UNBLOCK(HttpMethod.DELETE, "/operator/blocked/{peer_id}", Access.REQUEST),
+  BLOCKED_USERS(HttpMethod.GET, "/operator/blocked-users", Access.REQUEST),
+  BLOCK_USER(HttpMethod.POST, "/operator/blocked-users", Access.REQUEST),
+  UNBLOCK_USER(HttpMethod.DELETE, "/operator/blocked-users/{address}", Access.REQUEST),
   CHECK_STORE(HttpMethod.POST, "/operator/check", Access.REQUEST),
   LOG_LEVEL(HttpMethod.POST, "/operator/log", Access.REQUEST),
   OPERATOR_REPORT(HttpMethod.GET, "/operator/report", Access.REQUEST),
@@ -120,6 +124,10 @@ public enum Endpoint {
 
   boolean takesBody() {
     return isSigned() && (method == HttpMethod.POST || method == HttpMethod.PUT);
+  }
+
+  boolean storesRecords() {
+    return query.contains("wait");
   }
 
   boolean isHealth() {

@@ -16,6 +16,8 @@ public enum ErrorCode {
   NOT_ADMIN(403, "Only admins may do this"),
   NOT_INVITED(403, "This network is private"),
   INVITATION_ENDED(403, "The link does not let you in"),
+  BLOCKED(403, "You are blocked at this node"),
+  QUOTA_EXCEEDED(403, "Your storage is full"),
   NOT_OPERATOR(403, "Only the node's operators may do this"),
   WRONG_CODE(403, "The code is wrong"),
   FOREIGN_PAGE(403, "The node answers pages and programs of its own machine only"),
@@ -40,7 +42,8 @@ public enum ErrorCode {
   OVERLOADED(503, "The node is busy"),
   UNAVAILABLE(503, "The node cannot store or read records now"),
   NODE_REMOVED(503, "This node is not in its network"),
-  STORE_TIMEOUT(503, "The node's store did not answer in time");
+  STORE_TIMEOUT(503, "The node's store did not answer in time"),
+  DISK_LOW(507, "The node has little free disk space");
 
   private final int status;
   private final String title;

@@ -60,6 +60,12 @@ public final class HttpError extends RuntimeException {
         ErrorCode.RATE_LIMITED, null, "too many requests by this " + whose, seconds);
   }
 
+  static HttpError tooMuchWritten(long waitNanos) {
+    int seconds = (int) Math.min(3_600, 1 + waitNanos / 1_000_000_000L);
+    return new HttpError(
+        ErrorCode.RATE_LIMITED, null, "this IP address has written too many bytes", seconds);
+  }
+
   public static HttpError tooManyStreams(String whose) {
     return new HttpError(
         ErrorCode.RATE_LIMITED, null, "too many event streams " + whose + " are open", 30);
@@ -119,6 +125,23 @@ public final class HttpError extends RuntimeException {
               "X-Ts was too old when this node came to store the record: sign it again");
       case NOT_YET_READ ->
           invalid("position", "is in the future: send the hlc of a message that you have read");
+      case QUOTA_EXCEEDED ->
+          because(
+              ErrorCode.QUOTA_EXCEEDED,
+              "you have used up your storage in this network, so you can send only short texts: ask"
+                  + " an admin for more, or wait until your old messages expire");
+      case TOO_FAST_ABOVE_QUOTA ->
+          new HttpError(
+              ErrorCode.RATE_LIMITED,
+              null,
+              "you have used up your storage in this network, so you can write only a little each"
+                  + " day: wait a moment, or ask an admin for more",
+              60);
+      case DISK_LOW ->
+          because(
+              ErrorCode.DISK_LOW,
+              "this node has little free disk space, so it takes only short texts: tell its"
+                  + " operator");
       case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
       case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
     };

@@ -78,7 +78,11 @@ public final class QueryParameters {
   }
 
   public int limit() {
-    return (int) number("limit", DEFAULT_PAGE, 1, MAX_PAGE);
+    return limit(MAX_PAGE);
+  }
+
+  public int limit(int max) {
+    return (int) number("limit", DEFAULT_PAGE, 1, max);
   }
 
   public InboxFilter only() {

@@ -57,8 +57,26 @@ public final class DiskGuard {
   }
 
   public boolean mayWrite() {
-    boolean retry = System.nanoTime() - failedAt > RETRY_NANOS;
-    return health.isWritable() || health.hasFiles() && health.hasDiskSpace() && retry;
+    return health.isWritable() || health.hasDiskSpace() && mayUseReserve();
+  }
+
+  /** Whether only the reserve is free. */
+  public boolean isFull() {
+    return !health.hasDiskSpace();
+  }
+
+  /** Whether nothing but a lack of free space stands against a write. */
+  boolean mayUseReserve() {
+    return health.hasFiles() && (!health.hasFailed() || System.nanoTime() - failedAt > RETRY_NANOS);
+  }
+
+  /**
+   * The free space below which large messages are refused: a tenth of the disk, but between two and
+   * eight times the reserve. A tenth of a large disk is still plenty.
+   */
+  static long lowFreeBytes(long diskBytes, long minFreeBytes) {
+    long reserve = Math.min(minFreeBytes, Long.MAX_VALUE / 8);
+    return Math.max(2 * reserve, Math.min(diskBytes / 10, 8 * reserve));
   }
 
   /** Marks that something is written, so the next sync isn't skipped. */
@@ -109,7 +127,9 @@ public final class DiskGuard {
       LOG.warn("cannot read the free disk space of {}", options.directory());
       return;
     }
-    health.setDiskSpace(free.getAsLong(), options.minFreeDiskBytes());
+    long min = options.minFreeDiskBytes();
+    health.setDiskSpace(
+        free.getAsLong(), lowFreeBytes(DiskSpace.total(options.directory()), min), min);
     try {
       if (!health.isWritable() && mayWrite()) {
         // Clients send no writes while the node isn't ready, so it must try itself.

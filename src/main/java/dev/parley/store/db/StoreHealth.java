@@ -4,6 +4,7 @@ import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreCondition.TableCheck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,18 +17,35 @@ public final class StoreHealth {
   private final CommitTimes commitTimes = new CommitTimes(System::nanoTime);
   private final AtomicLong messages = new AtomicLong();
   private volatile long freeBytes;
+  private volatile long lowFreeBytes;
   private volatile long minFreeBytes;
+  private volatile LongSupplier messageDays = () -> 0;
   private volatile String failure;
-  private volatile String lowDisk;
+  private volatile String fullDisk;
   private volatile String missingFiles;
 
   public boolean isWritable() {
-    return failure == null && lowDisk == null && missingFiles == null;
+    return failure == null && fullDisk == null && missingFiles == null;
   }
 
   /** Warnings for the operator that don't stop writes. */
   public Warnings warnings() {
     return warnings;
+  }
+
+  /** Whether so little is free that large messages are refused. */
+  public boolean isDiskLow() {
+    return freeBytes < lowFreeBytes;
+  }
+
+  /** Whether at least half of the space is free that the store keeps in reserve. */
+  public boolean hasHalfOfReserve() {
+    return freeBytes >= minFreeBytes / 2;
+  }
+
+  /** Sets where the condition gets the days that messages are kept. */
+  public void setMessageDays(LongSupplier days) {
+    messageDays = days;
   }
 
   /** Whether the last write or sync failed. */
@@ -41,7 +59,7 @@ public final class StoreHealth {
   }
 
   boolean hasDiskSpace() {
-    return lowDisk == null;
+    return fullDisk == null;
   }
 
   /**
@@ -52,7 +70,7 @@ public final class StoreHealth {
     if (missingFiles != null) {
       return "the database's files were moved, deleted or replaced";
     }
-    return lowDisk != null && failure == null
+    return fullDisk != null && failure == null
         ? "the disk is nearly full"
         : "the store cannot write; the node's log says why";
   }
@@ -64,11 +82,11 @@ public final class StoreHealth {
       return missing;
     }
     String failed = failure;
-    String low = lowDisk;
+    String full = fullDisk;
     if (failed != null) {
       return failed;
     }
-    return low != null ? low : "the store accepts writes";
+    return full != null ? full : "the store accepts writes";
   }
 
   /** Counts new messages. */
@@ -85,7 +103,9 @@ public final class StoreHealth {
     return new StoreCondition(
         isWritable() ? "" : reason(),
         freeBytes,
+        lowFreeBytes,
         minFreeBytes,
+        messageDays.getAsLong(),
         messages.get(),
         commitTimes.percentile(50),
         commitTimes.percentile(99),
@@ -119,19 +139,20 @@ public final class StoreHealth {
     }
   }
 
-  void setDiskSpace(long freeBytes, long minFreeBytes) {
+  void setDiskSpace(long freeBytes, long lowFreeBytes, long minFreeBytes) {
     this.freeBytes = freeBytes;
+    this.lowFreeBytes = lowFreeBytes;
     this.minFreeBytes = minFreeBytes;
-    boolean wasLow = lowDisk != null;
-    boolean low = freeBytes < minFreeBytes;
-    lowDisk =
-        low
+    boolean wasFull = fullDisk != null;
+    boolean full = freeBytes < minFreeBytes;
+    fullDisk =
+        full
             ? "the disk is nearly full: %d MiB free, %d MiB needed"
                 .formatted(freeBytes >> 20, minFreeBytes >> 20)
             : null;
-    if (low && !wasLow) {
-      LOG.error("writes are refused: {}", lowDisk);
-    } else if (wasLow && !low) {
+    if (full && !wasFull) {
+      LOG.error("writes are refused: {}", fullDisk);
+    } else if (wasFull && !full) {
       LOG.info("there is disk space again: writes are accepted again");
     }
   }

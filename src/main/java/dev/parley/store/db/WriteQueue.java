@@ -5,10 +5,13 @@ import io.vertx.core.Context;
 import io.vertx.core.eventbus.Message;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Collects the requests that reach a writer while it is busy, so that all of them share its next
@@ -44,6 +47,7 @@ public final class WriteQueue<T> {
   private long waitingSince;
 
   private boolean stopped;
+  private Predicate<T> isUrgent = request -> false;
 
   /**
    * @param queued counts the changes that wait or are being written
@@ -61,6 +65,11 @@ public final class WriteQueue<T> {
     this.disk = disk;
     this.health = health;
     this.commit = commit;
+  }
+
+  /** Sets which requests are committed although the disk has only its reserve left. */
+  public void useReserveFor(Predicate<T> urgent) {
+    isUrgent = urgent;
   }
 
   public void add(Message<T> request) {
@@ -90,13 +99,21 @@ public final class WriteQueue<T> {
     List<Message<T>> taken = waiting;
     waiting = new ArrayList<>();
     waitingBytes = 0;
-    if (!disk.mayWrite()) {
-      refuseAll(taken);
-    } else if (!taken.isEmpty()) {
-      commit.accept(taken);
+    List<Message<T>> allowed = disk.mayWrite() ? taken : refuseAllButUrgent(taken);
+    if (!allowed.isEmpty()) {
+      commit.accept(allowed);
       health.committedAfter(System.nanoTime() - waitingSince);
     }
     taken.forEach(request -> queued.addAndGet(-bounds.changes().applyAsInt(request.body())));
+  }
+
+  private List<Message<T>> refuseAllButUrgent(List<Message<T>> requests) {
+    boolean hasReserve = disk.mayUseReserve();
+    Map<Boolean, List<Message<T>>> byUrgency =
+        requests.stream()
+            .collect(Collectors.partitioningBy(one -> hasReserve && isUrgent.test(one.body())));
+    refuseAll(byUrgency.get(false));
+    return byUrgency.get(true);
   }
 
   /** Writes the waiting requests, and refuses later ones. */

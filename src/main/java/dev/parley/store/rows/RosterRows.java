@@ -5,6 +5,7 @@ import dev.parley.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
@@ -13,7 +14,9 @@ import dev.parley.store.db.Database;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
 public final class RosterRows {
@@ -52,6 +55,24 @@ public final class RosterRows {
             (key, none) -> new Roster.Node(GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .forEach(node -> nodes.putIfAbsent(node.address(), node));
     return List.copyOf(nodes.values());
+  }
+
+  /** All keys that are no strangers, each once. They are read lazily. */
+  public Stream<Address> keys() {
+    if (id == null) {
+      return Stream.empty();
+    }
+    Stream<Address> people =
+        groups.scan(GroupKeys.prefix(id, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+    // The adds of a key follow each other.
+    AtomicReference<Address> previous = new AtomicReference<>();
+    Stream<Address> others =
+        groups
+            .allLimited(id, null)
+            .map(LimitedAdd::key)
+            .filter(key -> !key.equals(previous.getAndSet(key)))
+            .filter(key -> groups.member(id, key) == MemberRow.STRANGER);
+    return Stream.concat(people, others);
   }
 
   public Standing standing(Address key) {

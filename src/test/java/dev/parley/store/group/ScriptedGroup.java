@@ -21,20 +21,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Signs the ops of one group for a store, each a millisecond after the last. */
-final class ScriptedGroup {
+public final class ScriptedGroup {
 
-  final MemberOp create;
-  final Hash id;
+  public final MemberOp create;
+  public final Hash id;
   private final TestStore store;
 
-  ScriptedGroup(TestStore store, MemberOp create) {
+  public ScriptedGroup(TestStore store, MemberOp create) {
     this.store = store;
     this.create = create;
     this.id = create.chat();
     replica(create.stamped(Hlc.of(store.nowMs, 0)));
   }
 
-  MemberOp op(
+  public MemberOp op(
       Address author, OpType type, Address target, Role role, Terms terms, List<Hash> prev) {
     Signed signed = Records.signed(author, ++store.nowMs).withHlc(Hlc.of(store.nowMs, 0));
     return MemberOp.of(
@@ -51,12 +51,12 @@ final class ScriptedGroup {
   }
 
   /** An op that names the heads. */
-  MemberOp add(Address author, Address target, Role role, Terms terms) {
+  public MemberOp add(Address author, Address target, Role role, Terms terms) {
     return op(author, OpType.ADD, target, role, terms, heads());
   }
 
   /** An op that names the heads and some more ops. */
-  MemberOp remove(Address author, Address target, Role role, List<Hash> more) {
+  public MemberOp remove(Address author, Address target, Role role, List<Hash> more) {
     return op(
         author,
         OpType.REMOVE,
@@ -67,16 +67,16 @@ final class ScriptedGroup {
   }
 
   /** The op by which the link or node that {@code add} made lets somebody in. */
-  MemberOp join(MemberOp add, Address newcomer, Role role, Terms terms) {
+  public MemberOp join(MemberOp add, Address newcomer, Role role, Terms terms) {
     return op(add.target(), OpType.ADD, newcomer, role, terms, List.of(add.key()));
   }
 
-  MemberOp join(MemberOp link, Address newcomer) {
+  public MemberOp join(MemberOp link, Address newcomer) {
     return join(link, newcomer, Role.MEMBER, Terms.NONE);
   }
 
   /** Sends a client's op, which must be stored. */
-  MemberOp accepted(MemberOp op) {
+  public MemberOp accepted(MemberOp op) {
     Outcome outcome = store.local(op);
     if (outcome.status() != Outcome.Status.STORED) {
       throw new AssertionError(outcome);
@@ -84,20 +84,20 @@ final class ScriptedGroup {
     return op;
   }
 
-  Outcome undo(MemberOp op) {
+  public Outcome undo(MemberOp op) {
     return store.apply(List.of(op), Source.UNDO).get(0);
   }
 
-  MemberOp replica(MemberOp op) {
+  public MemberOp replica(MemberOp op) {
     store.replica(op);
     return op;
   }
 
-  List<Hash> heads() {
+  public List<Hash> heads() {
     return new GroupRows(store.database).row(id).heads();
   }
 
-  Role role(Address user) {
+  public Role role(Address user) {
     return new GroupRows(store.database).role(id, user);
   }
 

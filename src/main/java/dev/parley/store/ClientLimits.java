@@ -1,0 +1,138 @@
+package dev.parley.store;
+
+import dev.parley.base.TokenBuckets;
+import dev.parley.bus.Refusal;
+import dev.parley.bus.Roster;
+import dev.parley.bus.Standing;
+import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.HybridClock;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreException;
+import dev.parley.store.group.RosterTracker;
+import dev.parley.store.rows.AuthorBytes;
+import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.RosterRows;
+import org.rocksdb.RocksDBException;
+
+/**
+ * What a node refuses its own clients to save space: large messages above the quota or on a low
+ * disk, and too many small records above the quota. Records from peers are never checked, since all
+ * nodes must store the same. For the writer's thread.
+ */
+final class ClientLimits {
+
+  /**
+   * The most content of a message that is not large. A text of 4 KiB, encrypted with a new key for
+   * a group of 256, has 23.1 KiB.
+   */
+  static final int MAX_SHORT_BYTES = 24 * 1024;
+
+  /** What a user above the quota may still store at once, and then again each day. */
+  static final int MAX_BYTES_A_DAY = 1_000_000;
+
+  /** How many users above the quota are remembered. */
+  private static final int MAX_USERS = 10_000;
+
+  private static final int DAY_SECONDS = 86_400;
+
+  private final Database database;
+  private final Batch batch;
+  private final HybridClock clock;
+  private final RosterTracker roster;
+  private final RosterRows rosterRows;
+  private final GroupRows groups;
+  private final TokenBuckets<Address> allowances =
+      new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
+  private boolean isDiskLow;
+
+  ClientLimits(Database database, Batch batch, HybridClock clock, RosterTracker roster) {
+    this.database = database;
+    this.batch = batch;
+    this.clock = clock;
+    this.roster = roster;
+    this.rosterRows = new RosterRows(database);
+    this.groups = new GroupRows(database);
+  }
+
+  void setDiskLow(boolean isLow) {
+    isDiskLow = isLow;
+  }
+
+  /** Why a client's record is refused; null if it is not. */
+  Refusal check(SignedRecord record, Source source) throws RocksDBException {
+    boolean isLarge =
+        record instanceof Message message
+            && (message.isPart() || message.contentBytes() > MAX_SHORT_BYTES);
+    Roster network = roster.current();
+    long quota = network.id() == null ? 0 : network.settings().quota();
+    Address payer = quota > 0 ? payer(record) : null;
+    int bytes = AuthorBytes.sizeOf(record);
+    boolean isOver = payer != null && bytesOf(payer) + bytes > quota;
+    if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
+      return null;
+    }
+    if (isLarge) {
+      return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
+    }
+    if (record instanceof MemberOp op && isAlwaysAllowed(op, source)) {
+      return null;
+    }
+    return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
+  }
+
+  /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */
+  private Address payer(SignedRecord record) {
+    return record instanceof MemberOp op
+            && op.type() == OpType.ADD
+            && op.role() == Role.MEMBER
+            && !rosterRows.standing(op.author()).isPerson()
+        ? op.target()
+        : record.author();
+  }
+
+  private long bytesOf(Address user) {
+    try {
+      return batch.bytesOf(user);
+    } catch (StoreException damaged) {
+      // The node warns of the table. Until its repair, the user may write.
+      return 0;
+    }
+  }
+
+  /** Whether the record is stored already, or replaces an identity or a read position. */
+  private boolean takesNoSpace(SignedRecord record) throws RocksDBException {
+    batch.flushIfTouched(record.key());
+    return database.get(Column.seen(record.domain()), record.key().view()) != null;
+  }
+
+  /**
+   * A removal is free only if it ends a role, so each was paid for by an add. An undo may leave the
+   * role as it is, and could be repeated for ever.
+   */
+  private boolean isAlwaysAllowed(MemberOp op, Source source) throws RocksDBException {
+    batch.flushIfTouched(op.chat());
+    if (op.chat().equals(rosterRows.id()) && rosterRows.standing(op.author()) == Standing.ADMIN) {
+      return true;
+    }
+    if (op.type() != OpType.REMOVE || source == Source.UNDO) {
+      return false;
+    }
+    return op.role().isLimited()
+        ? groups.limited(op.chat(), op.target()).anyMatch(add -> ends(add, op))
+        : groups.role(op.chat(), op.target()) != null;
+  }
+
+  /** A link that has removed itself still needs an admin's removal as its end. */
+  private static boolean ends(LimitedAdd add, MemberOp by) {
+    return add.role() == by.role() && !add.ended();
+  }
+}

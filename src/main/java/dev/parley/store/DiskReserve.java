@@ -1,0 +1,47 @@
+package dev.parley.store;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.bus.Standing;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreHealth;
+import dev.parley.store.rows.RosterRows;
+import java.util.Collections;
+import java.util.Set;
+
+/**
+ * Decides which records may use the free space that {@code min_free_disk_mb} keeps. After a flood
+ * has filled the disks, an admin's removal and purge must still be stored at every node, or the
+ * network could not recover. For the writer's thread.
+ *
+ * <p>Any op of the roster may use the first half. A hostile node can make any number of those, so
+ * the rest is for the ops of admins, and for the ops without which these cannot be applied.
+ */
+final class DiskReserve {
+
+  /** How many ops are remembered that the ops of admins name. */
+  private static final int MAX_NEEDED = 16_384;
+
+  private final RosterRows roster;
+  private final StoreHealth health;
+  private final Set<Hash> needed = Collections.newSetFromMap(new BoundedMap<>(MAX_NEEDED));
+
+  DiskReserve(Database database, StoreHealth health) {
+    this.roster = new RosterRows(database);
+    this.health = health;
+  }
+
+  boolean admits(SignedRecord record) {
+    if (!(record instanceof MemberOp op) || !op.chat().equals(roster.id())) {
+      return false;
+    }
+    if (needed.contains(op.key()) || roster.standing(op.author()) == Standing.ADMIN) {
+      // Those that are missing here come with the next session of sync.
+      needed.addAll(op.prev());
+      return true;
+    }
+    return health.hasHalfOfReserve();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.parley.store;
+
+import dev.parley.bus.Query;
+import dev.parley.bus.Standing;
+import dev.parley.bus.Storage;
+import dev.parley.protocol.Address;
+import dev.parley.store.db.Database;
+import dev.parley.store.rows.AuthorBytes;
+import dev.parley.store.rows.AuthorBytes.Sum;
+import dev.parley.store.rows.RosterRows;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Finds out who stores how much. The work grows with the roster and with the length of the list,
+ * but not with the number of strangers, of whom there may be millions.
+ */
+final class StorageReads {
+
+  private final AuthorBytes authors;
+  private final RosterRows roster;
+
+  StorageReads(Database database) {
+    authors = new AuthorBytes(database);
+    roster = new RosterRows(database);
+  }
+
+  long storedBy(Address user) {
+    return authors.of(user);
+  }
+
+  Storage largest(Query.LargestAuthors asked) {
+    Standing only = asked.only();
+    boolean fromRoster = only != null && only != Standing.STRANGER;
+    // The total comes first: what members write meanwhile must not count as the strangers'.
+    long total = authors.total();
+    long known = 0;
+    NavigableSet<Sum> largest = new TreeSet<>(Sum.LARGEST_FIRST);
+    for (Iterator<Address> keys = roster.keys().iterator(); keys.hasNext(); ) {
+      Address key = keys.next();
+      long bytes = authors.of(key);
+      known += bytes;
+      if (fromRoster && bytes > 0 && roster.standing(key) == only) {
+        largest.add(new Sum(key, bytes));
+        if (largest.size() > asked.limit()) {
+          largest.pollLast();
+        }
+      }
+    }
+    List<Sum> listed =
+        fromRoster
+            ? List.copyOf(largest)
+            : authors.largest(asked.limit(), key -> only == null || roster.standing(key) == only);
+    return new Storage(
+        total, Math.max(0, total - known), listed.stream().map(this::author).toList());
+  }
+
+  private Storage.Author author(Sum sum) {
+    return new Storage.Author(sum.author(), sum.bytes(), roster.standing(sum.author()));
+  }
+}
