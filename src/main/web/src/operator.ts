@@ -1,6 +1,6 @@
 /** What the operator's page sees of the node. The fields are those of `GET /operator`, which openapi.json describes. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Time } from './model';
+import type { Address, Time } from './model';
 
 export interface Operator {
   readonly view: ReadonlySignal<View>;
@@ -14,11 +14,21 @@ export interface Operator {
   removeBootstrap(peer: string): Promise<void>;
   block(peer: string): Promise<void>;
   unblock(peer: string): Promise<void>;
+  /** Who stores the most, and who is blocked. Only for a local or open node. */
+  authors(): Promise<Authors>;
+  blockUser(address: Address): Promise<void>;
+  unblockUser(address: Address): Promise<void>;
   /** Starts a check that reads all stored data; the result appears in `state.check`. */
   checkStore(): Promise<void>;
   log(level: LogLevel, minutes: number): Promise<void>;
   /** The text for a bug report. */
   report(): Promise<string>;
+}
+
+export interface Authors {
+  /** The largest first. */
+  readonly largest: readonly { readonly address: Address; readonly bytes: number }[];
+  readonly blocked: readonly Address[];
 }
 
 export interface View {

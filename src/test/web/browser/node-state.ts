@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { Refusal } from 'model';
-import type { NodeState, Operator, Peer, View } from 'operator';
+import type { Authors, NodeState, Operator, Peer, View } from 'operator';
 
 export const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
 export const PEERS = [
@@ -138,6 +138,11 @@ export function troubled(now: number): NodeState {
   };
 }
 
+const LARGEST: Authors['largest'] = [
+  { address: '0xd6fa91c03be27a5518cc40e9b1f07d3a6e52fbef', bytes: 6.2e9 },
+  { address: '0x5a017be4c2d98f3306ab71e5d04c9a28f1b3c7d2', bytes: 472e6 },
+];
+
 /** A node in memory. `calls` has what the page asked it to do. */
 export function operatorOf(
   access: View['access'],
@@ -152,6 +157,12 @@ export function operatorOf(
     calls.push(`${name} ${id}`);
     const state = view.value.state!;
     view.value = { ...view.value, state: { ...state, [list]: state[list].filter(one => one.peer_id !== id) } };
+  };
+  let blockedUsers = ['0x0448aa3c91e07b56d2f8c4137e60b9d5a2c81f34'];
+  const blocking = (block: boolean) => async (address: string) => {
+    calls.push(`${block ? 'blockUser' : 'unblockUser'} ${address}`);
+    blockedUsers = block ? [...blockedUsers, address] : blockedUsers.filter(one => one !== address);
+    view.value = { ...view.value, state: { ...view.value.state! } };
   };
   return {
     view,
@@ -204,6 +215,9 @@ export function operatorOf(
     removeBootstrap: removing('removeBootstrap', 'bootstrap'),
     block: removing('block', 'peers'),
     unblock: removing('unblock', 'blocked'),
+    authors: async () => ({ largest: LARGEST, blocked: blockedUsers }),
+    blockUser: blocking(true),
+    unblockUser: blocking(false),
     checkStore: called('checkStore'),
     log: called('log'),
     report: async () => 'Parley 0.1.0',

@@ -131,7 +131,7 @@ test('the operator’s tools call the node, and show its errors', async () => {
     await page.keyboard.press('Escape');
 
     await button(page, 'Blocked nodes').click();
-    await button(page, 'Unblock').click();
+    await button(sheet(page, 'Blocked nodes'), 'Unblock').click();
     await hasFocus(sheet(page, 'Blocked nodes'));
     await page.keyboard.press('Escape');
 
@@ -190,5 +190,19 @@ test('nodes on one host have different names, which fit on a phone with large ri
     });
     assert.deepEqual(await overflowing(page), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
+  });
+});
+
+test('the operator sees who stores the most, and blocks and unblocks that user', async () => {
+  await visit('well', {}, async page => {
+    const card = page.getByRole('region', { name: 'Storage by user' });
+    await card.getByText('6.2 GB').waitFor();
+    await button(card, /^Block: 0xd6fa/).click();
+    await button(sheet(page, /0xd6fa/), 'Block').click();
+    await card.getByText('6.2 GB · Blocked').waitFor();
+    await button(card, /^Unblock: 0xd6fa/).click();
+    await hasFocus(button(card, /^Block: 0xd6fa/));
+    const address = '0xd6fa91c03be27a5518cc40e9b1f07d3a6e52fbef';
+    assert.deepEqual(await calls(page), [`blockUser ${address}`, `unblockUser ${address}`]);
   });
 });

@@ -29,6 +29,7 @@ export default [
   ['this node', sheet(/^This node/)],
   ['another node', steps(sheet(/Behind/, 'Compare records'), differences, see('There are more'))],
   ['block a node', sheet(/Behind/, 'Block node')],
+  ['block a user', sheet(/^Block: 0xd6fa/)],
   ['add a node', sheet('Add a node')],
   ['QR code', steps(sheet('QR code'), qr)],
   ['all addresses', sheet('All addresses')],

@@ -1,8 +1,10 @@
 /** The node's state and controls, for its operators. */
 import { type Signal, signal } from '@preact/signals';
-import { type Problem, Refusal } from '../../model';
-import type { Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
+import { type Address, type Problem, Refusal } from '../../model';
+import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
 import { type Api, ApiError, Unreachable } from './api';
+
+const LARGEST_AUTHORS = 10;
 
 export class NodeOperator implements Operator {
   readonly view: Signal<View> = signal({ access: 'unknown' });
@@ -45,6 +47,22 @@ export class NodeOperator implements Operator {
 
   unblock(peer: string): Promise<void> {
     return this.change('DELETE', `/operator/blocked/${peer}`);
+  }
+
+  async authors(): Promise<Authors> {
+    const [{ authors }, { blocked }] = await Promise.all([
+      this.api.get<{ authors: Authors['largest'] }>(`/network/storage?limit=${LARGEST_AUTHORS}`),
+      this.api.get<{ blocked: Address[] }>('/operator/blocked-users'),
+    ]);
+    return { largest: authors, blocked };
+  }
+
+  blockUser(address: Address): Promise<void> {
+    return this.change('POST', '/operator/blocked-users', { address });
+  }
+
+  unblockUser(address: Address): Promise<void> {
+    return this.change('DELETE', `/operator/blocked-users/${address}`);
   }
 
   checkStore(): Promise<void> {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Time } from '../../model';
 import { useParley } from '../shared/context';
+import { LargestAuthors } from './authors';
 import type { NodeProps } from './board';
 import { Join } from './join';
 import { Mesh } from './mesh';
@@ -19,6 +20,7 @@ export function NodePage({ controls, state, silentSince }: NodeProps & { silentS
       <div class="stack">
         <Problems problems={state.problems} />
         <Nodes controls={controls} state={state} />
+        {!isPrivate && <LargestAuthors controls={controls} state={state} />}
         {!isPrivate && <Join addresses={state.join} />}
       </div>
       <div class="stack">

@@ -16,7 +16,7 @@ interface Words {
 /** Translations of the node's problem texts, which are in English. */
 const TRANSLATIONS: { readonly [L in Language]?: { readonly [code: string]: Words } } = { de: german };
 
-const SIZES = new Set(['free', 'min_free']);
+const SIZES = new Set(['free', 'low_free', 'min_free']);
 
 /** Formats the values of a problem; the unit follows from each value's name. */
 function figures(values: NodeProblem['values']): Record<string, string | number> {
