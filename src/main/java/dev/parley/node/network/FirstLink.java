@@ -13,6 +13,7 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -100,11 +101,17 @@ final class FirstLink {
   /** Looks again, because somebody may have joined just before the revocation. */
   private Future<Void> next(RootOps root, URI url) {
     return saved()
-        .compose(
-            earlier ->
-                earlier == null || earlier.joined().isEmpty()
-                    ? create(root, url)
-                    : appoint(root, earlier.joined().get(0)));
+        .compose(this::newcomer)
+        .compose(newcomer -> newcomer == null ? create(root, url) : appoint(root, newcomer));
+  }
+
+  /** Who has joined by a link; null if nobody has, or if that person has been removed since. */
+  private Future<Address> newcomer(Invitation used) {
+    if (used == null || used.joined().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    Address first = used.joined().get(0);
+    return reader.standings(List.of(first)).map(found -> found.get(0).isPerson() ? first : null);
   }
 
   /** The link in the file; null if there is none, or if the store does not have it. */

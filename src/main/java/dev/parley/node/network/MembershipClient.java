@@ -6,6 +6,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +42,7 @@ public final class MembershipClient {
         .recover(
             silent -> {
               LOG.info("waiting for the process with the role store, which says who may come in");
-              return askAgain();
+              return askUntil(any -> true);
             })
         .map(
             membership -> {
@@ -49,27 +51,27 @@ public final class MembershipClient {
             });
   }
 
-  private Future<Membership> askAgain() {
-    return node.vertx().timer(ASK_EVERY_MS).compose(over -> ask().recover(silent -> askAgain()));
-  }
-
   /** Completes when the store has restarted with another access or network. */
   public Future<Membership> changed(Membership known) {
-    Promise<Membership> changed = Promise.promise();
-    node.vertx()
-        .setPeriodic(
-            ASK_EVERY_MS,
-            timer ->
-                ask()
-                    .onSuccess(
-                        now -> {
-                          if (now.access() != known.access()
-                              || now.isPrivate() && !now.network().equals(known.network())) {
-                            node.vertx().cancelTimer(timer);
-                            changed.tryComplete(now);
-                          }
-                        }));
-    return changed.future();
+    return askUntil(
+        now -> now.access() != known.access() || !Objects.equals(now.network(), known.network()));
+  }
+
+  private Future<Membership> askUntil(Predicate<Membership> wanted) {
+    Promise<Membership> found = Promise.promise();
+    long timer =
+        node.vertx()
+            .setPeriodic(
+                ASK_EVERY_MS,
+                tick ->
+                    ask()
+                        .onSuccess(
+                            answer -> {
+                              if (wanted.test(answer)) {
+                                found.tryComplete(answer);
+                              }
+                            }));
+    return found.future().andThen(done -> node.vertx().cancelTimer(timer));
   }
 
   private Future<Membership> ask() {

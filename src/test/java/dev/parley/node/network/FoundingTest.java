@@ -203,6 +203,16 @@ class FoundingTest {
   }
 
   @Test
+  void a_restart_does_not_appoint_somebody_who_has_been_removed_since_the_join() {
+    SigningKey thief = joinUnnoticed(network.first().firstLink());
+    network.byRoot(OpType.REMOVE, thief.address(), Role.MEMBER, Terms.NONE);
+
+    restart();
+
+    assertCanBeFinished();
+  }
+
+  @Test
   void a_lost_database_brings_the_same_create_and_no_new_first_link() throws IOException {
     network.join(network.first(), network.first().firstLink());
     Hash add = await(reader().roster()).nodes().get(0).add();
