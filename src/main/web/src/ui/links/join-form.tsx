@@ -15,21 +15,24 @@ import { closeLink, isCreatingAccount, type OpenedLink } from './opened-link';
 
 export const isForFirstAdmin = ({ leadsTo, members }: LinkPreview): boolean => leadsTo === 'network' && members === 0;
 
+/** The name of a network whose operator has not chosen one. */
+const UNNAMED = 'Parley';
+
 /** The button that joins, below the fields that a newcomer or a network's first admin fills in. */
 export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPreview }): JSX.Element {
   const parley = useParley();
   const isNewcomer = parley.phase.value === 'welcome';
   const isFirst = isForFirstAdmin(preview);
   const [name, setName] = useNewName();
-  const [networkName, setNetworkName] = useState('');
+  const [networkName, setNetworkName] = useState(preview.title === UNNAMED ? '' : preview.title);
   const join = async (): Promise<void> => {
     isCreatingAccount.value = isNewcomer;
     try {
       const chat = await parley.joining.join(link.code, isNewcomer ? name.trim() : undefined);
       closeLink(parley);
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
-      if (isFirst) nameNetwork(parley, networkName.trim());
-      else if (!chat && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
+      if (isFirst && networkName.trim() !== preview.title) nameNetwork(parley, networkName.trim());
+      if (!chat && !isFirst && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
     } finally {
       isCreatingAccount.value = false;
     }
