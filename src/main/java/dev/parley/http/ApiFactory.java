@@ -25,13 +25,13 @@ import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.MonitoringApi;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.Guests;
 import dev.parley.http.network.GuestsApi;
 import dev.parley.http.network.InvitationsApi;
 import dev.parley.http.network.JoinApi;
 import dev.parley.http.network.Members;
 import dev.parley.http.network.NetworkApi;
-import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.network.NodeList;
 import dev.parley.http.network.PrivateEntrance;
 import dev.parley.http.network.RosterVerticle;
@@ -90,7 +90,7 @@ final class ApiFactory {
   private final HttpOptions options;
   private final HttpLimits limitsPerLoop;
   private final NodeDescription node;
-  private final NetworkOptions networkOptions;
+  private final EntranceOptions entranceOptions;
   private final Addresses addresses;
   private final InstantSource clock;
   private final PrometheusMeterRegistry meters;
@@ -122,13 +122,13 @@ final class ApiFactory {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operatorOptions,
-      NetworkOptions networkOptions,
+      EntranceOptions entranceOptions,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     this.vertx = vertx;
     this.options = options;
     this.node = node;
-    this.networkOptions = networkOptions;
+    this.entranceOptions = entranceOptions;
     this.clock = clock;
     this.meters = meters;
     limitsPerLoop = options.limits().dividedBy(options.instances());
@@ -291,10 +291,10 @@ final class ApiFactory {
     ops.addTo(actions);
     NodeList nodes = new NodeList(reader, network, self, clock);
     new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
-    new JoinApi(authenticator, reader, ops, members, networkOptions.joins(), isPrivate)
+    new JoinApi(authenticator, reader, ops, members, entranceOptions.joins(), isPrivate)
         .addTo(actions);
     if (isPrivate) {
-      new NetworkApi(authenticator, reader, submitter, nodes, networkOptions.key()).addTo(actions);
+      new NetworkApi(authenticator, reader, submitter, nodes, entranceOptions.key()).addTo(actions);
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }

@@ -1,7 +1,7 @@
 package dev.parley.http;
 
 import dev.parley.http.monitor.NodeDescription;
-import dev.parley.http.network.NetworkOptions;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,12 +68,12 @@ public final class HttpService {
       HttpOptions options,
       NodeDescription node,
       OperatorOptions operators,
-      NetworkOptions network,
+      EntranceOptions entrance,
       InstantSource clock,
       PrometheusMeterRegistry meters) {
     return vertx
         .executeBlocking(
-            () -> new ApiFactory(vertx, options, node, operators, network, clock, meters))
+            () -> new ApiFactory(vertx, options, node, operators, entrance, clock, meters))
         .compose(factory -> new HttpService(vertx, options, node, meters, factory).open());
   }
 

@@ -7,7 +7,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
-import dev.parley.http.network.NetworkOptions;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
@@ -319,7 +319,7 @@ final class NodeVerticle extends VerticleBase {
             new NodeDescription(
                 peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
             awaitsAdmin ? operators.withoutCode() : operators,
-            new NetworkOptions(ownKey, new MembershipClient(node)::joined),
+            new EntranceOptions(ownKey, new MembershipClient(node)::joined),
             options.clock(),
             meters)
         .onSuccess(service -> http = service)

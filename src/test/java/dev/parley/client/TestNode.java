@@ -6,7 +6,7 @@ import dev.parley.bus.Submission;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
-import dev.parley.http.network.NetworkOptions;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
@@ -54,7 +54,7 @@ public final class TestNode implements AutoCloseable {
     http =
         await(
             HttpService.open(
-                vertx, options, node, OperatorOptions.NONE, NetworkOptions.NONE, clock, meters));
+                vertx, options, node, OperatorOptions.NONE, EntranceOptions.NONE, clock, meters));
     int bound = http.port();
     successor = () -> new TestNode(data, limit, clock, key, bound);
   }

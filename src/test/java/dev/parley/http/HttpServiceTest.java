@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.FreePort;
 import dev.parley.bus.BusCodec;
 import dev.parley.http.monitor.NodeDescription;
-import dev.parley.http.network.NetworkOptions;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -86,7 +86,7 @@ class HttpServiceTest {
             options,
             new NodeDescription(node, "test", Map.of()),
             OperatorOptions.NONE,
-            NetworkOptions.NONE,
+            EntranceOptions.NONE,
             InstantSource.system(),
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)));
   }

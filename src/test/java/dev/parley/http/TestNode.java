@@ -10,8 +10,8 @@ import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.monitor.NodeDescription;
+import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.JoinListener;
-import dev.parley.http.network.NetworkOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.libp2p.KeyType;
@@ -220,9 +220,9 @@ public final class TestNode implements AutoCloseable {
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
-    NetworkOptions network =
-        new NetworkOptions(key, (link, newcomer) -> joins.joined(link, newcomer));
-    return await(HttpService.open(vertx, options, node, operators, network, clock, registry));
+    EntranceOptions entrance =
+        new EntranceOptions(key, (link, newcomer) -> joins.joined(link, newcomer));
+    return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
   }
 
   /** With the first requests, event loops load the classes that they run. */

@@ -118,10 +118,8 @@ public final class Guests {
   }
 
   private void publish(Address address, JsonObject change) {
-    if (vertx.isClustered()) {
-      change.put("process", process).put("address", address.toString());
-      vertx.eventBus().publish(busAddress, change);
-    }
+    change.put("process", process).put("address", address.toString());
+    vertx.eventBus().publish(busAddress, change);
   }
 
   private void copy(JsonObject change) {

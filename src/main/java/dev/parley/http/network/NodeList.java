@@ -62,8 +62,11 @@ public record NodeList(
     json.endArray().field("connected", isConnected).name("last_seen");
     if (isConnected) {
       json.number(clock.millis());
-    } else {
-      json.nullValue();
+      return;
     }
+    state.contacts().stream()
+        .filter(contact -> contact.id().equals(peer))
+        .findAny()
+        .ifPresentOrElse(contact -> json.number(contact.lastSeen()), json::nullValue);
   }
 }

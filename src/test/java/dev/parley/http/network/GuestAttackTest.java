@@ -3,6 +3,8 @@ package dev.parley.http.network;
 import static dev.parley.http.network.TestNetwork.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Addresses;
+import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
@@ -14,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,6 +74,19 @@ class GuestAttackTest {
     assertThat(read(device, meeting)).hasSize(2);
     assertThat(read(network.stranger(), meeting)).isEmpty();
     assertThat(network.storedBy(device) + network.storedBy(meeting)).isZero();
+  }
+
+  @Test
+  void another_http_server_of_the_node_gets_a_copy_of_the_mailbox() {
+    String address = Addresses.of(network.node.id).guests();
+    Guests other = new Guests(network.node.vertx(), address, InstantSource.system());
+    TestNode.await(other.listen());
+
+    open(meeting);
+    Awaitility.await().until(() -> other.messages(meeting.address()) != null);
+    send(device, meeting, 9, 64);
+
+    Awaitility.await().until(() -> other.messages(meeting.address()).size() == 1);
   }
 
   @Test

@@ -7,8 +7,8 @@ import dev.parley.crypto.SigningKey;
  *
  * @param key the node's own key, which signs the invitations that members ask for
  */
-public record NetworkOptions(SigningKey key, JoinListener joins) {
+public record EntranceOptions(SigningKey key, JoinListener joins) {
 
   /** For a node that is not private. */
-  public static final NetworkOptions NONE = new NetworkOptions(null, JoinListener.NONE);
+  public static final EntranceOptions NONE = new EntranceOptions(null, JoinListener.NONE);
 }
