@@ -50,12 +50,14 @@ class LayersTest {
           Map.entry("replica", "protocol crypto bus"),
           Map.entry("gossip", "protocol bus libp2p replica"),
           Map.entry("sync", "protocol bus libp2p replica"),
+          Map.entry("roster", "protocol crypto bus libp2p replica"),
           Map.entry("http", "protocol crypto bus"),
           Map.entry("direct", "protocol crypto"),
           Map.entry("client", "protocol crypto"),
           Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
           Map.entry("shell", "protocol crypto store http client node"),
-          Map.entry("node", "protocol crypto bus store libp2p replica gossip sync http client"),
+          Map.entry(
+              "node", "protocol crypto bus store libp2p replica gossip sync roster http client"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(

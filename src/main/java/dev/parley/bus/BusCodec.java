@@ -36,6 +36,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Invitation.Page.class,
           Invitation.Offer.class,
           Roster.class,
+          RosterQuery.Ops.class,
           Standing.Page.class,
           OptionalAnswer.Kind.class,
           OptionalAnswer.Profile.class,

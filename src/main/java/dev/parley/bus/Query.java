@@ -23,6 +23,7 @@ public sealed interface Query
         Query.IdentityOf,
         Query.Stats,
         Query.Condition,
+        RosterQuery,
         SyncQuery {
 
   /**

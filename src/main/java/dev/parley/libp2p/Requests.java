@@ -2,6 +2,7 @@ package dev.parley.libp2p;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.List;
 import java.util.function.Function;
 
 /** A request-response protocol on streams. */
@@ -13,6 +14,12 @@ public final class Requests {
   public static Future<Buffer> request(
       Host host, PeerId peer, String protocol, Buffer request, RequestOptions options) {
     return new RequestCall(host.loop(), request, options).on(host.open(peer, protocol));
+  }
+
+  /** Sends a request on its own stream of one connection, which may be that of a {@link Guest}. */
+  public static Future<Buffer> request(
+      Loop loop, Connection connection, String protocol, Buffer request, RequestOptions options) {
+    return new RequestCall(loop, request, options).on(connection.open(List.of(protocol)));
   }
 
   /**

@@ -216,6 +216,17 @@ final class BootstrapPeers implements PeerListener {
     return targets.values().stream().anyMatch(target -> target.refuses);
   }
 
+  /** Why the last dial to one of them was denied; null if none was. */
+  String denial() {
+    return targets.values().stream()
+        .filter(
+            target ->
+                target.failure instanceof Libp2pException known && known.reason() == Reason.DENIED)
+        .map(target -> target.failure.getMessage())
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Whether one of them is missing in this node's list of allowed peers. */
   boolean anyUnlisted() {
     return targets.keySet().stream().anyMatch(rules::isUnlisted);
@@ -278,8 +289,8 @@ final class BootstrapPeers implements PeerListener {
       LOG.info("the bootstrap peer {} is disconnected", peer);
     } else if (!target.refuses) {
       LOG.warn(
-          "the connection to the bootstrap peer {} ended at once and is tried again: check that"
-              + " its p2p.allow_peers lists {}",
+          "the connection to the bootstrap peer {} ended at once and is tried again: it may belong to a"
+              + " private network; if not, check that its p2p.allow_peers lists {}",
           peer,
           host.peerId());
     }

@@ -137,8 +137,11 @@ final class IsolationWarning implements PeerListener {
     }
     if (bootstrap.anyRefuses()) {
       return "no peer is connected: a bootstrap peer closes each connection at once; ask its"
-          + " operator whether its p2p.allow_peers lists "
+          + " operator whether it belongs to a private network, or whether its p2p.allow_peers lists "
           + host.peerId();
+    }
+    if (bootstrap.denial() != null) {
+      return "no peer is connected: a bootstrap peer cannot be used, because " + bootstrap.denial();
     }
     return "no peer is connected: none of those in p2p.bootstrap can be reached; check their"
         + " addresses, and the network and firewall on both sides";

@@ -3,6 +3,7 @@ package dev.parley.node;
 import dev.parley.base.Malformed;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.ConnectionRules;
+import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Multiaddr;
@@ -10,6 +11,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.kad.KademliaOptions;
 import dev.parley.libp2p.peers.Reach;
 import dev.parley.libp2p.pubsub.ScoreOptions;
+import dev.parley.replica.PeerByteLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * @param rules which peers and networks are allowed
  * @param sharedNetworks networks in which many peers may have the same address
  * @param syncInterval how often records are compared with a peer when nothing differs
+ * @param peerKibPerSecond how fast one peer may bring new records to an open node; 0 for no limit
  */
 public record NetworkOptions(
     List<Multiaddr> listen,
@@ -42,7 +45,11 @@ public record NetworkOptions(
     ConnectionLimits limits,
     ConnectionRules rules,
     List<IpNetwork> sharedNetworks,
-    Duration syncInterval) {
+    Duration syncInterval,
+    int peerKibPerSecond) {
+
+  /** A gibibyte a second, which is as good as no limit. */
+  static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
 
   static final int MAX_ADDRESSES = 64;
 
@@ -81,7 +88,8 @@ public record NetworkOptions(
           ConnectionLimits.DEFAULT,
           ConnectionRules.NONE,
           LOCAL_NETWORKS,
-          Duration.ofSeconds(5));
+          Duration.ofSeconds(5),
+          256);
 
   /** Throws {@link Malformed} for an address that cannot be used. */
   public NetworkOptions {
@@ -102,6 +110,10 @@ public record NetworkOptions(
     }
     if (syncInterval.toMillis() < 1) {
       throw new IllegalArgumentException("the sync interval must be at least 1 ms");
+    }
+    if (peerKibPerSecond < 0 || peerKibPerSecond > HIGHEST_KIB_PER_SECOND) {
+      throw new IllegalArgumentException(
+          "the limit for a peer must be 0 to " + HIGHEST_KIB_PER_SECOND + " KiB a second");
     }
   }
 
@@ -170,6 +182,14 @@ public record NetworkOptions(
         .withShareLocalAddresses(shareLocalAddresses);
   }
 
+  /**
+   * The limit of bytes of an open node. Peer ids are free, so the peers of one machine share it,
+   * except in the shared networks.
+   */
+  PeerByteLimit byteLimit(Host host) {
+    return new PeerByteLimit(peerKibPerSecond, host.loop()::now, new Senders(host, sharedNetworks));
+  }
+
   /** Adds the networks that are exempt from the IP colocation penalty to gossip's score options. */
   ScoreOptions scoring(ScoreOptions options) {
     return options.withColocationAllowed(sharedNetworks);
@@ -215,6 +235,10 @@ public record NetworkOptions(
     return with(copy -> copy.syncInterval = syncInterval);
   }
 
+  public NetworkOptions withPeerKibPerSecond(int peerKibPerSecond) {
+    return with(copy -> copy.peerKibPerSecond = peerKibPerSecond);
+  }
+
   private NetworkOptions with(Consumer<Copy> change) {
     Copy copy = new Copy();
     change.accept(copy);
@@ -234,6 +258,7 @@ public record NetworkOptions(
     ConnectionRules rules = rules();
     List<IpNetwork> sharedNetworks = sharedNetworks();
     Duration syncInterval = syncInterval();
+    int peerKibPerSecond = peerKibPerSecond();
 
     NetworkOptions toOptions() {
       return new NetworkOptions(
@@ -247,7 +272,8 @@ public record NetworkOptions(
           limits,
           rules,
           sharedNetworks,
-          syncInterval);
+          syncInterval,
+          peerKibPerSecond);
     }
   }
 }

@@ -36,7 +36,12 @@ final class P2pSettings {
         table.limits(),
         table.rules(),
         table.networks("shared_networks", defaults.sharedNetworks()),
-        settings.duration("p2p.sync_interval", defaults.syncInterval(), Duration.ofHours(1)));
+        settings.duration("p2p.sync_interval", defaults.syncInterval(), Duration.ofHours(1)),
+        settings.integer(
+            "p2p.peer_kib_per_second",
+            defaults.peerKibPerSecond(),
+            0,
+            NetworkOptions.HIGHEST_KIB_PER_SECOND));
   }
 
   /** Scales the three limits of the defaults, so that their proportions stay. */

@@ -5,6 +5,8 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.PeerCommand;
+import dev.parley.bus.RosterWatch;
+import dev.parley.bus.Warning;
 import dev.parley.crypto.Signatures;
 import dev.parley.gossip.GossipVerticle;
 import dev.parley.libp2p.Host;
@@ -17,7 +19,11 @@ import dev.parley.node.network.Membership;
 import dev.parley.protocol.Access;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
+import dev.parley.replica.PeerByteLimit;
 import dev.parley.replica.RecordVerifier;
+import dev.parley.roster.PrivatePeers;
+import dev.parley.roster.RosterOptions;
+import dev.parley.roster.RosterStore;
 import dev.parley.sync.SyncOptions;
 import dev.parley.sync.SyncVerticle;
 import io.vertx.core.Future;
@@ -46,6 +52,11 @@ final class P2pVerticle extends VerticleBase {
   private OperatorPeers operatorPeers;
   private Host host;
   private Peers peers;
+
+  /** Both are null unless the node is private. */
+  private PrivatePeers privatePeers;
+
+  private RosterWatch roster;
   private Discovery discovery;
   private PeerCommands commands;
 
@@ -99,7 +110,12 @@ final class P2pVerticle extends VerticleBase {
     starting.addListener(
         new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
     BusStore store = new BusStore(vertx, addresses, options.clock());
-    RecordVerifier verifier = new RecordVerifier(store, new Signatures(Secp256k1.load()), workers);
+    PeerByteLimit limit =
+        membership.access() == Access.OPEN
+            ? options.network().byteLimit(starting)
+            : PeerByteLimit.none();
+    RecordVerifier verifier =
+        new RecordVerifier(store, new Signatures(Secp256k1.load()), workers, limit);
     peers =
         Peers.prepare(
             starting,
@@ -107,6 +123,31 @@ final class P2pVerticle extends VerticleBase {
             GossipOptions.ANONYMOUS.withScores(
                 options.network().scoring(GossipOptions.ANONYMOUS.scores())),
             SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
+    if (membership.isPrivate()) {
+      privatePeers =
+          new PrivatePeers(
+              starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
+      peers.sync().beforeEachSession(privatePeers::compareRoster);
+    }
+  }
+
+  private RosterOptions rosterOptions() {
+    NetworkOptions network = options.network();
+    return new RosterOptions(
+        membership.network(),
+        membership.introducers(),
+        options.membership().nodeName(),
+        url,
+        !network.announce().isEmpty(),
+        network.shareLocalAddresses());
+  }
+
+  private Future<Void> followRoster() {
+    if (privatePeers == null) {
+      return Future.succeededFuture();
+    }
+    roster = new RosterWatch(vertx, addresses, privatePeers::rosterChanged);
+    return privatePeers.start();
   }
 
   private Future<?> started(Host listening) {
@@ -114,6 +155,7 @@ final class P2pVerticle extends VerticleBase {
     reachable = peers.reachable();
     ListenNotice.of(options.network(), membership.access()).writeTo(LOG);
     return Future.all(
+            followRoster(),
             vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
             vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())))
         .compose(deployed -> answerQueries());
@@ -146,13 +188,24 @@ final class P2pVerticle extends VerticleBase {
         mode,
         reachable,
         isOpenToStrangers(),
-        Stream.concat(discovery.warnings().stream(), peers.sync().warnings().stream()).toList(),
+        warnings(),
         discovery.bootstrap().states(),
         commands.blocked());
   }
 
+  /** Health says that a node is removed; that it has no peers then needs no warning. */
+  private List<Warning> warnings() {
+    if (privatePeers != null && privatePeers.isRemoved()) {
+      return List.of();
+    }
+    return Stream.concat(discovery.warnings().stream(), peers.sync().warnings().stream()).toList();
+  }
+
   /** The settings don't show everything: remembered and added peers lead to strangers too. */
   private boolean isOpenToStrangers() {
+    if (membership.isPrivate()) {
+      return false;
+    }
     NetworkOptions network = options.network();
     if (membership.access() != Access.OPEN) {
       return false;
@@ -168,6 +221,10 @@ final class P2pVerticle extends VerticleBase {
   /** Vert.x has already stopped the child verticles. */
   @Override
   public Future<?> stop() {
+    if (privatePeers != null) {
+      roster.close();
+      privatePeers.close();
+    }
     return discovery.close().eventually(host::close).onComplete(closed -> workers.close());
   }
 }

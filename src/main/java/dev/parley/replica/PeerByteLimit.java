@@ -48,7 +48,7 @@ public final class PeerByteLimit {
     this.senderOf = senderOf;
   }
 
-  static PeerByteLimit none() {
+  public static PeerByteLimit none() {
     return new PeerByteLimit(0, () -> 0, peer -> peer);
   }
 

@@ -5,6 +5,7 @@ import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Query;
+import dev.parley.bus.RosterQuery;
 import dev.parley.bus.Standing;
 import dev.parley.bus.StoreStats;
 import dev.parley.protocol.Address;
@@ -18,6 +19,7 @@ import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.group.Invitations;
+import dev.parley.store.group.RosterHistory;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
@@ -59,6 +61,7 @@ public final class StoreReads {
   private final GroupRows groups;
   private final RosterTracker roster;
   private final RosterRows rosterRows;
+  private final RosterHistory rosterHistory;
   private final Invitations invitations;
   private final ReadPositions positions;
   private final MessageReads messages;
@@ -82,6 +85,7 @@ public final class StoreReads {
     groups = new GroupRows(database);
     this.roster = roster;
     rosterRows = new RosterRows(database);
+    rosterHistory = new RosterHistory(database);
     invitations = new Invitations(groups, roster, nowMs);
     storage = new StorageReads(database);
     positions = new ReadPositions(database);
@@ -110,6 +114,8 @@ public final class StoreReads {
       return roster.current();
     } else if (query instanceof Query.StandingsOf asked) {
       return new Standing.Page(asked.keys().stream().map(rosterRows::standing).toList());
+    } else if (query instanceof RosterQuery asked) {
+      return rosterHistory.answer(asked);
     } else if (query instanceof Query.KindOf asked) {
       Group group = groups.group(asked.chat());
       return new OptionalAnswer.Kind(group == null ? null : group.kind());

@@ -10,32 +10,30 @@ import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
-/** The replica as one peer adds to it: counts its records, and slows it down above its limit. */
-record PeerReplica(Replica replica, Loop loop, String peer, PeerReplica.Use use)
+/**
+ * The replica as one peer adds to it: counts its records, and slows it down above its limit.
+ *
+ * @param isPush whether the peer sends the records. They never wait, since that would hold up the
+ *     pushes of others
+ * @param isUnlimited whether no limit applies to the peer now
+ */
+record PeerReplica(
+    Replica replica, Loop loop, String peer, boolean isPush, BooleanSupplier isUnlimited)
     implements Replica {
 
   /** Records wait in memory, so a longer debt refuses them; a later session brings them again. */
   private static final long MAX_WAIT_MILLIS = 20_000;
 
-  /** How the records arrive. */
-  enum Use {
-    /** The peer sends them. They never wait, since that would hold up the pushes of others. */
-    PUSHED,
-    /** This node asks for them. */
-    FETCHED,
-    /** This node asks a peer of its choice while it is catching up; no limit applies. */
-    CATCHING_UP
-  }
-
   @Override
   public Future<Stored> store(Domain domain, List<byte[]> records) {
-    boolean limited = use != Use.CATCHING_UP;
+    boolean limited = !isUnlimited.getAsBoolean();
     long debt = limited ? replica.debtMillis(peer) : 0;
     if (debt == 0) {
       return replica.store(domain, records, peer, limited);
     }
-    if (use == Use.PUSHED || debt > MAX_WAIT_MILLIS) {
+    if (isPush || debt > MAX_WAIT_MILLIS) {
       return Future.failedFuture(
           new Libp2pException(
               Reason.LIMIT, "new records arrive faster than the limit for one peer"));

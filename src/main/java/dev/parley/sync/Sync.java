@@ -69,6 +69,7 @@ public final class Sync implements PeerListener {
     this.options = options;
     this.penalties = new PeerPenalties(host, options);
     this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::punish);
+    protocol.exemptFromLimit(id -> peers.containsKey(id) && isUnlimited(peers.get(id)));
     host.addListener(this);
   }
 
@@ -192,7 +193,7 @@ public final class Sync implements PeerListener {
         && !protocol.isServing(peer.peer());
   }
 
-  /** A new node must be able to fetch everything from the peers that it chose. */
+  /** A new node must be able to get everything from the peers that it chose. */
   private boolean isUnlimited(PeerSync peer) {
     return peer.isDialled() && isCatchingUp();
   }
@@ -217,7 +218,7 @@ public final class Sync implements PeerListener {
     SyncSession session = new SyncSession(loop, peer, counters, this::punish);
     sessions.put(peer.peer(), session);
     session
-        .run(protocol, preparation.apply(peer.peer()), isUnlimited(peer))
+        .run(protocol, preparation.apply(peer.peer()))
         .onComplete(
             done -> {
               sessions.remove(peer.peer());

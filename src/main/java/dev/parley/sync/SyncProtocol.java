@@ -19,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 
 /** The sync protocol on a libp2p host: answers peers, and opens sessions with them. */
 final class SyncProtocol {
@@ -63,6 +64,7 @@ final class SyncProtocol {
   private final WorkerPool workers;
   private final SyncServer.Shared shared;
   private final Map<PeerId, PeerQueue> queues = new HashMap<>();
+  private Predicate<PeerId> unlimited = peer -> false;
 
   /** The streams of one peer. */
   private static final class PeerQueue {
@@ -85,6 +87,11 @@ final class SyncProtocol {
     this.shared = SyncServer.Shared.of(workers, this::maxRecordBytes, forgeries);
     host.handle(TREES, LIMITS, this::accept);
     host.handle(RANGES, LIMITS, this::accept);
+  }
+
+  /** Sets to which peers the limit of bytes does not apply. */
+  void exemptFromLimit(Predicate<PeerId> peers) {
+    unlimited = peers;
   }
 
   private int maxRecordBytes() {
@@ -116,7 +123,7 @@ final class SyncProtocol {
   }
 
   private Future<Void> serve(Stream stream, PeerId peer) {
-    Replica pushed = replicaFor(peer, PeerReplica.Use.PUSHED);
+    Replica pushed = replicaFor(peer, true);
     SyncServer server = new SyncServer(pushed, peer, host.loop().random(), shared);
     return Requests.answer(
             stream,
@@ -127,8 +134,9 @@ final class SyncProtocol {
         .onComplete(closed -> server.close());
   }
 
-  private PeerReplica replicaFor(PeerId peer, PeerReplica.Use use) {
-    return new PeerReplica(replica, host.loop(), peer.toString(), use);
+  private PeerReplica replicaFor(PeerId peer, boolean isPush) {
+    return new PeerReplica(
+        replica, host.loop(), peer.toString(), isPush, () -> unlimited.test(peer));
   }
 
   /** Whether a peer has opened a session with this node. */
@@ -147,9 +155,8 @@ final class SyncProtocol {
   }
 
   /** Prepares the comparison of a domain, in the version of the stream. */
-  DomainSync sync(
-      StreamChannel channel, Domain domain, PeerReplica.Use use, SessionStats.Listener listener) {
-    Replica fetched = replicaFor(channel.peer(), use);
+  DomainSync sync(StreamChannel channel, Domain domain, SessionStats.Listener listener) {
+    Replica fetched = replicaFor(channel.peer(), false);
     return channel.protocol().equals(RANGES)
         ? new RangeSync(fetched, channel, domain, host.loop().random(), workers, listener)
         : new TreeSync(fetched, channel, domain, listener);

@@ -38,7 +38,6 @@ final class SyncSession implements SessionStats.Listener {
   private final Deque<Domain> domains = new ArrayDeque<>();
   private final Promise<Void> result = Promise.promise();
   private StreamChannel channel;
-  private PeerReplica.Use use;
   private long domainStartedAt;
 
   /** The first failure; null if there is none. */
@@ -73,10 +72,8 @@ final class SyncSession implements SessionStats.Listener {
    * Fails after all domains were tried, if one of them has failed.
    *
    * @param prepared what must succeed first
-   * @param unlimited whether the peer's limit of bytes does not apply
    */
-  Future<Void> run(SyncProtocol protocol, Future<Void> prepared, boolean unlimited) {
-    use = unlimited ? PeerReplica.Use.CATCHING_UP : PeerReplica.Use.FETCHED;
+  Future<Void> run(SyncProtocol protocol, Future<Void> prepared) {
     // A domain that failed last time comes last, since it may use up the time of the session.
     Domain.SENDING_ORDER.stream()
         .sorted(Comparator.comparing(peer::hasFailed))
@@ -112,7 +109,7 @@ final class SyncSession implements SessionStats.Listener {
       return Future.succeededFuture();
     }
     domainStartedAt = loop.now();
-    DomainSync sync = protocol.sync(channel, domain, use, this);
+    DomainSync sync = protocol.sync(channel, domain, this);
     return sync.run()
         .transform(
             done -> {

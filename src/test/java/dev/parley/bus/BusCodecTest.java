@@ -64,6 +64,11 @@ class BusCodecTest {
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),
+        new RosterQuery.Heads(),
+        new RosterQuery.InTrunk(List.of(random.hash())),
+        new RosterQuery.Past(List.of(random.hash()), List.of(random.hash())),
+        new RosterQuery.RemovalsOf(random.address()),
+        new RosterQuery.Ops(List.of(random.hash())),
         new MessagesPage(
             List.of(random.message(), random.message()), cursor, new ReadPosition(7, 8)),
         new MessagesPage(List.of(), null, null),

@@ -152,6 +152,7 @@ class NodeConfigTest {
             deny_peers = ["%1$s"]
             shared_networks = ["192.0.2.0/24"]
             sync_interval = "24s"
+            peer_kib_per_second = 25
             [store]
             durability = "always"
             flush_interval = "13ms"
@@ -231,7 +232,8 @@ class NodeConfigTest {
             List.of(peer),
             List.of(peer)),
         List.of(IpNetwork.parse("192.0.2.0/24")),
-        Duration.ofSeconds(24));
+        Duration.ofSeconds(24),
+        25);
   }
 
   @ParameterizedTest

@@ -52,6 +52,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final Cluster cluster;
   private final List<Peer> peers = new ArrayList<>();
   private SyncOptions syncing = SyncOptions.DEFAULT;
+  private NetworkOptions limits = NetworkOptions.DEFAULT.withPeerKibPerSecond(0);
   private UnaryOperator<RecordStore> seam = store -> store;
 
   public PeerNetwork(Path directory, long seed) {
@@ -67,6 +68,12 @@ public final class PeerNetwork implements AutoCloseable {
   /** What stands between a node's peers and its store, in the nodes that start from now on. */
   public PeerNetwork withSeam(UnaryOperator<RecordStore> between) {
     seam = between;
+    return this;
+  }
+
+  /** The limit of bytes for each peer, in the nodes that start from now on. */
+  public PeerNetwork withLimit(int kibPerSecond) {
+    limits = limits.withPeerKibPerSecond(kibPerSecond);
     return this;
   }
 
@@ -161,7 +168,9 @@ public final class PeerNetwork implements AutoCloseable {
                   () -> Instant.ofEpochMilli(nowMs()),
                   () -> TimeUnit.MILLISECONDS.toNanos(loop.now()))
               .inline();
-      verifier = new RecordVerifier(seam.apply(this), new Signatures(Secp256k1.load()), this);
+      verifier =
+          new RecordVerifier(
+              seam.apply(this), new Signatures(Secp256k1.load()), this, limits.byteLimit(host));
       peers = Peers.prepare(host, verifier, GOSSIP, syncing);
       peers.sync().start();
     }

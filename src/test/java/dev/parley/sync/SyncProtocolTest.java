@@ -183,11 +183,7 @@ class SyncProtocolTest {
         .compose(
             channel ->
                 annSync
-                    .sync(
-                        channel,
-                        Domain.MESSAGES,
-                        PeerReplica.Use.FETCHED,
-                        SessionStats.Listener.NONE)
+                    .sync(channel, Domain.MESSAGES, SessionStats.Listener.NONE)
                     .run()
                     .onComplete(done -> channel.end()));
   }

@@ -127,7 +127,6 @@ final class GuestConnection implements Guest {
       endLimits();
       Libp2pException cause = new Libp2pException(reason, message);
       admitted.fail(cause);
-      // No orderly goodbye, which would wait for a guest that does not read.
       connection.abort(cause);
     }
   }

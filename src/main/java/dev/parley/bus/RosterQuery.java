@@ -1,0 +1,27 @@
+package dev.parley.bus;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.util.List;
+
+/** A query for the ids of some ops of the roster, by which two nodes compare it. */
+public sealed interface RosterQuery extends Query {
+
+  /** The answer to each of these queries. */
+  record Ops(List<Hash> ids) {}
+
+  /** The heads; none while the node lacks the create. */
+  record Heads() implements RosterQuery {}
+
+  /** Those of these ops that count here, or are in the past of one that counts. */
+  record InTrunk(List<Hash> ids) implements RosterQuery {}
+
+  /**
+   * Some ops and their past, without other ops and their past. Each op follows its past, and comes
+   * as late as the first op that needs it allows. Ids outside the trunk are ignored.
+   */
+  record Past(List<Hash> of, List<Hash> without) implements RosterQuery {}
+
+  /** The ops by which admins first took back the adds of a node; no later ones. */
+  record RemovalsOf(Address node) implements RosterQuery {}
+}

@@ -1,0 +1,108 @@
+package dev.parley.node;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.NetworkQuery;
+import dev.parley.bus.NetworkState;
+import dev.parley.bus.Query;
+import dev.parley.bus.Roster;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
+import dev.parley.client.network.LinkClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes of a private network, which find each other without settings. */
+@ExtendWith(VertxExtension.class)
+class PrivatePeersOnTcpTest {
+
+  private static final int PEOPLE = 100;
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_hundred_people_use_one_link_at_once_on_three_nodes_and_all_nodes_end_equal(Vertx vertx) {
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      List<Parley> nodes =
+          List.of(network.first(), network.addNode("second"), network.addNode("third"));
+      JoinLink link = network.link(Terms.NONE.with(Term.USES, PEOPLE));
+      Awaitility.await()
+          .until(
+              () ->
+                  areEqual(vertx, nodes)
+                      && nodes.stream().allMatch(node -> state(vertx, node).peers().size() == 2));
+
+      List<Future<?>> joins = new ArrayList<>();
+      for (int i = 0; i < PEOPLE; i++) {
+        Parley node = nodes.get(i % nodes.size());
+        joins.add(LinkClient.of(network.client(node, SigningKey.random())).join(link));
+      }
+      await(Future.all(joins));
+
+      Awaitility.await().until(() -> areEqual(vertx, nodes));
+      assertThat(nodes)
+          .allSatisfy(node -> assertThat(network.roster(node).members()).hasSize(PEOPLE + 1));
+    }
+  }
+
+  @Test
+  void a_removed_node_is_cut_off_learns_why_and_stays_in_the_contacts(Vertx vertx) {
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      Parley second = network.addNode("second");
+      Awaitility.await().until(() -> areEqual(vertx, List.of(network.first(), second)));
+      Address address = Signatures.addressOf(second.peerId());
+
+      network.byRoot(OpType.REMOVE, address, Role.NODE, Terms.NONE);
+
+      Awaitility.await()
+          .until(
+              () ->
+                  PrivatePeersOnTcpTest.<Roster>ask(
+                              vertx, second.addresses().reader(), new Query.CurrentRoster())
+                          .node(address)
+                      == null);
+      NetworkState state = state(vertx, network.first());
+      assertThat(state.peers()).isEmpty();
+      assertThat(state.contacts())
+          .extracting(NetworkState.Contact::id)
+          .containsExactly(second.peerId().toString());
+    }
+  }
+
+  private static boolean areEqual(Vertx vertx, List<Parley> nodes) {
+    return nodes.stream()
+            .map(
+                node ->
+                    PrivatePeersOnTcpTest.<SyncAnswer.Roots>ask(
+                            vertx, node.addresses().reader(), new SyncQuery.Roots())
+                        .roots())
+            .distinct()
+            .count()
+        == 1;
+  }
+
+  private static NetworkState state(Vertx vertx, Parley node) {
+    return ask(vertx, node.addresses().network(), new NetworkQuery());
+  }
+
+  private static <T> T ask(Vertx vertx, String address, Object query) {
+    return await(vertx.eventBus().<T>request(address, query)).body();
+  }
+}
