@@ -20,6 +20,8 @@ export interface Operator {
   unblockUser(address: Address): Promise<void>;
   /** Starts a check that reads all stored data; the result appears in `state.check`. */
   checkStore(): Promise<void>;
+  /** Deletes the copies of purged records, with which a purge can be undone. */
+  deletePurged(): Promise<void>;
   log(level: LogLevel, minutes: number): Promise<void>;
   /** The text for a bug report. */
   report(): Promise<string>;
@@ -57,7 +59,12 @@ export interface NodeState {
   readonly blocked: readonly { readonly peer_id: string; readonly by: Origin }[];
   readonly messages: { readonly total: number | null; readonly per_minute: number | null };
   readonly commit_ms: { readonly median: number; readonly p99: number } | null;
-  readonly disk: { readonly used: number | null; readonly free: number | null; readonly full_in_ms: number | null };
+  readonly disk: {
+    readonly used: number | null;
+    readonly free: number | null;
+    readonly purged: number | null;
+    readonly full_in_ms: number | null;
+  };
   readonly join: readonly string[];
   readonly check: StoreCheck | null;
 }

@@ -139,6 +139,9 @@ test('the operator’s tools call the node, and show its errors', async () => {
     await button(page, 'Check now').click();
     await page.keyboard.press('Escape');
 
+    await button(page, 'Copies of purged data').click();
+    await button(page, 'Delete copies').click();
+
     await button(page, 'Log level').click();
     await page.getByRole('radio', { name: 'trace' }).check();
     await button(page, 'Set log level').click();
@@ -151,6 +154,7 @@ test('the operator’s tools call the node, and show its errors', async () => {
       'removeBootstrap ID',
       'unblock ID',
       'checkStore',
+      'deletePurged',
       'log trace 10',
     ]);
   });

@@ -14,6 +14,7 @@ import dev.parley.protocol.NodeId;
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
  * @param integrity takes {@link CheckTables}
+ * @param purged deletes the copies of purged records; a request has no body
  * @param clocks where the peer-to-peer side publishes {@link PeerClocks}
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
@@ -31,6 +32,7 @@ public record Addresses(
     String events,
     String arrivals,
     String integrity,
+    String purged,
     String clocks,
     String network,
     String peers,
@@ -50,6 +52,7 @@ public record Addresses(
         base + "events",
         base + "arrivals",
         base + "integrity",
+        base + "purged",
         base + "clocks",
         base + "network",
         base + "peers",

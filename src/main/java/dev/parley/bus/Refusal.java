@@ -41,6 +41,8 @@ public enum Refusal {
   STALE,
   /** The read position is in the future. */
   NOT_YET_READ,
+  /** A purge of the network takes the record. */
+  PURGED,
   /** A queue is full: try again. */
   OVERLOADED,
   /** The store cannot read or write, or the node is stopping. The failure's message says why. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
  *
  * @param records the number of records in each domain, by the domain's number
  * @param diskBytes the size of the database's files
+ * @param purgedBytes the size of the files that keep purged records for an undo
  * @param memoryBytes RocksDB's memory outside the Java heap
  * @param queued records that wait for the writer
  * @param writable false while the disk is full or failing
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 public record StoreStats(
     List<Long> records,
     long diskBytes,
+    long purgedBytes,
     long memoryBytes,
     int queued,
     boolean writable,
@@ -32,6 +34,6 @@ public record StoreStats(
       return this;
     }
     List<Warning> all = Stream.concat(warnings.stream(), more.stream()).toList();
-    return new StoreStats(records, diskBytes, memoryBytes, queued, writable, all);
+    return new StoreStats(records, diskBytes, purgedBytes, memoryBytes, queued, writable, all);
   }
 }

@@ -245,7 +245,13 @@ public final class AnswerReader {
   private static int status(String code) {
     return switch (code) {
       case "bad_signature", "stale_timestamp", "unsupported_sig_version" -> 401;
-      case "not_member", "not_admin", "user_mismatch", "not_invited", "invitation_ended" -> 403;
+      case "not_member",
+          "not_admin",
+          "user_mismatch",
+          "not_invited",
+          "invitation_ended",
+          "purged" ->
+          403;
       case "not_found" -> 404;
       case "exists", "stale_prev", "group_frozen" -> 409;
       case "overloaded", "unavailable", "store_timeout", "group_busy" -> 503;

@@ -2,6 +2,7 @@ package dev.parley.gossip;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Refusal;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PubSubMessage;
 import dev.parley.libp2p.Validation;
@@ -94,7 +95,7 @@ final class RecordValidator {
         return () -> Future.succeededFuture(Validation.IGNORE);
       }
       List<Verified> verified = verifier.verify(found.records());
-      return () -> Future.succeededFuture(store(verified, received, arrivedNanos));
+      return () -> store(verified, received, arrivedNanos);
     } else if (message instanceof GossipMessage.Query query) {
       return () -> Future.succeededFuture(queries.asked(query, received.receivedFrom()));
     }
@@ -116,27 +117,43 @@ final class RecordValidator {
   }
 
   /** One forged record rejects the whole message; one untimely record only stops its forwarding. */
-  private Validation store(List<Verified> records, PubSubMessage received, long arrivedNanos) {
+  private Future<Validation> store(
+      List<Verified> records, PubSubMessage received, long arrivedNanos) {
     if (records.stream().anyMatch(one -> one.verdict() == Verdict.FORGED)) {
-      return Validation.REJECT;
+      return Future.succeededFuture(Validation.REJECT);
     }
     String peer = received.receivedFrom().toString();
     if (verifier.debtMillis(peer) > 0) {
       // Sync brings them later, as fast as the limit allows.
       counters.dropped += records.size();
-      return Validation.IGNORE;
+      return Future.succeededFuture(Validation.IGNORE);
     }
-    verifier
-        .store(records, peer, received.data().length())
-        .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
-        .onFailure(
-            failure -> {
-              counters.dropped += records.size();
-              LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
-            });
+    Future<List<Outcome>> outcome =
+        verifier
+            .store(records, peer, received.data().length())
+            .onSuccess(outcomes -> stored(outcomes, arrivedNanos))
+            .onFailure(
+                failure -> {
+                  counters.dropped += records.size();
+                  LOG.debug("{} records were not stored: {}", records.size(), failure.getMessage());
+                });
     if (!shouldForward(records)) {
-      return Validation.IGNORE;
+      return Future.succeededFuture(Validation.IGNORE);
     }
+    if (!verifier.mayBePurged()) {
+      return Future.succeededFuture(forward(records, received));
+    }
+    // Only the store knows what is purged.
+    return outcome
+        .otherwise(List.of())
+        .map(
+            outcomes ->
+                outcomes.stream().anyMatch(one -> one.refusal() == Refusal.PURGED)
+                    ? Validation.IGNORE
+                    : forward(records, received));
+  }
+
+  private Validation forward(List<Verified> records, PubSubMessage received) {
     if (isOrigin(received.receivedFrom(), records)) {
       fromOrigin.accept(received);
     }

@@ -1,8 +1,10 @@
 package dev.parley.node;
 
+import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Query;
 import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
@@ -22,6 +24,7 @@ import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
 import dev.parley.store.db.OpenFiles;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.purge.UndoFiles;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -229,6 +232,11 @@ final class NodeVerticle extends VerticleBase {
 
   private Store openStore(MembershipSetup setup) {
     store = Store.open(options.store().withNetwork(membership.network()), options.clock());
+    if (membership.isPrivate()) {
+      UndoFiles copies =
+          UndoFiles.in(options.data().resolve("purged"), options.store(), options.clock());
+      store.keepPurged(copies, new Signatures(Secp256k1.load())::verify);
+    }
     setup.markDatabase(membership);
     if (hasLostRecords) {
       store.markRecordsMissing();

@@ -109,7 +109,7 @@ final class P2pVerticle extends VerticleBase {
   private void prepare(Host starting) {
     starting.addListener(
         new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
-    BusStore store = new BusStore(vertx, addresses, options.clock());
+    BusStore store = new BusStore(vertx, addresses, options.clock(), membership.isPrivate());
     PeerByteLimit limit =
         membership.access() == Access.OPEN
             ? options.network().byteLimit(starting)

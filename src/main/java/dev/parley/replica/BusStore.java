@@ -21,13 +21,15 @@ public final class BusStore implements RecordStore {
   private final Vertx vertx;
   private final Addresses addresses;
   private final InstantSource clock;
+  private final boolean isPrivate;
 
   /**
    * Cached for a few seconds. The store applies its own cutoff too, so an old value does no harm.
    */
   private volatile long cutoffMs;
 
-  public BusStore(Vertx vertx, Addresses addresses, InstantSource clock) {
+  public BusStore(Vertx vertx, Addresses addresses, InstantSource clock, boolean isPrivate) {
+    this.isPrivate = isPrivate;
     this.vertx = vertx;
     this.addresses = addresses;
     this.clock = clock;
@@ -50,6 +52,11 @@ public final class BusStore implements RecordStore {
   public void compareClocks(PeerClocks clocks) {
     vertx.eventBus().publish(addresses.clocks(), clocks);
     ask(new SyncQuery.Cutoff()).onSuccess(found -> cutoffMs = found.cutoffMs());
+  }
+
+  @Override
+  public boolean isPrivate() {
+    return isPrivate;
   }
 
   @Override

@@ -19,6 +19,11 @@ public interface RecordStore {
   /** Reports the clocks of peers: messages expire only by a time that most of them confirm. */
   void compareClocks(PeerClocks clocks);
 
+  /** Whether the store obeys a roster, and so its purges. */
+  default boolean isPrivate() {
+    return false;
+  }
+
   /** Messages from before this time are deleted. */
   long cutoffMs();
 

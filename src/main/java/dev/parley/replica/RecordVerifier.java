@@ -196,7 +196,7 @@ public final class RecordVerifier implements Replica {
       switch (outcome.status()) {
         case STORED -> stored++;
         case KNOWN -> known++;
-        // It became too old between the verification and the write.
+        // It is purged, or became too old between the verification and the write.
         case REFUSED -> untimely++;
       }
     }
@@ -216,6 +216,11 @@ public final class RecordVerifier implements Replica {
   @Override
   public long nowMs() {
     return store.nowMs();
+  }
+
+  /** Whether the store may refuse a valid record because a purge takes it. */
+  public boolean mayBePurged() {
+    return store.isPrivate();
   }
 
   public void compareClocks(PeerClocks clocks) {

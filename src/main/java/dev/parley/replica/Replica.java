@@ -40,7 +40,8 @@ public interface Replica {
    * @param stored new here
    * @param known here already
    * @param forged invalid; an honest node never sends these
-   * @param untimely ahead of this node's clock or past its retention, which is not penalized
+   * @param untimely ahead of this node's clock, past its retention or purged, which is not
+   *     penalized
    */
   record Stored(int stored, int known, int forged, int untimely) {
 

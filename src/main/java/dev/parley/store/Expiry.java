@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.store.db.Database;
+import dev.parley.store.purge.PurgedRows;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -107,9 +108,12 @@ final class Expiry {
     schedule(RUN_MS);
   }
 
-  private void freeSpace() {
+  /** Compacts if the waste is too much, or if the files still hold purged records. */
+  void freeSpace() {
     long waste = Waste.bytes(database);
-    if (!compaction.isComplete() || !Waste.isTooMuch(waste, database.diskBytes())) {
+    long purged = PurgedRows.count(database);
+    boolean due = purged > 0 || Waste.isTooMuch(waste, database.diskBytes());
+    if (stopped || !compaction.isComplete() || !due) {
       return;
     }
     compaction =
@@ -120,21 +124,25 @@ final class Expiry {
                   return null;
                 },
                 false)
-            .andThen(done -> freed(waste, done.cause()));
+            .andThen(done -> freed(waste, purged, done.cause()));
   }
 
-  private void freed(long waste, Throwable failure) {
+  private void freed(long waste, long purged, Throwable failure) {
     if (stopped) {
       return;
     }
     if (failure != null) {
-      LOG.error("cannot free the space of expired messages: {}", failure.getMessage());
+      LOG.error("cannot free the space of deleted records: {}", failure.getMessage());
       return;
     }
     try {
       // What was deleted during the compaction remains waste.
       Waste.add(database, -waste);
-      LOG.info("compacted after the expiry: the store takes {} MiB", database.diskBytes() >> 20);
+      PurgedRows.add(database, -purged);
+      LOG.info("compacted after deletions: the store takes {} MiB", database.diskBytes() >> 20);
+      if (PurgedRows.count(database) > 0) {
+        vertx.runOnContext(turn -> freeSpace());
+      }
     } catch (RocksDBException e) {
       LOG.error("cannot write: {}", e.getMessage());
     }

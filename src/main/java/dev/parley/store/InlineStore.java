@@ -9,8 +9,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.purge.Purger;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksDBException;
@@ -20,14 +22,21 @@ public final class InlineStore implements AutoCloseable {
 
   private final Store store;
   private final RecordWrites writes;
+  private final Purger purger;
   private final StoreReads reads;
   private final SyncReads sync;
   private final ExpiryClock time;
 
   InlineStore(
-      Store store, RecordWrites writes, StoreReads reads, SyncReads sync, ExpiryClock time) {
+      Store store,
+      RecordWrites writes,
+      Purger.Undo undo,
+      StoreReads reads,
+      SyncReads sync,
+      ExpiryClock time) {
     this.store = store;
     this.writes = writes;
+    this.purger = writes.startPurges(undo);
     this.reads = reads;
     this.sync = sync;
     this.time = time;
@@ -73,6 +82,26 @@ public final class InlineStore implements AutoCloseable {
     } catch (RocksDBException e) {
       writes.reset();
       throw new StoreException("cannot expire: " + e.getMessage(), e);
+    }
+  }
+
+  /** Whether purged records wait for their deletion, or copies of them for a check. */
+  public boolean isPurging() {
+    return purger.isPending();
+  }
+
+  /** Deletes or restores one slice of purged records. Returns those that it has restored. */
+  public List<SignedRecord> purgeStep() {
+    try {
+      purger.deleteOldUndo();
+      purger.step();
+      List<SignedRecord> restored = writes.write();
+      writes.groups().replayAll();
+      return restored;
+    } catch (RocksDBException | IOException e) {
+      writes.reset();
+      purger.rewind();
+      throw new StoreException("cannot purge: " + e.getMessage(), e);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.store.db.Database;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.IndexEntry;
 import java.util.ArrayList;
@@ -20,13 +21,16 @@ final class RecordReader {
   private final Database database;
   private final RecordTable table;
   private final int maxBytes;
+  private final PurgeFilter purged;
   private final List<Hash> unread = new ArrayList<>();
   private final List<byte[]> records = new ArrayList<>();
   private int asked;
   private int bytes;
+  private long hiddenBytes;
   private boolean cut;
 
-  RecordReader(Database database, Domain domain, int maxBytes) {
+  RecordReader(Database database, Domain domain, int maxBytes, PurgeFilter purged) {
+    this.purged = purged;
     this.database = database;
     this.table = RecordTable.of(domain);
     this.maxBytes = maxBytes;
@@ -49,7 +53,7 @@ final class RecordReader {
 
   SyncAnswer.Records toAnswer() {
     read();
-    return new SyncAnswer.Records(records, cut);
+    return new SyncAnswer.Records(records, cut && !records.isEmpty());
   }
 
   private void read() {
@@ -70,8 +74,17 @@ final class RecordReader {
     }
     List<byte[]> values = database.getAll(table.column(), rowKeys);
     for (int i = 0; i < values.size() && !cut; i++) {
-      if (values.get(i) != null) {
-        take(table.encoded(rowKeys.get(i), values.get(i)));
+      byte[] value = values.get(i);
+      if (value == null) {
+        continue;
+      }
+      if (purged.isHiding() && purged.hides(table.decode(rowKeys.get(i), value))) {
+        // These count too, else one answer might read a whole flood. What is behind it, the peer
+        // gets when it is deleted.
+        hiddenBytes += value.length;
+        cut = hiddenBytes > maxBytes;
+      } else {
+        take(table.encoded(rowKeys.get(i), value));
       }
     }
   }

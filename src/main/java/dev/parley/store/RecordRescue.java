@@ -9,10 +9,13 @@ import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.Rescue;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.group.RosterTracker;
+import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.Purger;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -42,10 +45,12 @@ final class RecordRescue implements Rescue {
   private final MerkleTrees trees;
   private final RecordWrites writes;
   private int waiting;
+  private boolean isRepair;
 
   /** Creates one for a new database. */
   RecordRescue(Database database) {
     this(database, SyncIndex.open(database), new RecentMessagesCache());
+    isRepair = true;
   }
 
   RecordRescue(Database database, SyncIndex index, RecentMessagesCache recentMessages) {
@@ -59,7 +64,8 @@ final class RecordRescue implements Rescue {
             recentMessages,
             new HybridClock(() -> LATEST),
             keepAll,
-            new RosterTracker(database, 0));
+            new RosterTracker(database, 0),
+            new PurgeFilter(database));
   }
 
   @Override
@@ -67,7 +73,7 @@ final class RecordRescue implements Rescue {
     return TABLES.containsKey(family);
   }
 
-  /** Ignores deletions, since records are only deleted when they expire. */
+  /** Ignores deletions: what has expired or is purged is deleted again afterwards. */
   @Override
   public void change(Family family, byte[] key, byte[] value) {
     if (value != null) {
@@ -93,7 +99,8 @@ final class RecordRescue implements Rescue {
     try {
       writes.apply(record, Source.REPLICA);
       if (++waiting == AT_ONCE) {
-        write();
+        writes.write();
+        waiting = 0;
       }
     } catch (RocksDBException e) {
       throw new StoreException("cannot write: " + e.getMessage(), e);
@@ -105,8 +112,21 @@ final class RecordRescue implements Rescue {
     try {
       writes.write();
       waiting = 0;
-    } catch (RocksDBException e) {
+      if (isRepair) {
+        deletePurged();
+      }
+    } catch (RocksDBException | IOException e) {
       throw new StoreException("cannot write: " + e.getMessage(), e);
+    }
+  }
+
+  /** Old tables still hold records that a purge has deleted. */
+  private void deletePurged() throws RocksDBException, IOException {
+    writes.groups().replayAll();
+    Purger purger = writes.startPurges(null);
+    while (purger.hasWork()) {
+      purger.step();
+      writes.groups().replayAll();
     }
   }
 

@@ -14,6 +14,8 @@ import dev.parley.store.db.Database;
 import dev.parley.store.group.MemberWrites;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxRows;
+import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.Purger;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
@@ -28,11 +30,13 @@ public final class RecordWrites implements AutoCloseable {
   /** Longer than the time between checking a record and assigning its timestamp. */
   private static final long UNTIL_STAMPED_MS = 1_000;
 
+  private final Database database;
   private final Batch batch;
   private final RecentMessagesCache recentMessages;
   private final HybridClock clock;
   private final Retention retention;
   private final RosterTracker roster;
+  private final PurgeFilter purged;
   private final InboxRows inbox;
   private final MemberWrites members;
   private final ReadMarkWrites reads;
@@ -45,7 +49,10 @@ public final class RecordWrites implements AutoCloseable {
       RecentMessagesCache recentMessages,
       HybridClock clock,
       Retention retention,
-      RosterTracker roster) {
+      RosterTracker roster,
+      PurgeFilter purged) {
+    this.database = database;
+    this.purged = purged;
     this.batch = new Batch(database, index, recentMessages);
     this.recentMessages = recentMessages;
     this.clock = clock;
@@ -78,7 +85,32 @@ public final class RecordWrites implements AutoCloseable {
         return Outcome.refused(record.key(), refusal);
       }
     }
+    if (isPurged(record)) {
+      return Outcome.refused(record.key(), Refusal.PURGED);
+    }
     return writers.get(record.domain()).apply(record, source);
+  }
+
+  private boolean isPurged(SignedRecord record) throws RocksDBException {
+    if (!purged.takes(record)) {
+      return false;
+    }
+    // The batch may hold its author's join, or its group's create.
+    batch.write();
+    return purged.takes(record);
+  }
+
+  /**
+   * From now on, the purges that count are refused. The caller runs the steps that delete them.
+   *
+   * @param undo null to keep no copies
+   */
+  Purger startPurges(Purger.Undo undo) {
+    Purger.Writer restore = record -> apply(record, Source.REPLICA);
+    Purger purger =
+        new Purger(database, batch, inbox, members, purged, restore, undo, clock::nowMs);
+    roster.onChange(changed -> purger.rosterChanged());
+    return purger;
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.LogRecovery;
 import dev.parley.store.db.Repair;
@@ -15,6 +16,10 @@ import dev.parley.store.db.StoreOptions;
 import dev.parley.store.db.Workers;
 import dev.parley.store.events.EventVerticle;
 import dev.parley.store.group.RosterTracker;
+import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.Purger;
+import dev.parley.store.purge.Swept;
+import dev.parley.store.purge.UndoFiles;
 import dev.parley.store.rows.ArrivalLog;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.Keys;
@@ -30,6 +35,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,10 +56,12 @@ public final class Store implements AutoCloseable {
   private final ExpiryClock expiryClock;
   private final AtomicInteger queued = new AtomicInteger();
   private final RosterTracker roster;
+  private final PurgeFilter purged;
   private final StoreReads reads;
   private final SyncReads sync;
   private final List<String> deployments = new ArrayList<>();
   private MessageConsumer<PeerClocks> clocks;
+  private Purger.Undo undo;
 
   private Store(
       StoreOptions options,
@@ -72,8 +80,10 @@ public final class Store implements AutoCloseable {
     this.roster = new RosterTracker(database, time.millis());
     this.retention = Retention.of(database, roster, expiryClock);
     health.setMessageDays(retention::days);
-    this.reads = new StoreReads(database, trees, recent, queued, health, roster, time::millis);
-    this.sync = new SyncReads(database, index, retention::cutoffMs, clock);
+    this.purged = new PurgeFilter(database);
+    this.reads =
+        new StoreReads(database, trees, recent, queued, health, roster, time::millis, purged);
+    this.sync = new SyncReads(database, index, retention::cutoffMs, clock, purged);
   }
 
   /**
@@ -116,9 +126,12 @@ public final class Store implements AutoCloseable {
     try (RecordRescue rescue = new RecordRescue(database, index, recent)) {
       if (recovery.each(batch -> rescue.batch(batch, database::family))) {
         rescue.write();
+        Swept.forget(database);
         recovery.finish();
         LOG.warn("recovered the readable part of the damaged log: {}", rescue.summary());
       }
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot write: " + e.getMessage(), e);
     }
     if (database.lacksWrites()) {
       long missing = Math.max(0, recovery.acknowledged().records() - trees.count());
@@ -144,10 +157,20 @@ public final class Store implements AutoCloseable {
     }
   }
 
+  /**
+   * Lets the store keep copies of purged records, so that a purge can be undone. Call it before the
+   * store is deployed.
+   *
+   * @param signatures verifies a record before it is stored again
+   */
+  public void keepPurged(UndoFiles files, Predicate<SignedRecord> signatures) {
+    undo = new Purger.Undo(files, signatures);
+  }
+
   /** Deploys the writer and the readers. */
   public Future<Void> deploy(Vertx vertx, Addresses addresses) {
     WriterVerticle writer =
-        new WriterVerticle(options, addresses, database, writes(), queued, health);
+        new WriterVerticle(options, addresses, database, writes(), undo, queued, health);
     roster.onChange(changed -> vertx.eventBus().publish(addresses.roster(), changed));
     clocks = expiryClock.listen(vertx, addresses);
     return vertx
@@ -176,11 +199,11 @@ public final class Store implements AutoCloseable {
 
   /** The store for one thread, without verticles; the caller closes it instead of this store. */
   public InlineStore inline() {
-    return new InlineStore(this, writes(), reads, sync, expiryClock);
+    return new InlineStore(this, writes(), undo, reads, sync, expiryClock);
   }
 
   private RecordWrites writes() {
-    return new RecordWrites(database, index, recent, clock, retention, roster);
+    return new RecordWrites(database, index, recent, clock, retention, roster, purged);
   }
 
   /** Undeploys the verticles, after the writer has finished accepted records. */

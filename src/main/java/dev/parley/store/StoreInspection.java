@@ -7,6 +7,7 @@ import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.RosterTracker;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.RecentMessagesCache;
@@ -42,7 +43,8 @@ public record StoreInspection(
                   new AtomicInteger(),
                   new StoreHealth(),
                   new RosterTracker(database, 0),
-                  System::currentTimeMillis)
+                  System::currentTimeMillis,
+                  new PurgeFilter(database))
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));
     }

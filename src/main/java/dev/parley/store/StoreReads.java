@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.base.Malformed;
 import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
+import dev.parley.bus.MessagesPage;
 import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Query;
 import dev.parley.bus.RosterQuery;
@@ -14,6 +15,7 @@ import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
@@ -23,6 +25,7 @@ import dev.parley.store.group.RosterHistory;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
@@ -58,6 +61,7 @@ public final class StoreReads {
   private final MerkleTrees trees;
   private final AtomicInteger queued;
   private final StoreHealth health;
+  private final PurgeFilter purged;
   private final GroupRows groups;
   private final RosterTracker roster;
   private final RosterRows rosterRows;
@@ -77,7 +81,9 @@ public final class StoreReads {
       AtomicInteger queued,
       StoreHealth health,
       RosterTracker roster,
-      LongSupplier nowMs) {
+      LongSupplier nowMs,
+      PurgeFilter purged) {
+    this.purged = purged;
     this.database = database;
     this.trees = trees;
     this.queued = queued;
@@ -97,7 +103,7 @@ public final class StoreReads {
 
   public Object answer(Query query) {
     if (query instanceof Query.Messages asked) {
-      return messages.page(asked);
+      return withoutPurged(messages.page(asked));
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
     } else if (query instanceof Query.ShouldNotify asked) {
@@ -132,10 +138,22 @@ public final class StoreReads {
     }
   }
 
+  private MessagesPage withoutPurged(MessagesPage page) {
+    if (!purged.isHiding()) {
+      return page;
+    }
+    List<Message> shown = page.messages().stream().filter(one -> !purged.hides(one)).toList();
+    return new MessagesPage(shown, page.next(), page.peerRead());
+  }
+
   /** A user's identity, null if none was published. */
   public Identity identity(Address user) {
     byte[] encoded = database.get(Column.IDENTITY, user.view());
-    return encoded == null ? null : (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
+    if (encoded == null) {
+      return null;
+    }
+    Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
+    return purged.hides(identity) ? null : identity;
   }
 
   /** Statistics of the store. */
@@ -146,6 +164,7 @@ public final class StoreReads {
     return new StoreStats(
         records,
         database.diskBytes(),
+        health.purgedBytes(),
         memory,
         queued.get(),
         health.isWritable(),

@@ -11,6 +11,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Range;
 import dev.parley.store.db.Database;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
@@ -37,8 +38,15 @@ final class SyncReads {
   private final SyncIndex index;
   private final LongSupplier cutoffMs;
   private final HybridClock clock;
+  private final PurgeFilter purged;
 
-  SyncReads(Database database, SyncIndex index, LongSupplier cutoffMs, HybridClock clock) {
+  SyncReads(
+      Database database,
+      SyncIndex index,
+      LongSupplier cutoffMs,
+      HybridClock clock,
+      PurgeFilter purged) {
+    this.purged = purged;
     this.database = database;
     this.index = index;
     this.trees = index.trees();
@@ -114,7 +122,7 @@ final class SyncReads {
   }
 
   private SyncAnswer.Records byKey(SyncQuery.ByKey asked) {
-    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
     for (Hash key : asked.keys()) {
       if (!found.add(key)) {
         break;
@@ -142,7 +150,7 @@ final class SyncReads {
     SipHash hash = new SipHash(asked.salt().view());
     long[] wanted = asked.shortKeys().clone();
     Arrays.sort(wanted);
-    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
     boolean all =
         scanLimited(
             asked.domain(),
@@ -165,7 +173,7 @@ final class SyncReads {
   }
 
   private SyncAnswer.Records scan(SyncQuery.Scan asked) {
-    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes());
+    RecordReader found = new RecordReader(database, asked.domain(), asked.maxBytes(), purged);
     try (TimelineScan timeline = new TimelineScan(database, asked.domain())) {
       timeline.items(List.of(asked.range()), item -> found.add(TimelineScan.keyOf(item)));
     }

@@ -2,6 +2,7 @@ package dev.parley.store;
 
 import dev.parley.store.db.Database;
 import dev.parley.store.db.TableFile;
+import dev.parley.store.purge.PurgedRows;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.Keys;
 import java.nio.ByteBuffer;
@@ -64,11 +65,13 @@ final class Waste {
    * @param stopped ends the work early; a running compaction must be aborted, too
    */
   static void free(Database database, BooleanSupplier stopped) throws RocksDBException {
+    // A purge deletes rows in all columns.
+    List<Column> columns = PurgedRows.count(database) > 0 ? List.of(Column.values()) : COLUMNS;
     database.flush();
     try (CompactRangeOptions options = new CompactRangeOptions()) {
       // Automatic compactions go on meanwhile, and nothing waits for them before it starts.
       options.setExclusiveManualCompaction(false).setAllowWriteStall(true);
-      for (Column column : COLUMNS) {
+      for (Column column : columns) {
         findDamage(database, column, stopped);
         if (!stopped.getAsBoolean() && !database.damage().columns().contains(column.columnName())) {
           database.rocks().compactRange(database.handle(column), null, null, options);

@@ -15,6 +15,8 @@ import dev.parley.store.db.StoreOptions;
 import dev.parley.store.db.Workers;
 import dev.parley.store.db.WriteQueue;
 import dev.parley.store.group.GroupReplayQueue;
+import dev.parley.store.purge.PurgeSchedule;
+import dev.parley.store.purge.Purger;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -43,6 +45,7 @@ final class WriterVerticle extends VerticleBase {
   private final StoreOptions options;
   private final Addresses addresses;
   private final RecordWrites writes;
+  private final Purger.Undo undo;
   private final AtomicInteger queued;
   private final StoreHealth health;
   private final Database database;
@@ -52,17 +55,20 @@ final class WriterVerticle extends VerticleBase {
   private WriteQueue<Submission> queue;
   private GroupReplayQueue replays;
   private Expiry expiry;
+  private PurgeSchedule purges;
 
   WriterVerticle(
       StoreOptions options,
       Addresses addresses,
       Database database,
       RecordWrites writes,
+      Purger.Undo undo,
       AtomicInteger queued,
       StoreHealth health) {
     this.options = options;
     this.addresses = addresses;
     this.writes = writes;
+    this.undo = undo;
     this.queued = queued;
     this.health = health;
     this.database = database;
@@ -73,6 +79,7 @@ final class WriterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     disk.start(vertx);
+    purges = new PurgeSchedule(vertx, writes.startPurges(undo), health, new AfterPurgeStep());
     replays =
         new GroupReplayQueue(
             vertx,
@@ -80,14 +87,14 @@ final class WriterVerticle extends VerticleBase {
             database,
             writes.groups(),
             health.warnings(),
-            this::wakeEventFeed);
+            this::replayed);
     replays.schedulePending();
     expiry = new Expiry(vertx, addresses.writer(), database, writes);
     expiry.schedule(Expiry.FIRST_RUN_MS);
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     queue.useReserveFor(submission -> submission.records().stream().anyMatch(reserve::admits));
     consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
-    return consumer.completion();
+    return Future.all(consumer.completion(), purges.start(addresses.purged()));
   }
 
   @Override
@@ -95,6 +102,7 @@ final class WriterVerticle extends VerticleBase {
     return consumer
         .unregister()
         .onComplete(silent -> queue.stop())
+        .eventually(purges::stop)
         .eventually(replays::stop)
         .eventually(expiry::stop)
         .onComplete(silent -> writes.close())
@@ -140,6 +148,12 @@ final class WriterVerticle extends VerticleBase {
     health.stored(messages);
     expiry.stored(messages);
     replays.schedulePending();
+    purges.wake();
+  }
+
+  private void replayed() {
+    wakeEventFeed();
+    purges.wake();
   }
 
   private void announce(List<SignedRecord> committed) {
@@ -193,5 +207,25 @@ final class WriterVerticle extends VerticleBase {
     announce(writes.reset());
     disk.failed("the store cannot write: " + e.getMessage());
     queue.refuseAll(taken);
+  }
+
+  private final class AfterPurgeStep implements PurgeSchedule.Listener {
+
+    @Override
+    public void stepped() throws RocksDBException {
+      disk.writing();
+      announce(writes.write());
+      replays.schedulePending();
+    }
+
+    @Override
+    public void finished() {
+      expiry.freeSpace();
+    }
+
+    @Override
+    public void failed() {
+      announce(writes.reset());
+    }
   }
 }

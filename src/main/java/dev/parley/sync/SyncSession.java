@@ -52,6 +52,7 @@ final class SyncSession implements SessionStats.Listener {
   private long progressAt;
   private boolean equal = true;
   private long differences;
+  private long refused;
   private long pushed;
   private long bytes;
 
@@ -129,6 +130,7 @@ final class SyncSession implements SessionStats.Listener {
     finished &= report.finished();
     pushed += report.pushed();
     differences += report.missing() + report.surplus();
+    refused += report.fetched().untimely();
     if (cause != null) {
       failure = failure == null ? cause : failure;
       channel.abort("the comparison failed");
@@ -194,9 +196,9 @@ final class SyncSession implements SessionStats.Listener {
     return stored;
   }
 
-  /** How many records only one of the nodes had. */
+  /** How many records only one of the nodes had, without those that this node refuses. */
   long differences() {
-    return differences;
+    return Math.max(0, differences - refused);
   }
 
   /** Whether both nodes had the same records from the start. */

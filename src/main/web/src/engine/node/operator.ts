@@ -69,6 +69,10 @@ export class NodeOperator implements Operator {
     return this.change('POST', '/operator/check', {});
   }
 
+  deletePurged(): Promise<void> {
+    return this.change('DELETE', '/operator/purged');
+  }
+
   log(level: LogLevel, minutes: number): Promise<void> {
     return this.change('POST', '/operator/log', { level, minutes });
   }

@@ -4,7 +4,9 @@ import { Row } from '../components/row';
 import { BlockedNodes } from './blocked';
 import { BoardCard, type NodeProps, type NodeSheetProps } from './board';
 import { BootstrapNodes } from './bootstrap';
+import { bytes } from './figures';
 import { ChangeLogLevel, currentLevel } from './log-level';
+import { DeletePurged } from './purged';
 import { Report } from './report';
 import { CheckResult, CheckStore } from './store-check';
 import { t } from './texts';
@@ -15,7 +17,7 @@ type Tool = ComponentType<NodeSheetProps>;
 export function Tools({ controls, state }: NodeProps): JSX.Element {
   const [Opened, setOpened] = useState<Tool | null>(null);
   const open = (tool: Tool) => (): void => setOpened(() => tool);
-  const { bootstrap, blocked, check, node } = state;
+  const { bootstrap, blocked, check, disk, node } = state;
   return (
     <>
       <BoardCard title={t('tools.title')}>
@@ -32,6 +34,11 @@ export function Tools({ controls, state }: NodeProps): JSX.Element {
           arrow
           onClick={open(CheckStore)}
         />
+        {!!disk.purged && (
+          <Row icon="trash" label={t('purged.title')} arrow onClick={open(DeletePurged)}>
+            {bytes(disk.purged)}
+          </Row>
+        )}
         {node.log && (
           <Row icon="sliders" label={t('log.title')} arrow onClick={open(ChangeLogLevel)}>
             {currentLevel(node.log)}

@@ -141,6 +141,7 @@ class BusCodecTest {
         new StoreStats(
             List.of(1L, 2L, 3L, 4L),
             1L << 40,
+            1,
             2,
             3,
             true,

@@ -42,7 +42,8 @@ public final class RunningStore {
         .<Committed>consumer(addresses.committed())
         .handler(message -> committed.addAll(message.body().records()));
     StoreHealth health = new StoreHealth();
-    verticle = new WriterVerticle(options, addresses, store.database, store.writes, queued, health);
+    verticle =
+        new WriterVerticle(options, addresses, store.database, store.writes, null, queued, health);
     writer = await(vertx.deployVerticle(verticle, worker(addresses.writer())));
     StoreReads reads =
         new StoreReads(
@@ -52,7 +53,8 @@ public final class RunningStore {
             queued,
             health,
             store.roster,
-            () -> store.nowMs);
+            () -> store.nowMs,
+            store.purged);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
     EventVerticle events = new EventVerticle(addresses, store.database);

@@ -25,6 +25,7 @@ import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.RosterTracker;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.ArrivalLog;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupRow;
@@ -57,6 +58,7 @@ public final class TestStore implements AutoCloseable {
   final RecentMessagesCache recentMessages = new RecentMessagesCache();
   public final RecordWrites writes;
   public final RosterTracker roster;
+  final PurgeFilter purged;
   public final StoreReads reads;
   final SyncReads sync;
   final ExpiryClock expiryClock;
@@ -101,13 +103,15 @@ public final class TestStore implements AutoCloseable {
             health.warnings());
     roster = new RosterTracker(database, startMs);
     retention = Retention.of(database, roster, expiryClock);
-    writes = new RecordWrites(database, index, recentMessages, clock, retention, roster);
-    sync = new SyncReads(database, index, retention::cutoffMs, clock);
+    purged = new PurgeFilter(database);
+    writes = new RecordWrites(database, index, recentMessages, clock, retention, roster, purged);
+    sync = new SyncReads(database, index, retention::cutoffMs, clock, purged);
     reads = readsWith(recentMessages);
   }
 
   StoreReads readsWith(RecentMessagesCache cache) {
-    return new StoreReads(database, trees, cache, new AtomicInteger(), health, roster, () -> nowMs);
+    return new StoreReads(
+        database, trees, cache, new AtomicInteger(), health, roster, () -> nowMs, purged);
   }
 
   /** Sets the wall clock ahead, or back if negative. */

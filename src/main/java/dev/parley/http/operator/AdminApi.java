@@ -59,6 +59,7 @@ public final class AdminApi {
         call -> sendHealth(call, HealthVerticle.REPORT, "text/plain; charset=utf-8"));
     actions.put(Endpoint.OPERATOR_CODE, this::enterCode);
     actions.put(Endpoint.CHECK_STORE, this::checkStore);
+    actions.put(Endpoint.DELETE_PURGED, this::deletePurged);
     actions.put(Endpoint.LOG_LEVEL, this::changeLogLevel);
   }
 
@@ -110,6 +111,16 @@ public final class AdminApi {
     call.then(
         vertx.eventBus().request(addresses.integrity(), new CheckTables()),
         begun -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
+  }
+
+  private void deletePurged(HttpCall call) {
+    if (!access.admitsOnce(call)) {
+      return;
+    }
+    call.query();
+    call.then(
+        vertx.eventBus().request(addresses.purged(), null),
+        done -> call.answer(200, new JsonWriter(32).object().field("purged", 0).end()));
   }
 
   private void changeLogLevel(HttpCall call) {

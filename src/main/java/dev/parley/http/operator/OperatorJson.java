@@ -124,6 +124,7 @@ final class OperatorJson {
     json.name("disk").object();
     optional("used", seen.now().store() == null ? null : seen.now().store().diskBytes());
     optional("free", condition.freeBytes() == 0 ? null : condition.freeBytes());
+    optional("purged", seen.now().store() == null ? null : seen.now().store().purgedBytes());
     optional("full_in_ms", seen.diskFullInMs());
     json.end().name("check");
     check(condition.check());

@@ -48,6 +48,7 @@ public enum Endpoint {
   BLOCK_USER(HttpMethod.POST, "/operator/blocked-users", Access.REQUEST),
   UNBLOCK_USER(HttpMethod.DELETE, "/operator/blocked-users/{address}", Access.REQUEST),
   CHECK_STORE(HttpMethod.POST, "/operator/check", Access.REQUEST),
+  DELETE_PURGED(HttpMethod.DELETE, "/operator/purged", Access.REQUEST),
   LOG_LEVEL(HttpMethod.POST, "/operator/log", Access.REQUEST),
   OPERATOR_REPORT(HttpMethod.GET, "/operator/report", Access.REQUEST),
   LIVE(HttpMethod.GET, "/health/live", Access.OPEN),

@@ -18,6 +18,7 @@ public enum ErrorCode {
   INVITATION_ENDED(403, "The link does not let you in"),
   BLOCKED(403, "You are blocked at this node"),
   QUOTA_EXCEEDED(403, "Your storage is full"),
+  PURGED(403, "An admin of the network has deleted this"),
   NOT_OPERATOR(403, "Only the node's operators may do this"),
   WRONG_CODE(403, "The code is wrong"),
   FOREIGN_PAGE(403, "The node answers pages and programs of its own machine only"),

@@ -142,6 +142,11 @@ public final class HttpError extends RuntimeException {
               ErrorCode.DISK_LOW,
               "this node has little free disk space, so it takes only short texts: tell its"
                   + " operator");
+      case PURGED ->
+          because(
+              ErrorCode.PURGED,
+              "an admin has purged this message, its chat or its author's earlier records, so no"
+                  + " node of the network stores it");
       case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
       case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
     };

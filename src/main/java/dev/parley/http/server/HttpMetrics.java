@@ -33,7 +33,7 @@ public final class HttpMetrics {
 
   /** Shown while the store does not answer. */
   public static final StoreStats NO_STORE =
-      new StoreStats(List.of(0L, 0L, 0L, 0L), 0, 0, 0, false, List.of());
+      new StoreStats(List.of(0L, 0L, 0L, 0L), 0, 0, 0, 0, false, List.of());
 
   private final MeterRegistry registry;
   private final Timer[] timers = new Timer[Endpoint.values().length + 1];

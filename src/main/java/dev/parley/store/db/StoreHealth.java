@@ -20,6 +20,7 @@ public final class StoreHealth {
   private volatile long lowFreeBytes;
   private volatile long minFreeBytes;
   private volatile LongSupplier messageDays = () -> 0;
+  private volatile long purgedBytes;
   private volatile String failure;
   private volatile String fullDisk;
   private volatile String missingFiles;
@@ -87,6 +88,15 @@ public final class StoreHealth {
       return failed;
     }
     return full != null ? full : "the store accepts writes";
+  }
+
+  /** The size of the files that keep purged records for an undo. */
+  public long purgedBytes() {
+    return purgedBytes;
+  }
+
+  public void setPurgedBytes(long bytes) {
+    purgedBytes = bytes;
   }
 
   /** Counts new messages. */

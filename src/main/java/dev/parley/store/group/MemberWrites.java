@@ -396,6 +396,10 @@ public final class MemberWrites {
   /** Writes a part of the changes that a replay has found. */
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
     halfWritten.add(chat);
+    RosterRows rosterRows = new RosterRows(database);
+    if (chat.equals(rosterRows.id()) && changes.stream().anyMatch(MemberWrites::voidsAdd)) {
+      rosterRows.countVoiding();
+    }
     GroupArrivals arrivals = new GroupArrivals();
     for (GroupReplay.Change change : changes) {
       change.addTo(batch);
@@ -411,6 +415,14 @@ public final class MemberWrites {
     }
     batch.touch(chat);
     batch.write();
+  }
+
+  private static boolean voidsAdd(GroupReplay.Change change) {
+    if (change.column() != Column.MEMBERS || change.value() != null) {
+      return false;
+    }
+    byte form = change.key()[GroupKeys.FORM];
+    return form == GroupKeys.MEMBER || form == GroupKeys.LIMITED;
   }
 
   /** Updates inboxes and collects arrivals for a row that a replay changes. */

@@ -49,6 +49,13 @@ public final class AcceptedChats {
     batch.touch(Bytes.of(key));
   }
 
+  /** The batch must be written before the chat is looked up again. */
+  void remove(Address user, Hash chat) throws RocksDBException {
+    byte[] key = InboxKeys.accepted(user, chat);
+    batch.delete(Column.USER_INBOX, key);
+    known.remove(Bytes.of(key));
+  }
+
   /**
    * The chat that the author of {@code record} accepts with it, null for none. Leaving a group
    * doesn't accept it, so it is a request again when a stranger adds the user again.

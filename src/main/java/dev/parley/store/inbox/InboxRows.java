@@ -82,6 +82,24 @@ public final class InboxRows {
     dialogs.removed(message, key);
   }
 
+  /**
+   * The same for one of many removals in a batch. Only the latest message of a dialog changes rows,
+   * and then the batch is written first, so that the message before it is the right one.
+   */
+  public void purged(Message message, byte[] key) throws RocksDBException {
+    if (MessageKeys.isDialog(key) && message.hlc() >= dialogs.latest(message.chat())) {
+      batch.write();
+      leaves(message, key);
+    }
+  }
+
+  /** Forgets that a user has accepted a chat, unless the chat is still in the user's inbox. */
+  public void forgetAccepted(Address user, Hash chat) throws RocksDBException {
+    if (dialogs.peer(chat, user) == null && !groups.member(chat, user).isMember()) {
+      accepted.remove(user, chat);
+    }
+  }
+
   /** Updates the rows for the expiry of the message at {@code key}, the oldest of its chat. */
   public void expired(byte[] key) throws RocksDBException {
     if (MessageKeys.isDialog(key)) {

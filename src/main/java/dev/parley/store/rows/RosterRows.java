@@ -11,20 +11,27 @@ import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Terms;
 import dev.parley.store.db.Database;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.rocksdb.RocksDBException;
 
 /** Reads the roster that the node obeys. A node that is not private has an empty one. */
 public final class RosterRows {
 
+  private static final byte[] VOIDINGS = "voidings".getBytes(StandardCharsets.US_ASCII);
+
+  private final Database database;
   private final GroupRows groups;
   private final Hash id;
 
   public RosterRows(Database database) {
+    this.database = database;
     this.groups = new GroupRows(database);
     this.id = database.options().network();
   }
@@ -45,6 +52,17 @@ public final class RosterRows {
   /** The purges that count, oldest first. */
   public List<MemberOp> purges() {
     return all(GroupKeys.PURGE, (key, none) -> groups.op(id, GroupKeys.opOf(key)));
+  }
+
+  /** A number that grows whenever a key may have lost its last add that counts. */
+  public long voidings() {
+    byte[] stored = database.metadata(VOIDINGS);
+    return stored == null ? 0 : Keys.longAt(stored, 0);
+  }
+
+  /** Call it on the writer's thread, before such a change is written. */
+  public void countVoiding() throws RocksDBException {
+    database.metadata(VOIDINGS, ByteBuffer.allocate(Long.BYTES).putLong(voidings() + 1).array());
   }
 
   /** The nodes, each once. */

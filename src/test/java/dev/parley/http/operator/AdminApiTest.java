@@ -162,6 +162,14 @@ class AdminApiTest {
   }
 
   @Test
+  void deletes_the_copies_of_purged_records() {
+    assertThat(operator.signed("DELETE", "/operator/purged", null).status()).isEqualTo(200);
+    await()
+        .until(
+            () -> overview().getJsonObject("disk").getValue("purged"), Integer.valueOf(0)::equals);
+  }
+
+  @Test
   void checks_all_tables() {
     assertThat(operator.signed("POST", "/operator/check", "{}").status()).isEqualTo(202);
     await()
