@@ -6,6 +6,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
@@ -13,6 +14,7 @@ import dev.parley.store.InlineStore;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** What a store has promised, and whether it keeps it. */
 final class AcknowledgedWrites {
@@ -47,7 +49,8 @@ final class AcknowledgedWrites {
       return; // Made by a clock that was ahead: it gives way to the next one.
     }
     Long before = positions.put(mark.key(), mark.position());
-    if (before != null && before > mark.position()) {
+    // After a purge, a lower position may be the highest one.
+    if (before != null && before > mark.position() && world.roster == null) {
       broken("lowered the progress of a reader", mark.key());
     }
   }
@@ -73,11 +76,16 @@ final class AcknowledgedWrites {
   /** The store is open again. */
   void opened(InlineStore store, long cutoffMs) {
     StoreSnapshot.records(store, Domain.READS, 0).forEach(mark -> progressed((ReadMark) mark));
-    check(store, who, cutoffMs);
+    // What a purge takes can be said only at the end. No purge takes ops of the roster.
+    check(store, who, cutoffMs, record -> world.roster != null && !isOfRoster(record));
   }
 
-  /** Whether a store holds all that this one has promised. */
-  void check(InlineStore store, String where, long cutoffMs) {
+  private boolean isOfRoster(SignedRecord record) {
+    return record instanceof MemberOp op && op.chat().equals(world.roster.id());
+  }
+
+  /** Whether a store holds all that this one has promised, and that is not purged. */
+  void check(InlineStore store, String where, long cutoffMs, Predicate<SignedRecord> purged) {
     for (Domain domain : Domain.values()) {
       Map<Hash, SignedRecord> held = held(store, domain);
       promised
@@ -86,7 +94,7 @@ final class AcknowledgedWrites {
           .forEach(
               record -> {
                 boolean aged = domain == Domain.MESSAGES && Hlc.physicalMs(record.hlc()) < cutoffMs;
-                if (!aged && !keeps(record, held.get(record.key()))) {
+                if (!aged && !keeps(record, held.get(record.key())) && !purged.test(record)) {
                   String what = domain.kind() + " that " + who + " has acknowledged";
                   broken("lacks at " + where + " a " + what, record.key());
                 }

@@ -35,6 +35,16 @@ final class Disk {
     return directory;
   }
 
+  /** Where the node keeps purged records. */
+  Path undo() {
+    return directory.resolveSibling(directory.getFileName() + "-purged");
+  }
+
+  int undoFiles() {
+    String[] names = undo().toFile().list();
+    return names == null ? 0 : names.length;
+  }
+
   /** All that was written is on the disk now. */
   void sync() {
     try {

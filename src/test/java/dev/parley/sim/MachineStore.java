@@ -2,10 +2,14 @@ package dev.parley.sim;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
+import dev.parley.bus.Query;
+import dev.parley.bus.Roster;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.Loop;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordStore;
 import dev.parley.store.InlineStore;
@@ -24,6 +28,7 @@ final class MachineStore implements RecordStore {
 
   private static final int MOST_READ_MILLIS = 4;
   private static final int MOST_WRITE_MILLIS = 6;
+  private static final int MOST_PURGE_MILLIS = 200;
   private static final int SYNC_MILLIS = 100;
   private static final int MOST_LATE_MILLIS = 8_000;
   private static final int EXPIRED_AT_ONCE = 10;
@@ -50,6 +55,7 @@ final class MachineStore implements RecordStore {
   private final ArrayDeque<Job> waiting = new ArrayDeque<>();
   private List<SignedRecord> unsynced = new ArrayList<>();
   private boolean syncing;
+  private boolean purgeScheduled;
   private boolean overloaded;
 
   /**
@@ -70,6 +76,26 @@ final class MachineStore implements RecordStore {
     this.disorder = disorder;
     this.listener = listener;
     loop.every(EXPIRY_MILLIS, this::expire);
+    schedulePurge();
+  }
+
+  /** Slowly, so that writes and crashes come between the steps. */
+  private void schedulePurge() {
+    if (!purgeScheduled && store.isPurging()) {
+      purgeScheduled = true;
+      loop.schedule(1 + loop.random().nextInt(MOST_PURGE_MILLIS), this::purge);
+    }
+  }
+
+  private void purge() {
+    purgeScheduled = false;
+    int files = disk.undoFiles();
+    listener.committed(store.purgeStep());
+    if (disk.undoFiles() < files) {
+      // The store syncs its log before it deletes a file.
+      sync();
+    }
+    schedulePurge();
   }
 
   private void expire() {
@@ -115,11 +141,11 @@ final class MachineStore implements RecordStore {
   }
 
   /** A record of a client. */
-  Future<Outcome> submitLocal(SignedRecord record) {
+  Future<Outcome> submitLocal(SignedRecord record, Source source) {
     if (refuses()) {
       return Future.failedFuture("the writer's queue is full");
     }
-    return enqueue(List.of(record), Source.LOCAL).map(outcomes -> outcomes.get(0));
+    return enqueue(List.of(record), source).map(outcomes -> outcomes.get(0));
   }
 
   private boolean refuses() {
@@ -160,6 +186,7 @@ final class MachineStore implements RecordStore {
       loop.schedule(SYNC_MILLIS, this::sync);
     }
     answers.forEach(Runnable::run);
+    schedulePurge();
   }
 
   private List<Runnable> apply(List<Job> jobs, Source source) {
@@ -172,13 +199,19 @@ final class MachineStore implements RecordStore {
     for (Job job : jobs) {
       int to = from + job.records().size();
       List<Outcome> outcomes = List.copyOf(applied.outcomes().subList(from, to));
-      if (source == Source.LOCAL && outcomes.get(0).refusal() == null) {
+      if (source != Source.REPLICA && isPromised(job.records().get(0), outcomes.get(0))) {
         unsynced.add(job.records().get(0).stamped(outcomes.get(0).hlc()));
       }
       answers.add(() -> job.answer().complete(outcomes));
       from = to;
     }
     return answers;
+  }
+
+  /** A join of somebody who is in already is answered as known, and not stored. */
+  private static boolean isPromised(SignedRecord record, Outcome outcome) {
+    boolean isOfRoster = record instanceof MemberOp op && op.kind() == ChatKind.NETWORK;
+    return isOfRoster ? outcome.status() == Outcome.Status.STORED : outcome.refusal() == null;
   }
 
   private void sync() {
@@ -197,6 +230,11 @@ final class MachineStore implements RecordStore {
   @Override
   public void compareClocks(PeerClocks clocks) {
     store.compareClocks(clocks);
+  }
+
+  @Override
+  public boolean isPrivate() {
+    return ((Roster) store.answer(new Query.CurrentRoster())).id() != null;
   }
 
   @Override

@@ -29,6 +29,17 @@ class NetworkSimulationTest {
     assertThat(result.passed()).as(result.toString()).isTrue();
   }
 
+  static LongStream privateSeeds() {
+    return LongStream.rangeClosed(1, TestSize.of(4, 20));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("privateSeeds")
+  void a_private_network_converges_after_links_removals_and_purges(long seed) {
+    SimulationResult result = Simulation.run(seed, OPTIONS.withPrivate(true));
+    assertThat(result.passed()).as(result.toString()).isTrue();
+  }
+
   @Test
   void the_same_seed_gives_the_same_history() {
     String first = Simulation.run(2, OPTIONS).trace();

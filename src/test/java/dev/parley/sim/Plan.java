@@ -68,6 +68,10 @@ record Plan(int nodes, long faultyMillis, SimOptions network, Set<Trait> traits)
         traits.add(trait);
       }
     }
+    if (options.isPrivate()) {
+      // By such a clock the copies of purged records would be too old to keep.
+      traits.remove(Trait.WEEKS);
+    }
     return new Plan(
         options.nodes() == 0 ? nodes : options.nodes(),
         options.minutes() == 0 ? millis : options.minutes() * 60_000L,

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -22,6 +23,7 @@ import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.purge.UndoFiles;
 import dev.parley.sync.SyncOptions;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -83,13 +85,20 @@ final class SimMachine implements MachineStore.Listener {
   }
 
   private void openStore() {
-    store =
+    Store opened =
         Store.open(
-                StoreOptions.at(disk.directory()),
-                () -> Instant.ofEpochMilli(clock()),
-                () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()))
-            .inline();
+            storeOptions(),
+            () -> Instant.ofEpochMilli(clock()),
+            () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
+    opened.keepPurged(
+        new UndoFiles(disk.undo(), this::clock, () -> Long.MAX_VALUE), world.authorship::isSigned);
+    store = opened.inline();
     disk.sync();
+  }
+
+  StoreOptions storeOptions() {
+    return StoreOptions.at(disk.directory())
+        .withNetwork(world.roster == null ? null : world.roster.id());
   }
 
   private void prepare(Host starting) {
@@ -158,13 +167,17 @@ final class SimMachine implements MachineStore.Listener {
 
   /** A request of a client, as the HTTP edge lets it in. */
   Future<Outcome> request(SignedRecord record) {
+    return request(record, Source.LOCAL);
+  }
+
+  Future<Outcome> request(SignedRecord record, Source source) {
     if (!isUp()) {
       return Future.failedFuture("the node is down");
     }
     if (Math.abs(record.signed().originTs() - clock()) > Limits.REQUEST_WINDOW_MS) {
       return Future.failedFuture("stale timestamp");
     }
-    return records.submitLocal(record);
+    return records.submitLocal(record, source);
   }
 
   @Override

@@ -145,7 +145,24 @@ final class SimUsers {
     return authorship.note(author.sign(node, ts, content));
   }
 
-  private SimUser anybody() {
+  /** Lets a further user write from now on. */
+  SimUser add(SimUser user) {
+    users.add(user);
+    return user;
+  }
+
+  /** Lets them write and sign ops in somebody else's group. */
+  void know(MemberOp op) {
+    if (op.kind() != ChatKind.NETWORK) {
+      groups.add(new Group(op.chat(), op.kind(), anybody()));
+    }
+  }
+
+  List<SimUser> first(int count) {
+    return List.copyOf(users.subList(0, count));
+  }
+
+  SimUser anybody() {
     return users.get(random.nextInt(users.size()));
   }
 

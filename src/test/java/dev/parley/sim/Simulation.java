@@ -10,13 +10,13 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Verifier;
-import dev.parley.store.db.StoreOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +36,8 @@ public final class Simulation {
   /** Of one node, in that time. */
   private static final int MOST_SESSIONS_AT_REST = 12;
 
+  private static final int MOST_BYTES_AT_REST = 50_000;
+
   /** Past retention, in its last day, and well within. */
   private static final List<Long> AGES = List.of(31 * Hlc.DAY_MS, 30 * Hlc.DAY_MS, 20 * Hlc.DAY_MS);
 
@@ -47,6 +49,8 @@ public final class Simulation {
   private final SimUsers users;
   private final SimClients clients;
   private final Faults faults;
+  private final boolean isPrivate;
+  private SimAdmins admins;
   private long convergence = -1;
   private long records;
 
@@ -56,6 +60,7 @@ public final class Simulation {
     users = new SimUsers(world.random, world.authorship, world.plan.has(Trait.LARGE));
     clients = new SimClients(world, users);
     faults = new Faults(world);
+    isPrivate = options.isPrivate();
   }
 
   /** Runs one seed from beginning to end. */
@@ -116,6 +121,9 @@ public final class Simulation {
     if (plan.has(Trait.OLD)) {
       AGES.forEach(age -> world.machines.get(0).offline(age, this::use));
     }
+    if (isPrivate) {
+      found();
+    }
     if (plan.has(Trait.SHELTERED)) {
       world.network.shelter(world.machines.get(plan.nodes() - 1).ip());
     }
@@ -126,6 +134,16 @@ public final class Simulation {
     }
     clients.start();
     faults.start();
+  }
+
+  /** Two of the users are strangers until they join. */
+  private void found() {
+    world.roster = new SimRoster(world, users.first(4));
+    for (SimMachine machine : world.machines) {
+      machine.offline(0, store -> store.apply(world.roster.founding(), Source.REPLICA));
+    }
+    admins = new SimAdmins(world, world.roster, users);
+    admins.start();
   }
 
   private boolean isLate(SimMachine machine) {
@@ -160,8 +178,10 @@ public final class Simulation {
       world.time.run(Math.min(LOOK_MILLIS, end - world.time.now()));
     }
     world.honestUp().forEach(this::checkBlame);
-    if (!world.honestUp().isEmpty()) {
-      Memberships.check(world.oneOf(world.honestUp()), world.chronicle);
+    SimMachine any = world.honestUp().isEmpty() ? null : world.oneOf(world.honestUp());
+    // During a purge a store hides ops that its members still reflect.
+    if (any != null && !any.store().isPurging()) {
+      Memberships.check(any, world.chronicle);
     }
   }
 
@@ -180,6 +200,9 @@ public final class Simulation {
   private void settle() {
     clients.stop();
     faults.stop();
+    if (isPrivate) {
+      admins.stop();
+    }
     if (world.plan.has(Trait.HOUR)) {
       world.sleep(NIGHT);
     }
@@ -204,6 +227,7 @@ public final class Simulation {
 
   private void rest() {
     long sessions = sessions();
+    long bytes = bytes();
     pass(STAYS_SO_MILLIS);
     if (!allEqual()) {
       world.chronicle.broken("all nodes held the same, and then not: " + differences());
@@ -212,6 +236,18 @@ public final class Simulation {
     if (!world.plan.has(Trait.HOSTILE) && more > MOST_SESSIONS_AT_REST * world.plan.nodes()) {
       world.chronicle.broken("no rest: %d sync sessions of equal nodes".formatted(more));
     }
+    long moved = bytes() - bytes;
+    if (isPrivate
+        && !world.plan.has(Trait.HOSTILE)
+        && moved > MOST_BYTES_AT_REST * world.plan.nodes()) {
+      world.chronicle.broken("no rest: sync moved %d bytes between equal nodes".formatted(moved));
+    }
+  }
+
+  private long bytes() {
+    return world.honest().stream()
+        .mapToLong(machine -> machine.peers().sync().state().bytes())
+        .sum();
   }
 
   private long sessions() {
@@ -223,6 +259,7 @@ public final class Simulation {
 
   private boolean allEqual() {
     return world.honestUp().size() == world.honest().size()
+        && world.honest().stream().noneMatch(machine -> machine.store().isPurging())
         && world.honest().stream().map(this::digests).distinct().count() == 1;
   }
 
@@ -259,10 +296,15 @@ public final class Simulation {
         }
       }
     }
+    RosterOracle oracle = isPrivate ? new RosterOracle(first.store(), world.roster.id()) : null;
+    Predicate<SignedRecord> purged = isPrivate ? oracle::mayLose : record -> false;
     for (SimMachine machine : world.honest()) {
       Memberships.check(machine, world.chronicle);
-      machine.ledger().check(machine.store(), machine.toString(), cutoff);
-      machine.ledger().check(first.store(), first.toString(), cutoff);
+      machine.ledger().check(machine.store(), machine.toString(), cutoff, purged);
+      machine.ledger().check(first.store(), first.toString(), cutoff, purged);
+      if (isPrivate) {
+        oracle.check(machine, first, world.chronicle);
+      }
     }
   }
 
@@ -280,7 +322,7 @@ public final class Simulation {
 
   private void verify(SimMachine machine) {
     Verifier.verify(
-        StoreOptions.at(machine.disk().directory()),
+        machine.storeOptions(),
         (SignedRecord record) -> world.authorship.isSigned(record),
         (place, problem) ->
             world.chronicle.broken(machine + " verifies not: " + place + " " + problem));

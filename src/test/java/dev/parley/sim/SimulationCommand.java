@@ -46,6 +46,9 @@ final class SimulationCommand implements Callable<Integer> {
       description = "Virtual minutes with faults; 0: 1 to 3, by the seed.")
   private int minutes;
 
+  @Option(names = "--private", description = "Networks with a roster, links and purges.")
+  private boolean isPrivate;
+
   @Option(names = "--json", description = "Print one JSON object a seed, and one for all.")
   private boolean json;
 
@@ -81,7 +84,10 @@ final class SimulationCommand implements Callable<Integer> {
       throw new ParameterException(command.commandLine(), "--seeds must be at least 1");
     }
     try {
-      return SimulationOptions.fromSeed().withNodes(nodes).withMinutes(minutes);
+      return SimulationOptions.fromSeed()
+          .withNodes(nodes)
+          .withMinutes(minutes)
+          .withPrivate(isPrivate);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command.commandLine(), e.getMessage(), e);
     }

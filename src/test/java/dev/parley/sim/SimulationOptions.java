@@ -8,9 +8,10 @@ import java.nio.file.Path;
  *
  * @param nodes how many; 0 to let the seed choose from 3 to 7
  * @param minutes of virtual time with faults; 0 to let the seed choose
+ * @param isPrivate whether the network has a roster
  * @param directory where the machines have their disks
  */
-public record SimulationOptions(int nodes, int minutes, Path directory) {
+public record SimulationOptions(int nodes, int minutes, boolean isPrivate, Path directory) {
 
   private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -32,14 +33,18 @@ public record SimulationOptions(int nodes, int minutes, Path directory) {
   public static SimulationOptions fromSeed() {
     Path directory =
         Files.isWritable(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
-    return new SimulationOptions(0, 0, directory);
+    return new SimulationOptions(0, 0, false, directory);
   }
 
   public SimulationOptions withNodes(int nodes) {
-    return new SimulationOptions(nodes, minutes, directory);
+    return new SimulationOptions(nodes, minutes, isPrivate, directory);
   }
 
   public SimulationOptions withMinutes(int minutes) {
-    return new SimulationOptions(nodes, minutes, directory);
+    return new SimulationOptions(nodes, minutes, isPrivate, directory);
+  }
+
+  public SimulationOptions withPrivate(boolean isPrivate) {
+    return new SimulationOptions(nodes, minutes, isPrivate, directory);
   }
 }

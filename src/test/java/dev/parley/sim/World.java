@@ -27,6 +27,9 @@ final class World {
   final Path directory;
   final List<SimMachine> machines = new ArrayList<>();
 
+  /** Null unless the network is private. */
+  SimRoster roster;
+
   /** Added to all clocks, so that the simulated days begin at any time. */
   private long wallOffset;
 

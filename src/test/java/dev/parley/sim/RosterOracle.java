@@ -1,0 +1,128 @@
+package dev.parley.sim;
+
+import dev.parley.bus.Query;
+import dev.parley.bus.Roster;
+import dev.parley.bus.Standing;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import dev.parley.store.InlineStore;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What the ops of one store say of its roster and its purges, computed slowly and literally. */
+final class RosterOracle {
+
+  private final Hash network;
+  private final List<MemberOp> ops;
+  private final List<MemberOp> purges;
+  private final Set<Address> known = new HashSet<>();
+
+  RosterOracle(InlineStore store, Hash network) {
+    this.network = network;
+    ops =
+        StoreSnapshot.records(store, Domain.MEMBERS, 0).stream().map(MemberOp.class::cast).toList();
+    List<MemberOp> roster = ops.stream().filter(op -> op.chat().equals(network)).toList();
+    Set<Hash> ids = new HashSet<>(GroupState.of(roster).counting());
+    List<MemberOp> counting = roster.stream().filter(op -> ids.contains(op.key())).toList();
+    purges = counting.stream().filter(op -> op.type() == OpType.PURGE).toList();
+    counting.stream()
+        .filter(op -> op.type() == OpType.ADD || op.type() == OpType.CREATE)
+        .forEach(op -> known.add(op.target()));
+  }
+
+  /** Whether a node need not keep a record, though it has acknowledged it. */
+  boolean mayLose(SignedRecord record) {
+    if (record instanceof ReadMark mark) {
+      // A higher position may have replaced it, and be taken for its earlier signed time.
+      return purges.stream().anyMatch(purge -> names(purge, mark.author()) || takes(purge, mark));
+    }
+    return isTaken(record);
+  }
+
+  private boolean isTaken(SignedRecord record) {
+    return purges.stream().anyMatch(purge -> takes(purge, record));
+  }
+
+  private boolean takes(MemberOp purge, SignedRecord record) {
+    Hash chat = chatOf(record);
+    if (chat != null && !chat.equals(network) && purge.terms().ids(Term.CHATS).contains(chat)) {
+      return true;
+    }
+    if (record instanceof Message && purge.terms().ids(Term.RECORDS).contains(record.key())) {
+      return true;
+    }
+    if (record.signed().originTs() > purge.signed().originTs()) {
+      return false;
+    }
+    if (record instanceof MemberOp op) {
+      return namesAsStranger(purge, op.author()) && (op.type() == OpType.CREATE || !exists(chat));
+    }
+    return names(purge, record.author());
+  }
+
+  private boolean names(MemberOp purge, Address key) {
+    return purge.terms().addresses(Term.AUTHORS).contains(key) || namesAsStranger(purge, key);
+  }
+
+  private boolean namesAsStranger(MemberOp purge, Address key) {
+    return purge.terms().has(Term.STRANGERS) && !known.contains(key);
+  }
+
+  private boolean exists(Hash chat) {
+    return ops.stream().anyMatch(op -> op.chat().equals(chat) && op.type() == OpType.CREATE);
+  }
+
+  private static Hash chatOf(SignedRecord record) {
+    return switch (record.domain()) {
+      case MESSAGES -> ((Message) record).chat();
+      case MEMBERS -> ((MemberOp) record).chat();
+      case READS -> ((ReadMark) record).chat();
+      case IDENTITY -> null;
+    };
+  }
+
+  /** Checks that a machine holds nothing that is purged, and shows the same roster as another. */
+  void check(SimMachine machine, SimMachine other, SimulationLog chronicle) {
+    for (Domain domain : Domain.values()) {
+      for (SignedRecord record : StoreSnapshot.records(machine.store(), domain, 0)) {
+        if (isTaken(record)) {
+          chronicle.broken(machine + " holds the purged " + domain.kind() + " " + record.key());
+        }
+      }
+    }
+    List<Address> keys = ops.stream().map(MemberOp::target).distinct().toList();
+    List<Standing> standings = standings(machine, keys);
+    for (int i = 0; i < keys.size(); i++) {
+      if (known.contains(keys.get(i)) == (standings.get(i) == Standing.STRANGER)) {
+        chronicle.broken(machine + " takes " + keys.get(i) + " for a " + standings.get(i));
+      }
+    }
+    if (!standings.equals(standings(other, keys)) || !shown(machine).equals(shown(other))) {
+      chronicle.broken(machine + " shows another roster than " + other);
+    }
+  }
+
+  private static List<Standing> standings(SimMachine machine, List<Address> keys) {
+    return ((Standing.Page) machine.store().answer(new Query.StandingsOf(keys))).standings();
+  }
+
+  /** Without the versions, which each node counts for itself. */
+  private static List<Object> shown(SimMachine machine) {
+    Roster roster = (Roster) machine.store().answer(new Query.CurrentRoster());
+    return List.of(
+        roster.name(),
+        roster.root(),
+        roster.people(),
+        roster.settings(),
+        Set.copyOf(roster.nodes()));
+  }
+}

@@ -1,0 +1,212 @@
+package dev.parley.sim;
+
+import dev.parley.bus.Submission.Source;
+import dev.parley.crypto.Signatures;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import dev.parley.sim.SimRoster.Draft;
+import dev.parley.sim.SimRoster.Holder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/** What admins, newcomers and former admins do to the roster of a private network. */
+final class SimAdmins {
+
+  private static final int MOST_PAUSE_MILLIS = 2_500;
+
+  private record Link(Holder key, Holder maker) {}
+
+  private final World world;
+  private final Random random;
+  private final SimRoster roster;
+  private final SimUsers users;
+  private final SimStrangers strangers;
+  private final List<Holder> juniors = new ArrayList<>();
+  private final List<Holder> formerAdmins = new ArrayList<>();
+  private final List<Link> links = new ArrayList<>();
+  private boolean stopped;
+
+  SimAdmins(World world, SimRoster roster, SimUsers users) {
+    this.world = world;
+    this.random = world.random;
+    this.roster = roster;
+    this.users = users;
+    this.strangers = new SimStrangers(world);
+  }
+
+  void start() {
+    world.loop.schedule(random.nextInt(MOST_PAUSE_MILLIS), this::next);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private void next() {
+    if (stopped) {
+      return;
+    }
+    if (!world.honestUp().isEmpty()) {
+      act(world.oneOf(world.honestUp()));
+    }
+    start();
+  }
+
+  private void act(SimMachine machine) {
+    if (juniors.isEmpty()) {
+      appoint(machine);
+      return;
+    }
+    switch (random.nextInt(links.isEmpty() ? 11 : 16)) {
+      case 0, 1 -> makeLink(machine);
+      case 2 -> changeMember(machine);
+      case 3, 4, 5 -> purge(machine);
+      case 6 -> dismiss(machine);
+      case 7, 8 -> strangers.flood(machine);
+      case 9 -> comeBack(machine);
+      case 10 -> changeNode(machine);
+      case 11, 12, 13 -> join(world.oneOf(links));
+      default -> revoke(machine, world.oneOf(links));
+    }
+  }
+
+  private Holder anyAdmin() {
+    return random.nextInt(4) == 0 ? roster.senior : world.oneOf(juniors);
+  }
+
+  private void appoint(SimMachine machine) {
+    SimUser key = roster.newKey();
+    roster.sendAfterAll(
+        machine,
+        Draft.add(roster.senior.user(), key.address(), Role.ADMIN),
+        add -> juniors.add(new Holder(key, add.key())));
+  }
+
+  /** With an undo, all that the junior did becomes void: links, removals and purges. */
+  private void dismiss(SimMachine machine) {
+    Holder junior = juniors.remove(random.nextInt(juniors.size()));
+    formerAdmins.add(junior);
+    Draft removal = Draft.remove(roster.senior.user(), junior.user().address(), Role.MEMBER);
+    if (random.nextInt(4) == 0) {
+      roster.sendAfterAll(machine, removal, op -> count("dismissal", op));
+    } else {
+      roster.send(machine, removal, List.of(junior.add()), Source.UNDO, op -> count("undo", op));
+    }
+  }
+
+  private void makeLink(SimMachine machine) {
+    Holder maker = anyAdmin();
+    SimUser key = roster.newKey();
+    Terms terms =
+        Terms.NONE
+            .with(Term.EXPIRES, world.wallClock() + 10_000 + random.nextInt(120_000))
+            .with(Term.USES, 1 + random.nextInt(4));
+    roster.sendAfterAll(
+        machine,
+        Draft.add(maker.user(), key.address(), Role.INVITATION).with(terms),
+        add -> links.add(new Link(new Holder(key, add.key()), maker)));
+  }
+
+  /** At several nodes at once, which may be on both sides of a partition. */
+  private void join(Link link) {
+    for (int i = 1 + random.nextInt(3); i > 0; i--) {
+      SimMachine machine = world.oneOf(world.honestUp());
+      SimUser newcomer = random.nextBoolean() ? users.anybody() : users.add(roster.newKey());
+      roster.send(
+          machine,
+          Draft.add(link.key().user(), newcomer.address(), Role.MEMBER),
+          List.of(link.key().add()),
+          Source.LOCAL,
+          op -> count("join", op));
+    }
+  }
+
+  private void revoke(SimMachine machine, Link link) {
+    links.remove(link);
+    Draft removal = Draft.remove(link.maker().user(), link.key().user().address(), Role.INVITATION);
+    if (random.nextBoolean()) {
+      roster.sendAfterAll(machine, removal, op -> count("revocation", op));
+    } else {
+      List<Hash> prev = List.of(link.key().add(), link.maker().add());
+      roster.send(machine, removal, prev, Source.UNDO, op -> count("undo", op));
+    }
+    // Its key goes on signing, and a hostile node passes that on.
+    Draft join = Draft.add(link.key().user(), users.anybody().address(), Role.MEMBER);
+    push(world.oneOf(world.honestUp()), join, List.of(link.key().add()));
+  }
+
+  private void changeMember(SimMachine machine) {
+    SimUser admin = anyAdmin().user();
+    Address user = users.anybody().address();
+    if (random.nextBoolean()) {
+      roster.sendAfterAll(machine, Draft.add(admin, user, Role.MEMBER), op -> {});
+    } else {
+      roster.sendAfterAll(
+          machine, Draft.remove(admin, user, Role.MEMBER), op -> count("removal", op));
+    }
+  }
+
+  /** Removes a node, or takes it in again. */
+  private void changeNode(SimMachine machine) {
+    Address node = Signatures.addressOf(world.oneOf(world.machines).name());
+    SimUser admin = anyAdmin().user();
+    Draft op =
+        random.nextBoolean()
+            ? Draft.add(admin, node, Role.NODE)
+            : Draft.remove(admin, node, Role.NODE);
+    roster.sendAfterAll(machine, op, stored -> count("node", stored));
+  }
+
+  private void purge(SimMachine machine) {
+    roster.sendAfterAll(
+        machine, Draft.purge(anyAdmin().user(), anyPurge(machine)), op -> count("purge", op));
+  }
+
+  private Terms anyPurge(SimMachine machine) {
+    List<SignedRecord> held = StoreSnapshot.records(machine.store(), Domain.MESSAGES, 0);
+    int choice = random.nextInt(5);
+    if (held.isEmpty() || choice > 2) {
+      return Terms.NONE.with(Term.STRANGERS);
+    }
+    List<Message> some = Stream.generate(() -> (Message) world.oneOf(held)).limit(5).toList();
+    return switch (choice) {
+      case 0 -> Terms.NONE.with(Term.RECORDS, some.stream().map(Message::key).toList());
+      case 1 -> Terms.NONE.with(Term.CHATS, List.of(some.get(0).chat(), roster.id()));
+      default -> Terms.NONE.with(Term.AUTHORS, some.get(0).author());
+    };
+  }
+
+  /** A former admin signs as if he had not heard of his removal. */
+  private void comeBack(SimMachine machine) {
+    if (formerAdmins.isEmpty()) {
+      return;
+    }
+    Holder former = world.oneOf(formerAdmins);
+    Draft op =
+        switch (random.nextInt(3)) {
+          case 0 -> Draft.remove(former.user(), roster.senior.user().address(), Role.MEMBER);
+          case 1 -> Draft.add(former.user(), users.anybody().address(), Role.ADMIN);
+          default -> Draft.purge(former.user(), anyPurge(machine));
+        };
+    push(machine, op, List.of(former.add()));
+  }
+
+  private void push(SimMachine machine, Draft draft, List<Hash> prev) {
+    MemberOp op = roster.sign(draft, prev, machine.name(), world.wallClock());
+    machine.records().submit(List.of(SimRoster.stamped(op)));
+    count("late op", op);
+  }
+
+  private void count(String kind, MemberOp op) {
+    world.chronicle.fault(kind, kind + ": " + op.key().toHex().substring(0, 8));
+  }
+}
