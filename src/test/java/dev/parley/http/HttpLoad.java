@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
@@ -64,22 +65,21 @@ public final class HttpLoad {
   }
 
   /** Sends each list on a connection of its own. */
-  public static Cost measure(TestNode node, List<List<byte[]>> signed) throws InterruptedException {
+  public static Cost measure(TestNode node, List<List<byte[]>> signed) {
     int sends = signed.stream().mapToInt(List::size).sum();
     OperatingSystemMXBean process =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     AtomicLong senderNanos = new AtomicLong();
     long cpu = process.getProcessCpuTime();
     long start = System.nanoTime();
-    List<Thread> senders = new ArrayList<>();
-    for (List<byte[]> requests : signed) {
-      Thread sender = new Thread(() -> senderNanos.addAndGet(send(node, requests)));
-      sender.start();
-      senders.add(sender);
-    }
-    for (Thread sender : senders) {
-      sender.join();
-    }
+    signed.stream()
+        .map(
+            requests ->
+                CompletableFuture.runAsync(
+                    () -> senderNanos.addAndGet(send(node, requests)),
+                    sender -> new Thread(sender).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
     double seconds = (System.nanoTime() - start) / 1e9;
     double server = process.getProcessCpuTime() - cpu - senderNanos.get();
     return new Cost(sends / seconds, server / 1e3 / sends, senderNanos.get() / 1e3 / sends);

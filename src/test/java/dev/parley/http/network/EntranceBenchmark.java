@@ -26,18 +26,18 @@ import java.util.stream.Stream;
 
 /**
  * Compares the CPU time of a send at a private node with that at an open one. Both run in this
- * process and get the same load in alternating rounds. Arguments: members, rounds.
+ * process and get the same load in alternating rounds. Arguments: members, rounds, sends a round.
  */
 final class EntranceBenchmark {
 
   private static final int CONNECTIONS = 4;
-  private static final int SENDS = 4_000;
 
   private EntranceBenchmark() {}
 
   public static void main(String[] arguments) throws Exception {
     int members = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 10_000;
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 40;
+    int sends = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 4_000;
     Path directory = Files.createTempDirectory("entrance");
     try (TestNetwork network = new TestNetwork(directory.resolve("private"));
         TestNode open =
@@ -50,11 +50,11 @@ final class EntranceBenchmark {
       // The first half warms up the code and the caches.
       for (int round = 0; round < 2 * rounds; round++) {
         if (round % 2 == 0) {
-          ofOpen.add(measure(open, keys, round));
-          ofPrivate.add(measure(network.node, keys, round));
+          ofOpen.add(measure(open, keys, round, sends));
+          ofPrivate.add(measure(network.node, keys, round, sends));
         } else {
-          ofPrivate.add(measure(network.node, keys, round));
-          ofOpen.add(measure(open, keys, round));
+          ofPrivate.add(measure(network.node, keys, round, sends));
+          ofOpen.add(measure(open, keys, round, sends));
         }
       }
       report(ofOpen.subList(rounds, 2 * rounds), ofPrivate.subList(rounds, 2 * rounds));
@@ -88,12 +88,11 @@ final class EntranceBenchmark {
   }
 
   /** The CPU time of one send in microseconds. All members take turns. */
-  private static double measure(TestNode node, List<SigningKey> keys, int round)
-      throws InterruptedException {
+  private static double measure(TestNode node, List<SigningKey> keys, int round, int sends) {
     List<List<byte[]>> signed =
         Stream.<List<byte[]>>generate(ArrayList::new).limit(CONNECTIONS).toList();
-    for (int i = 0; i < SENDS; i++) {
-      int number = round * SENDS + i;
+    for (int i = 0; i < sends; i++) {
+      int number = round * sends + i;
       TestUser user = new TestUser(node, keys.get(number % keys.size()));
       Address peer = keys.get((number + 1) % keys.size()).address();
       signed.get(i % CONNECTIONS).add(HttpLoad.request(user, peer, number));
