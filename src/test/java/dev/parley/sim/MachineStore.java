@@ -111,6 +111,10 @@ final class MachineStore implements RecordStore {
 
   @Override
   public <A extends SyncAnswer> Future<A> ask(SyncQuery<A> query) {
+    return query(query);
+  }
+
+  <A> Future<A> query(Query query) {
     if (refuses()) {
       return Future.failedFuture("overloaded");
     }
@@ -120,7 +124,7 @@ final class MachineStore implements RecordStore {
   }
 
   @SuppressWarnings("unchecked")
-  private <T> void answer(SyncQuery<?> query, Promise<T> promise) {
+  private <T> void answer(Query query, Promise<T> promise) {
     promise.complete((T) store.answer(query));
   }
 

@@ -47,8 +47,15 @@ final class SimAdmins {
     world.loop.schedule(random.nextInt(MOST_PAUSE_MILLIS), this::next);
   }
 
+  /** At the end, the root key adds all nodes again, at one of them. */
   void stop() {
     stopped = true;
+    SimMachine at = world.oneOf(world.honest());
+    for (SimMachine machine : world.machines) {
+      Draft add = Draft.add(roster.root, Signatures.addressOf(machine.name()), Role.NODE);
+      MemberOp op = roster.sign(add, at.store().heads(roster.id()), at.name(), world.wallClock());
+      at.store().apply(List.of(SimRoster.stamped(op)), Source.REPLICA);
+    }
   }
 
   private void next() {

@@ -32,7 +32,8 @@ final class SimDiscovery {
             failure -> {
               boolean denied =
                   failure instanceof Libp2pException known && known.reason() == Reason.DENIED;
-              if (denied && !machine.isHostile() && !other.isHostile()) {
+              // In a private network, a node that was removed is denied too.
+              if (denied && world.roster == null && !machine.isHostile() && !other.isHostile()) {
                 world.chronicle.broken(machine + " has banned " + other + ", which is honest");
               }
             });

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
 import dev.parley.libp2p.Host;
@@ -19,10 +20,14 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordVerifier;
+import dev.parley.roster.PrivatePeers;
+import dev.parley.roster.RosterOptions;
+import dev.parley.roster.RosterStore;
 import dev.parley.sim.Plan.Trait;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.group.RosterTracker;
 import dev.parley.store.purge.UndoFiles;
 import dev.parley.sync.SyncOptions;
 import io.vertx.core.Future;
@@ -49,9 +54,11 @@ final class SimMachine implements MachineStore.Listener {
   private final AcknowledgedWrites ledger;
   private long skewMillis;
   private InlineStore store;
+  private RosterTracker tracker;
   private MachineStore records;
   private Host host;
   private Peers peers;
+  private PrivatePeers gate;
   private HostileNode hostility;
 
   SimMachine(World world, int index, boolean hostile) {
@@ -93,6 +100,7 @@ final class SimMachine implements MachineStore.Listener {
     opened.keepPurged(
         new UndoFiles(disk.undo(), this::clock, () -> Long.MAX_VALUE), world.authorship::isSigned);
     store = opened.inline();
+    tracker = opened.roster();
     disk.sync();
   }
 
@@ -104,24 +112,55 @@ final class SimMachine implements MachineStore.Listener {
   private void prepare(Host starting) {
     Signatures signatures = new Signatures(Secp256k1.load());
     SimWorkerPool workers = new SimWorkerPool(starting.loop());
+    RecordVerifier verifier = new RecordVerifier(records, signatures, workers);
     if (hostile) {
       hostility = HostileNode.prepare(world, this, starting, signatures, workers);
+      if (world.roster != null) {
+        guard(starting, verifier);
+      }
       return;
     }
-    peers =
-        Peers.prepare(
-            starting,
-            new RecordVerifier(records, signatures, workers),
-            GossipOptions.ANONYMOUS,
-            SyncOptions.DEFAULT);
+    peers = Peers.prepare(starting, verifier, GossipOptions.ANONYMOUS, SyncOptions.DEFAULT);
+    if (world.roster != null) {
+      peers.sync().beforeEachSession(guard(starting, verifier)::compareRoster);
+    }
     peers.sync().start();
     if (index == 0 && world.plan.has(Trait.FIRST_VERSION)) {
       starting.unhandle(SECOND_VERSION);
     }
   }
 
+  /** Lets only the nodes of the roster be its peers. */
+  private PrivatePeers guard(Host starting, RecordVerifier verifier) {
+    RosterOptions options =
+        new RosterOptions(
+            world.roster.id(), List.of(), toString(), Future.succeededFuture(), false, false);
+    PrivatePeers started = new PrivatePeers(starting, options, rosterStore(), verifier);
+    tracker.onChange(roster -> starting.loop().execute(() -> started.rosterChanged(roster)));
+    gate = started;
+    return started;
+  }
+
+  private RosterStore rosterStore() {
+    MachineStore own = records;
+    return new RosterStore() {
+      @Override
+      public <T> Future<T> query(Query query) {
+        return own.query(query);
+      }
+
+      @Override
+      public Future<Outcome> publish(SignedRecord record) {
+        return own.submitLocal(world.authorship.note(record), Source.LOCAL);
+      }
+    };
+  }
+
   private void listens(Host listening) {
     host = listening;
+    if (gate != null) {
+      gate.start();
+    }
     world.chronicle.event(this + " is up");
     new SimDiscovery(world, this).start();
   }
@@ -146,6 +185,7 @@ final class SimMachine implements MachineStore.Listener {
     store = null;
     host = null;
     peers = null;
+    gate = null;
     hostility = null;
   }
 
