@@ -7,6 +7,7 @@ import dev.parley.node.Author;
 import dev.parley.node.PeerNetwork;
 import dev.parley.node.PeerNetwork.Peer;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
@@ -32,9 +33,16 @@ final class GossipAttack implements AutoCloseable {
   final Topic responses;
 
   GossipAttack(Path directory) {
+    this(directory, null);
+  }
+
+  /** The same in a private network, of which the stranger is a node. */
+  GossipAttack(Path directory, Hash roster) {
     // So rarely that nothing comes by sync.
     network =
-        new PeerNetwork(directory, 1).withSync(SyncOptions.DEFAULT.withTickMillis(86_400_000));
+        new PeerNetwork(directory, 1)
+            .withSync(SyncOptions.DEFAULT.withTickMillis(86_400_000))
+            .withRoster(roster);
     victim = network.start();
     behind = network.start();
     stranger = network.stranger();

@@ -51,6 +51,7 @@ public final class PeerNetwork implements AutoCloseable {
   private final Path directory;
   private final Cluster cluster;
   private final List<Peer> peers = new ArrayList<>();
+  private Hash roster;
   private SyncOptions syncing = SyncOptions.DEFAULT;
   private NetworkOptions limits = NetworkOptions.DEFAULT.withPeerKibPerSecond(0);
   private UnaryOperator<RecordStore> seam = store -> store;
@@ -74,6 +75,14 @@ public final class PeerNetwork implements AutoCloseable {
   /** The limit of bytes for each peer, in the nodes that start from now on. */
   public PeerNetwork withLimit(int kibPerSecond) {
     limits = limits.withPeerKibPerSecond(kibPerSecond);
+    return this;
+  }
+
+  /**
+   * The roster that the stores obey, in the nodes that start from now on. All peers are admitted.
+   */
+  public PeerNetwork withRoster(Hash id) {
+    roster = id;
     return this;
   }
 
@@ -164,7 +173,7 @@ public final class PeerNetwork implements AutoCloseable {
       Loop loop = host.loop();
       store =
           Store.open(
-                  StoreOptions.at(directory.resolve("node-" + machine.index())),
+                  StoreOptions.at(directory.resolve("node-" + machine.index())).withNetwork(roster),
                   () -> Instant.ofEpochMilli(nowMs()),
                   () -> TimeUnit.MILLISECONDS.toNanos(loop.now()))
               .inline();
@@ -173,6 +182,11 @@ public final class PeerNetwork implements AutoCloseable {
               seam.apply(this), new Signatures(Secp256k1.load()), this, limits.byteLimit(host));
       peers = Peers.prepare(host, verifier, GOSSIP, syncing);
       peers.sync().start();
+    }
+
+    @Override
+    public boolean isPrivate() {
+      return roster != null;
     }
 
     public Host host() {

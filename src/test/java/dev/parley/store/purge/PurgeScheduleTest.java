@@ -20,8 +20,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
@@ -141,15 +139,14 @@ class PurgeScheduleTest {
   }
 
   @Test
-  void a_disk_that_is_nearly_full_takes_a_purge_and_nothing_else() {
+  void a_purge_is_carried_out_on_a_disk_that_takes_no_more_messages() {
     club.receive(dialog(STRANGER, BEN, "junk", club.tick()));
-    MemberOp ofMember = club.op(BEN, OpType.ADD, STRANGER, Role.MEMBER, Terms.NONE);
+    Message text = dialog(BEN, CLEO, "hello", club.tick());
     MemberOp purge = club.purgeOp(Terms.NONE.with(Term.STRANGERS));
     long free = DiskSpace.free(directory).orElseThrow();
     deploy(club.options.withMinFreeDiskBytes(free / 2 * 3));
 
-    assertThat(Refusal.of(failure(submit(ofMember)))).isEqualTo(Refusal.UNAVAILABLE);
-    assertThat(Refusal.of(failure(submit(club.adaAdded)))).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.UNAVAILABLE);
     await(submit(purge));
 
     Awaitility.await().until(() -> store.reads().answer(new Query.StoredBy(STRANGER)).equals(0L));

@@ -1,0 +1,115 @@
+package dev.parley.node;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.Submission;
+import dev.parley.client.Author;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.Purge;
+import dev.parley.client.network.Storage;
+import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.SigningString;
+import io.vertx.core.Vertx;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node of the roster fills the stores of the others with records of keys that it makes up. */
+@Tag("slow")
+class DiskFloodAttackTest {
+
+  private static final int MESSAGES = 100;
+  private static final int MESSAGE_BYTES = 60_000;
+  private static final long FLOOD_BYTES = (long) MESSAGES * MESSAGE_BYTES;
+
+  private static final List<String> HONEST = List.of("first", "second", "third");
+
+  private final Vertx vertx = Vertx.vertx();
+
+  @AfterEach
+  void close() {
+    await(vertx.close());
+  }
+
+  private static ConditionFactory soon() {
+    return Awaitility.await().atMost(Duration.ofMinutes(2)).ignoreExceptions();
+  }
+
+  @Test
+  void an_admin_sees_who_floods_removes_it_and_gets_the_space_back(@TempDir Path directory) {
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      List<Parley> honest =
+          List.of(network.first(), network.addNode("second"), network.addNode("third"));
+      Parley hostile = network.addNode("hostile");
+      SigningKey ada = network.addPerson(Role.ADMIN);
+      List<NetworkClient> admin =
+          honest.stream().map(node -> NetworkClient.of(network.client(node, ada))).toList();
+
+      flood(hostile, ada.address());
+
+      for (NetworkClient at : admin) {
+        soon().until(() -> await(at.storage(10)).strangers() > FLOOD_BYTES);
+      }
+      HONEST.forEach(node -> assertThat(diskBytes(network, node)).isGreaterThan(FLOOD_BYTES));
+      // Honest nodes pass the flood on, but at least one of them had it from its source.
+      soon().until(() -> admin.stream().anyMatch(at -> blames(await(at.storage(10)), hostile)));
+
+      await(admin.get(0).remove(Signatures.addressOf(hostile.peerId())));
+      await(admin.get(0).purge(new Purge(List.of(), List.of(), List.of(), true)));
+
+      for (int i = 0; i < honest.size(); i++) {
+        String node = HONEST.get(i);
+        NetworkClient at = admin.get(i);
+        soon().until(() -> await(at.storage(10)).strangers() == 0);
+        soon().until(() -> diskBytes(network, node) < FLOOD_BYTES / 4);
+        assertThat(await(at.get()).nodes()).hasSize(honest.size());
+      }
+    }
+  }
+
+  private static boolean blames(Storage storage, Parley node) {
+    return storage.peers().stream()
+        .anyMatch(peer -> peer.peerId().equals(node.peerId()) && peer.strangerBytes() > 0);
+  }
+
+  /** Goes around the node's own entrance, as its operator can. */
+  private void flood(Parley node, Address victim) {
+    Random random = new Random(1);
+    List<SignedRecord> records = new ArrayList<>();
+    long ts = System.currentTimeMillis() - 60_000;
+    for (int i = 0; i < MESSAGES; i++) {
+      byte[] junk = new byte[MESSAGE_BYTES];
+      random.nextBytes(junk);
+      records.add(
+          new Author(SigningKey.random(), SigningString.PLAIN, node.peerId())
+              .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
+              .stamped(Hlc.of(ts, i)));
+    }
+    Submission submission = new Submission(records, Submission.Source.REPLICA, false);
+    await(vertx.eventBus().request(node.addresses().writer(), submission));
+  }
+
+  /** The size of the files of a node's database. */
+  private static long diskBytes(PrivateNetwork network, String node) {
+    File[] files = ParleyOptions.database(network.data(node)).toFile().listFiles();
+    return Stream.of(files).mapToLong(File::length).sum();
+  }
+}
