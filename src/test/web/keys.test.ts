@@ -191,6 +191,37 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     await until(() => second.me.value!.name === 'Ada', 'the name');
   });
 
+  test('is linked at a private node, which serves it only after the owner has opened a mailbox', async context => {
+    const info = await (await fetch(new URL('/node', nodes[0]))).json();
+    /** The node seems private once it has this member. */
+    let owner: string | undefined;
+    let isOpen = false;
+    const node = await startProxy(nodes[0]!, ({ url, headers }, response) => {
+      const answer = (status: number, json: object) => !!response.writeHead(status).end(JSON.stringify(json));
+      if (!owner) return false;
+      if (url === '/node') return answer(200, { ...info, access: 'private' });
+      const isOwner = headers['x-user'] === owner;
+      if (url === '/guests') return answer(200, { open: (isOpen = isOwner) });
+      return !isOwner && !isOpen && answer(403, { code: 'not_invited' });
+    });
+    context.after(() => node.close());
+    const ada = await person('Ada', node.url);
+    const second = await browser(node.url);
+    owner = ada.me.value!.address;
+    await assert.rejects(
+      second.account.joinDevice(showCode(new Uint8Array(16)), () => undefined),
+      refuses('code_expired'),
+    );
+
+    const offer = await ada.account.offerDevice();
+    const joined = second.account.joinDevice(offer.code, () => undefined);
+    await until(() => offer.state.value.step === 'asking', 'a device asks');
+    await offer.confirm();
+    await joined;
+
+    assert.equal(second.me.value!.address, owner);
+  });
+
   test('takes no keys after the user has stopped waiting for them', async () => {
     const ada = await person('Ada');
     const offer = await ada.account.offerDevice();
