@@ -1,0 +1,146 @@
+package dev.parley.node;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Standing;
+import dev.parley.bus.Submission;
+import dev.parley.bus.Submission.Source;
+import dev.parley.client.ApiException;
+import dev.parley.client.Author;
+import dev.parley.client.Draft;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.Storage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The quota, the message days and a full disk, in a private network of real nodes. */
+@Tag("slow")
+class NetworkStorageTest {
+
+  @TempDir Path directory;
+
+  private final Vertx vertx = Vertx.vertx();
+  private PrivateNetwork network;
+  private NetworkClient admin;
+
+  @BeforeEach
+  void found() {
+    network = PrivateNetwork.found(vertx, directory);
+    admin = NetworkClient.of(network.client(network.first(), network.root()));
+  }
+
+  @AfterEach
+  void close() {
+    network.close();
+    await(vertx.close());
+  }
+
+  @Test
+  void a_member_above_the_quota_sends_only_short_texts_and_the_admin_sees_why() {
+    configure(Term.QUOTA, 100_000);
+    SigningKey key = network.addPerson(Role.MEMBER);
+    ParleyClient member = network.client(network.first(), key);
+    send(member, "a".repeat(60_000));
+
+    assertThatThrownBy(() -> send(member, "b".repeat(60_000)))
+        .rootCause()
+        .isInstanceOfSatisfying(
+            ApiException.class, e -> assertThat(e.code()).isEqualTo("quota_exceeded"));
+    send(member, "c".repeat(88));
+    assertThat(await(NetworkClient.of(member).get()).stored()).isEqualTo(61_112);
+    assertThat(await(admin.storage(1)).authors())
+        .containsExactly(new Storage.Author(key.address(), 61_112, "member"));
+    assertThatThrownBy(() -> await(NetworkClient.of(member).storage(1)))
+        .rootCause()
+        .isInstanceOfSatisfying(
+            ApiException.class, e -> assertThat(e.code()).isEqualTo("not_admin"));
+  }
+
+  @Test
+  void a_node_that_was_off_learns_of_a_longer_time_and_gets_the_old_messages() {
+    network.addNode("second");
+    network.stop("second");
+    configure(Term.MESSAGE_DAYS, 0);
+    long ts = System.currentTimeMillis() - 900 * Hlc.DAY_MS;
+    Message old =
+        new Author(network.root(), SigningString.PLAIN, network.first().peerId())
+            .record(ts, signed -> Message.dialog(signed.author(), 0, "old", Bytes.EMPTY, signed));
+    Submission submission =
+        new Submission(List.of(old.stamped(Hlc.of(ts, 0))), Source.REPLICA, false);
+    await(vertx.eventBus().request(network.first().addresses().writer(), submission));
+
+    Parley second = network.start("second");
+
+    until(() -> await(reader(second).record(Domain.MESSAGES, old.key())) != null);
+    ParleyClient client = network.client(second, network.root());
+    until(() -> await(client.status()).getLong("message_days") == 0);
+  }
+
+  @Test
+  void removals_reach_a_node_with_a_full_disk_and_leave_it() {
+    Address missed = network.addPerson(Role.MEMBER).address();
+    Address later = network.addPerson(Role.MEMBER).address();
+    Parley joined = network.addNode("second");
+    until(() -> standing(joined, later) == Standing.MEMBER);
+    network.stop("second");
+    await(network.client(network.first(), network.root()).groups().create(ChatKind.GROUP, "more"));
+    await(admin.remove(missed));
+
+    Parley full =
+        network.start(
+            "second", options -> options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
+    until(() -> standing(full, missed) == Standing.FORMER);
+
+    await(NetworkClient.of(network.client(full, network.root())).remove(later));
+    until(() -> standing(network.first(), later) == Standing.FORMER);
+  }
+
+  private void configure(Term term, long value) {
+    Terms terms = Terms.NONE.with(term, value);
+    network.byRoot(OpType.CONFIGURE, network.root().address(), Role.MEMBER, terms);
+  }
+
+  private void send(ParleyClient from, String text) {
+    Recipient to = new Recipient.Peer(network.root().address());
+    await(from.send(to, Draft.text(text), WriteConcern.COMMITTED));
+  }
+
+  private Standing standing(Parley node, Address key) {
+    return await(reader(node).standings(List.of(key))).get(0);
+  }
+
+  private ReaderClient reader(Parley node) {
+    return new ReaderClient(vertx, node.addresses(), 1);
+  }
+
+  private static void until(Callable<Boolean> condition) {
+    Awaitility.await().atMost(Duration.ofMinutes(2)).until(condition);
+  }
+}
