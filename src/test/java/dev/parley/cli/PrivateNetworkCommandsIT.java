@@ -1,6 +1,7 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.Shell.Result;
 import io.vertx.core.json.JsonObject;
@@ -75,6 +76,8 @@ class PrivateNetworkCommandsIT {
       assertThat(ok(network("set", "--name", "Riverside", "--quota", "2GB"))).contains("2.0 GB");
       assertThat(failure(chat("Ada", "inbox"))).contains("Ask a member for a link");
 
+      // The node publishes its URL in the background.
+      await().until(() -> ok(network("status")).contains(PUBLIC_URL));
       String first = ok(network("invite", "--expires", "2h"));
       assertThat(first).matches(PUBLIC_URL + "/#join=\\S+");
       assertThat(ok(join("Ada", first))).isEqualTo("You joined the network \"Riverside\".");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ApiException;
+import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.crypto.JoinLink;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -117,6 +119,21 @@ class NetworkClientTest {
         .cause()
         .isInstanceOfSatisfying(
             ApiException.class, it -> assertThat(it.code()).isEqualTo("not_admin"));
+  }
+
+  @Test
+  void above_the_quota_a_large_message_is_refused_for_good_and_a_short_one_is_sent() {
+    Recipient toAda = new Recipient.Peer(ada.address());
+    await(admin.configure(new NetworkSettings(365, 30, 1, 0, true)));
+
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> await(ben.send(toAda, "x".repeat(30_000))))
+                    .cause()
+                    .hasMessageStartingWith("quota_exceeded: ")
+                    .matches(failure -> !Retries.isTemporary(failure)));
+    assertThat(await(ben.send(toAda, "help")).isEncrypted()).isTrue();
   }
 
   @Test
