@@ -134,19 +134,22 @@ final class RosterNetwork implements AutoCloseable {
   }
 
   void until(String what, BooleanSupplier condition) {
-    cluster.until(what, 120_000, condition);
+    for (int step = 0; !condition.getAsBoolean(); step++) {
+      if (step == 1_200) {
+        throw new AssertionError("still not so after two minutes: " + what);
+      }
+      cluster.run(100);
+    }
   }
 
   /** Waits until all these nodes are connected with each other, and have the same records. */
   void untilEqual(Node... all) {
-    until(
-        "the nodes are connected and equal",
-        () ->
-            Stream.of(all).allMatch(node -> node.roots().equals(all[0].roots()))
-                && Stream.of(all)
-                    .allMatch(
-                        node ->
-                            Stream.of(all).allMatch(other -> node == other || node.sees(other))));
+    for (Node node : all) {
+      until(
+          "the nodes are connected",
+          () -> Stream.of(all).allMatch(other -> node == other || node.sees(other)));
+    }
+    until("the nodes are equal", () -> Stream.of(all).map(Node::roots).distinct().count() == 1);
   }
 
   @Override
