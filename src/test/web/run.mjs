@@ -1,4 +1,5 @@
-// Runs the tests of the web client: node run.mjs [FILE…]. Those that need a node find its address in PARLEY_NODES.
+// Runs the tests of the web client: node run.mjs [FILE…]. Those that need a node find its address in PARLEY_NODES,
+// and those for a private network the link of its first admin in PARLEY_FIRST_LINK.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

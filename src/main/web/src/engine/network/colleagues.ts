@@ -37,7 +37,11 @@ export class ColleagueActions implements Omit<Colleagues, 'dismissNotice'> {
       const listing = await Directory.of(this.user).list(pages =>
         words.length > 0 ? SEARCH_FRESH_MS : (pages - 1) * PAGE_FRESH_MS,
       );
-      const stored = this.user.network.roster?.role === 'admin' ? await this.storage(listing) : undefined;
+      const isAdmin = this.user.network.roster?.role === 'admin';
+      // People can be found without the sizes.
+      const stored = isAdmin
+        ? await this.storage(listing).catch(e => (order === 'stored' ? Promise.reject(e) : undefined))
+        : undefined;
       const nameOf = ({ address }: WireColleague): string => listing.names.get(address)?.folded ?? '';
       const bytesOf = ({ address }: WireColleague): number => stored?.get(address) ?? 0;
       const { compare } = new Intl.Collator();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,15 @@ class BrowserIT {
       } finally {
         web.destroyForcibly();
       }
+    }
+  }
+
+  @Test
+  void a_club_sets_up_its_private_network() throws Exception {
+    try (JarNode node = JarNode.in(directory, JarNode.UNLIMITED, "--data", "data", "--private")) {
+      Pattern link = Pattern.compile("open (\\S+#join=\\S+)\\R");
+      Matcher printed = Awaitility.await().until(() -> link.matcher(node.output()), Matcher::find);
+      run("network", Map.of("PARLEY_FIRST_LINK", printed.group(1)));
     }
   }
 

@@ -1,13 +1,18 @@
 package dev.parley.http;
 
 import dev.parley.Programs;
+import dev.parley.http.server.RateLimit;
+import dev.parley.node.PrivateNetwork;
+import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine of the web client before a node. Its tests are written for Node.js. */
+/**
+ * The engine of the web client with a local and a private node. Its tests are written for Node.js.
+ */
 @Tag("slow")
 @Order(1)
 class WebClientTest {
@@ -18,10 +23,20 @@ class WebClientTest {
 
   @Test
   void people_talk_in_groups_on_several_devices_and_without_a_connection() throws Exception {
-    try (TestNode node = TestNode.withStore(data)) {
+    Vertx vertx = Vertx.vertx();
+    try (TestNode node = TestNode.withStore(data.resolve("local"));
+        PrivateNetwork network =
+            PrivateNetwork.found(
+                vertx,
+                data,
+                options ->
+                    options.withHttp(options.http().withRates(RateLimit.OFF, RateLimit.OFF)))) {
       ProcessBuilder tests = new ProcessBuilder("node", TESTS.toString());
       tests.environment().put("PARLEY_NODES", node.url(""));
+      tests.environment().put("PARLEY_FIRST_LINK", network.first().firstLink().url());
       Programs.run(tests);
+    } finally {
+      TestNode.await(vertx.close());
     }
   }
 }

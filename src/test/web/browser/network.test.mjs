@@ -1,0 +1,112 @@
+// A club sets up its private network. PARLEY_FIRST_LINK is the link that the node prints for its first admin. Each test
+// goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { launch } from './browser.mjs';
+import { chatRow, openPage, press, sees, start, write } from './user.mjs';
+
+const firstLink = process.env.PARLEY_FIRST_LINK;
+const [node] = firstLink.split('#');
+
+let browser, ada, mara, groupLink;
+before(async () => (browser = await launch()));
+after(() => browser?.close());
+
+const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
+const card = (page, name) => page.getByRole('region', { name, exact: true });
+const failures = page => page.errors.filter(error => !error.startsWith('Failed to load resource'));
+
+async function copyLink(page) {
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
+  await page.getByText('Link copied').waitFor();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.keyboard.press('Escape');
+  return link;
+}
+
+test('the first admin opens the first link, and makes a group and its link', async () => {
+  ada = await openPage(browser, firstLink);
+  await ada.getByLabel('Your name').fill('Ada');
+  await ada.getByLabel('Name of your team or club').fill('Riverside');
+  await press(ada, 'Create network');
+  await heading(ada, /Welcome to .Riverside/);
+
+  await press(ada, 'New chat');
+  await press(ada, 'New group');
+  await ada.getByLabel('Group name').fill('Rowing club');
+  await press(ada, 'Create group');
+  await heading(ada, 'Rowing club');
+  await ada.getByRole('button', { name: 'Chat details' }).last().click();
+  await ada.getByRole('button', { name: 'Invite with a link' }).last().click();
+  groupLink = await copyLink(ada);
+});
+
+test('a newcomer on a phone opens the link, types a name, and writes while the admin is offline', async () => {
+  await ada.goto('about:blank');
+  mara = await openPage(browser, groupLink, { phone: true });
+  const sent = [];
+  mara.on('request', request => sent.push(request.url(), request.postData(), JSON.stringify(request.headers())));
+  await heading(mara, 'Rowing club');
+  assert.equal(mara.url(), node);
+  await mara.reload();
+  await heading(mara, 'Rowing club');
+
+  await start(mara, 'Mara');
+  await write(mara, 'When do we launch?');
+  await mara.locator('.message').getByRole('img', { name: 'Sent' }).waitFor();
+
+  await ada.goto(node);
+  await chatRow(ada, 'When do we launch?').click();
+  await ada.getByText(/Mara.? joined with your link/).waitFor();
+  await write(ada, 'At seven.');
+  await sees(mara, 'At seven.');
+  assert.ok(!sent.join().includes(groupLink.split('=')[1]));
+});
+
+test('a stranger is asked for a link, and a link that is used up says whom to ask', async () => {
+  const stranger = await openPage(browser, node);
+  await heading(stranger, 'This is a private network');
+
+  // The page is open already, so only the fragment of its address changes.
+  await stranger.goto(firstLink);
+
+  await heading(stranger, /This link (has been used up|was turned off)/);
+  await stranger.getByText('Ask the sender for a new link').waitFor();
+  assert.equal(stranger.url(), node);
+  assert.deepEqual(failures(stranger), []);
+  await stranger.context().close();
+});
+
+test('a member links another device', async () => {
+  await press(ada, 'Settings');
+  await press(ada, 'Link a new device');
+  await press(ada, 'Copy code');
+  await ada.getByText('Copied').waitFor();
+  const code = await ada.evaluate(() => navigator.clipboard.readText());
+
+  const laptop = await openPage(browser, node);
+  await press(laptop, 'I already use Parley');
+  await press(laptop, 'Link from another device');
+  await laptop.getByLabel('Code').fill(code);
+  await laptop.keyboard.press('Enter');
+  await press(ada, 'Link device');
+
+  await chatRow(laptop, 'At seven.').waitFor();
+  await ada.context().close();
+  ada = laptop;
+});
+
+test('the admin removes a member and purges her data, from the page', async () => {
+  await press(ada, 'Settings');
+  await press(ada, 'Manage network');
+  await press(ada, /Options for .Mara/);
+  await ada.locator('dialog[open] button', { hasText: 'Remove from network' }).click();
+  await ada.getByLabel('Delete their data from the nodes').check();
+  await press(ada, 'Remove and delete data');
+  await ada.getByText(/Mara. was removed/).waitFor();
+
+  await mara.getByText('no longer in this network').filter({ visible: true }).first().waitFor();
+  await sees(mara, 'At seven.');
+  await card(ada, 'People').getByText('Mara').waitFor({ state: 'detached' });
+  assert.deepEqual([...failures(ada), ...failures(mara)], []);
+});

@@ -1,0 +1,323 @@
+/** People in a private network. */
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { base64 } from 'engine/bytes';
+import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
+import type { WireIdentity, WireMessage } from 'engine/wire';
+import type { Parley } from 'model';
+import type { Admin } from 'network';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  openGroup,
+  previewIn,
+  rowOf,
+  say,
+  texts,
+  until,
+} from './people';
+import { apiOf, codeOf, connected, firstLink, isOutside, joinQuietly, newcomer, privateNode } from './private-network';
+import { startProxy } from './proxy';
+
+let ada: Parley;
+let admin: Admin;
+
+before(async () => {
+  ada = await browser(privateNode);
+  const { leadsTo, members } = await ada.joining.look(codeOf({ url: firstLink }));
+  assert.deepEqual([leadsTo, members], ['network', 0]);
+  await ada.joining.join(codeOf({ url: firstLink }), 'Ada');
+  await until(() => ada.network.value?.role === 'admin', 'that she is an admin');
+  await connected(ada);
+  admin = await ada.admin();
+  await admin.rename('Riverside');
+});
+after(closeAll);
+
+const colleague = async (name: string, node = privateNode) => newcomer(name, await ada.links.forNetwork(), node);
+const everybody = async () =>
+  (await ada.colleagues.find({ limit: 500 })).colleagues.map(({ person }) => person.address);
+const endedBy =
+  (reason: string) =>
+  ({ problem }: any) =>
+    problem.reason === reason;
+
+test('the roster is no conversation, and its ops are never loaded', async context => {
+  const paths: string[] = [];
+  const proxy = await startProxy(privateNode, ({ url = '' }) => paths.push(url) < 0);
+  context.after(() => proxy.close());
+  const ben = await colleague('Ben', proxy.url);
+
+  await admin.setRole(addressOf(ben), 'admin');
+  await until(() => ben.network.value?.role === 'admin', 'his new role');
+  await ben.links.revoke(await ben.links.forNetwork());
+  await admin.setRole(addressOf(ben), 'member');
+
+  assert.deepEqual([ben.access.value, ben.network.value!.name], ['private', 'Riverside']);
+  assert.deepEqual([...ben.conversations.value, ...ben.requests.value], []);
+  assert.deepEqual(
+    paths.filter(path => path.includes('/ops?')),
+    [],
+  );
+  await closeTabs(ben);
+  proxy.setConnected(false);
+  assert.equal((await browser(proxy.url, databaseOf(ben))).network.value?.name, 'Riverside');
+});
+
+test('a member’s link brings a newcomer into the network and the group, until the member turns it off', async () => {
+  const cem = await colleague('Cem');
+  const id = await cem.groups.create('group', 'Eight', []);
+  const link = await cem.links.forGroup(id, { days: 30 });
+  assert.equal(Math.round((link.expires - link.created) / 86_400_000), 7);
+
+  const mara = await newcomer('Mara', link);
+  await say(await openGroup(mara, id), 'Hello');
+
+  await until(() => previewIn(cem, id) === 'Hello', 'her message');
+  const [found] = (await ada.colleagues.find({ text: 'MARA', limit: 5 })).colleagues;
+  assert.deepEqual([found!.person.name, found!.invitedBy!.name], ['Mara', 'Cem']);
+  assert.equal((await cem.links.list())[0]!.url, link.url);
+  assert.equal((await ada.links.list()).find(one => one.id === link.id)!.url, undefined);
+  await cem.links.revoke(link);
+  await assert.rejects((await browser(privateNode)).joining.look(codeOf(link)), endedBy('revoked'));
+  assert.ok((await everybody()).includes(addressOf(mara)));
+});
+
+test('a personal link opens a dialog that is no request, also if its maker was away', async () => {
+  const [dora, other] = [await colleague('Dora'), await colleague('Other')];
+  const [first, second] = await Promise.all([dora.links.forPerson(), dora.links.forPerson()]);
+  const write = async (name: string, link: typeof first) => {
+    const one = await browser(privateNode);
+    assert.equal((await one.joining.look(codeOf(link))).inviter!.name, 'Dora');
+    const id = (await one.joining.join(codeOf(link), name))!;
+    await one.open(id);
+    await say(one.opened.value!, name);
+    assert.ok(one.opened.value!.messages.value[0]!.encrypted);
+    return id;
+  };
+
+  const id = await write('Early', first);
+  await until(() => previewIn(dora, id), 'the message');
+  assert.equal(dora.conversations.value.length, 1);
+  await say(await dialog(other, dora), 'Hello');
+  await closeTabs(dora);
+  await write('Late', second);
+
+  const again = await browser(privateNode, databaseOf(dora));
+  await until(
+    () => again.conversations.value.length === 2 && again.requests.value.length === 1,
+    'two chats, one request',
+  );
+});
+
+test('a join whose answer was lost is completed after a reload, although the link is used up', async context => {
+  const link = await ada.links.forNetwork();
+  let loses = true;
+  const proxy = await startProxy(privateNode, (request, response) => {
+    if (request.url !== '/join' || !loses) return false;
+    const { host: _, connection: __, ...headers } = request.headers as Record<string, string>;
+    void request.toArray().then(async body => {
+      await fetch(`${privateNode}join`, { method: 'POST', headers, body: Buffer.concat(body) });
+      response.writeHead(503).end(JSON.stringify({ code: 'store_timeout' }));
+    });
+    return true;
+  });
+  context.after(() => proxy.close());
+  const first = await browser(proxy.url);
+  await assert.rejects(first.joining.join(codeOf(link), 'Finn'), { problem: { code: 'node_unavailable' } });
+  assert.equal(first.phase.value, 'welcome');
+  await closeTabs(first);
+  loses = false;
+
+  const finn = await browser(proxy.url, databaseOf(first));
+  assert.equal((await finn.joining.look(codeOf(link))).title, 'Riverside');
+  await finn.joining.join(codeOf(link), 'Finn');
+
+  const { joined } = (await ada.links.list()).find(({ id }) => id === link.id)!;
+  assert.deepEqual(
+    joined.map(({ address }) => address),
+    [addressOf(finn)],
+  );
+});
+
+test('a removed member keeps the history, and is let in again by a new link or by an admin', async () => {
+  const gus = await colleague('Gus');
+  const chat = await dialog(gus, ada);
+  await say(chat, 'Before');
+  const own = await gus.links.forPerson();
+
+  await admin.remove(addressOf(gus));
+  await until(() => isOutside(gus).value, 'that he is out');
+  assert.deepEqual([texts(chat), gus.network.value], [['Before'], undefined]);
+  await assert.rejects(
+    (await browser(privateNode)).joining.look(codeOf(own)),
+    ({ problem }: any) => problem.code === 'link_ended',
+  );
+  const { address, encryption } = await gus.account.words();
+  const restored = await browser(privateNode);
+  await restored.account.startWithWords(address.join(' '), encryption.join(' '));
+  await until(() => isOutside(restored).value, 'that the restored account is out');
+
+  await gus.joining.join(codeOf(await ada.links.forNetwork()));
+  assert.equal(gus.network.value?.name, 'Riverside');
+  await say(chat, 'After');
+  await until(() => previewIn(restored, chat.id) === 'After' && !isOutside(restored).value, 'the other device');
+
+  const stranger = await browser(privateNode);
+  await stranger.account.start('Hal');
+  await until(() => isOutside(stranger).value, 'that the stranger is out');
+  await admin.add([addressOf(stranger), addressOf(ada)]);
+  await connected(stranger);
+  assert.deepEqual([isOutside(stranger).value, ada.network.value!.role], [false, 'admin']);
+});
+
+test('settings reach the members: a shorter time is announced, and without invites a link is for colleagues', async context => {
+  const [ida, jon] = [await colleague('Ida'), await colleague('Jon')];
+  const id = await ida.groups.create('group', 'Four', []);
+  context.after(() => admin.configure({ membersInvite: true, messageDays: 365 }));
+
+  await admin.configure({ membersInvite: false, messageDays: 90 });
+
+  await assert.rejects(ida.links.forPerson(), { problem: { code: 'invites_off' } });
+  assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 });
+  ida.colleagues.dismissNotice();
+  await until(() => !ida.network.value!.shortened, 'that the notice is gone');
+  const link = await ida.links.forGroup(id);
+  await assert.rejects((await browser(privateNode)).joining.look(codeOf(link)), endedBy('members_only'));
+  assert.equal(await jon.joining.join(codeOf(link)), id);
+  assert.equal(rowOf(jon, id)!.role, 'member');
+});
+
+test('a member makes at most ten links, and turns one off with its own key', async () => {
+  const kim = await colleague('Kim');
+  const links = [];
+  for (let i = 0; i < 10; i++) links.push(await kim.links.forPerson());
+  await assert.rejects(kim.links.forPerson(), { problem: { code: 'too_many_links' } });
+
+  await kim.links.revoke(links[0]!);
+
+  await assert.rejects((await browser(privateNode)).joining.look(codeOf(links[0]!)), endedBy('revoked'));
+  await kim.links.forPerson();
+});
+
+test('colleagues are found by name, and one who takes the name of another is marked', async () => {
+  await Promise.all([colleague('Élise'), colleague('Elise'), colleague('Elisabeth')]);
+  const lea = await colleague('Lea');
+
+  const { colleagues, total } = await lea.colleagues.find({ text: 'elis', limit: 2 });
+
+  assert.equal(total, 3);
+  assert.deepEqual(
+    colleagues.map(({ person, stored }) => [person.tag !== undefined, stored]),
+    [
+      [false, undefined],
+      [true, undefined],
+    ],
+  );
+  assert.equal((await lea.colleagues.find({ order: 'joined', limit: 1 })).colleagues[0]!.person.name, 'Lea');
+  assert.ok((await ada.colleagues.find({ order: 'stored', limit: 1 })).colleagues[0]!.stored! > 0);
+});
+
+test('10 000 colleagues are searched by unverified names, but a forged name is not shown', async context => {
+  const real = await (await apiOf(ada)).get<WireIdentity>(`/identity/${addressOf(ada)}`);
+  const made = Array.from({ length: 9_999 }, (_, i) => `0x${(i + 1).toString(16).padStart(40, '0')}`);
+  const all = [...made, addressOf(ada)];
+  const forged = (address: string) => ({
+    ...real,
+    address,
+    blob: base64(encodeIdentity(withName(NO_IDENTITY, `Rower ${Number(address)}`))),
+  });
+  let lies = false;
+  const proxy = await startProxy(privateNode, (request, response) => {
+    const { pathname, searchParams } = new URL(request.url!, privateNode);
+    if (lies && pathname.endsWith('/members')) {
+      const from = all.indexOf(searchParams.get('after')!) + 1;
+      const members = all.slice(from, from + 500).map(address => ({ address, role: 'member', since_ts: 1 }));
+      return Boolean(response.end(JSON.stringify({ members, next: from < 9_500 ? all[from + 499] : null })));
+    }
+    if (!lies || pathname !== '/identities') return false;
+    void request.toArray().then(body => {
+      const { addresses } = JSON.parse(Buffer.concat(body).toString()) as { addresses: string[] };
+      response.end(JSON.stringify({ identities: addresses.map(one => (one === real.address ? real : forged(one))) }));
+    });
+    return true;
+  });
+  context.after(() => proxy.close());
+  const uwe = await colleague('Uwe', proxy.url);
+  const find = async (text: string) => {
+    const began = performance.now();
+    const { colleagues, total } = await uwe.colleagues.find({ text, limit: 30 });
+    context.diagnostic(`"${text}": ${Math.round(performance.now() - began)} ms`);
+    return [total, colleagues[0]!.person.name];
+  };
+  lies = true;
+
+  assert.deepEqual(await find(''), [10_000, 'Ada']);
+  assert.deepEqual(await find('ada'), [1, 'Ada']);
+  assert.deepEqual(await find('rower 9001'), [1, '']);
+});
+
+test('a reported message is purged, and so is all of a member who is removed with those he let in', async () => {
+  const [eve, max] = [await colleague('Eve'), await colleague('Max')];
+  const id = await eve.groups.create('channel', 'Offers', [addressOf(max)]);
+  await say(await openGroup(eve, id), 'Buy now', 'Buy more');
+  const chat = await openGroup(max, id);
+  await until(() => texts(chat).includes('Buy more'), 'the offers');
+  const [first, second] = chat.messages.value.slice(-2).map(message => message.id);
+  const api = await apiOf(max);
+  const isStored = async (message: string) =>
+    (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages`)).messages.some(one => one.msg_id === message);
+  const friend = await joinQuietly(await eve.links.forPerson());
+
+  await max.colleagues.report(id, first!);
+  await until(
+    () => ada.conversations.value.some(one => previewIn(ada, one.id)?.includes(`#purge=${first}`)),
+    'the report',
+  );
+  await admin.purge({ messages: [first!] });
+  assert.deepEqual([await isStored(first!), await isStored(second!)], [false, true]);
+
+  assert.deepEqual(
+    (await admin.leftovers(addressOf(eve))).letIn.map(({ address }) => address),
+    [friend],
+  );
+  await admin.remove(addressOf(eve), { withLetIn: true, withLinks: true, purge: true });
+  assert.equal(await isStored(second!), false);
+  assert.deepEqual(
+    (await everybody()).filter(one => one === friend || one === addressOf(eve)),
+    [],
+  );
+});
+
+test('a link for a node lets no person in, and its node can be removed', async () => {
+  const link = await ada.links.forNode();
+  const one = await browser(privateNode);
+  assert.equal((await one.joining.look(codeOf(link))).leadsTo, 'node');
+  await assert.rejects(one.joining.join(codeOf(link), 'Nobody'), { problem: { code: 'link_for_node' } });
+  const others = async () =>
+    (await admin.overview()).nodes.filter(({ isThis }) => !isThis).map(({ address }) => address);
+
+  const node = await joinQuietly(link, 'node');
+  assert.deepEqual(await others(), [node]);
+  await admin.removeNode(node, { withLetIn: true, purge: true });
+
+  assert.deepEqual(await others(), []);
+});
+
+test('a file above the quota fails with the limit, and a text goes on', async context => {
+  context.after(() => admin.configure({ quota: 1_000_000_000 }));
+  await admin.configure({ quota: 100 });
+  const chat = await dialog(await colleague('Nora'), ada);
+
+  await chat.send({ text: '', file: { name: 'plan.pdf', bytes: new Uint8Array(50_000), width: 0, height: 0 } });
+  await say(chat, 'Too large?');
+
+  assert.deepEqual(
+    chat.messages.value.flatMap(({ delivery }) => (delivery?.state === 'failed' ? delivery.problem : [])),
+    [{ code: 'quota_exceeded', limit: 100 }],
+  );
+});

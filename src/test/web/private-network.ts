@@ -1,0 +1,50 @@
+/** A private node at the link in PARLEY_FIRST_LINK, which lets its first admin in. All tests share the network. */
+import { computed } from '@preact/signals';
+import { secretOf, signingKey } from 'engine/keys/words';
+import { JoinLink } from 'engine/network/link';
+import { codeIn } from 'engine/network/pending-link';
+import { Api } from 'engine/node/api';
+import { signOp } from 'engine/op-sender';
+import { keySigner, newPrivateKey } from 'engine/signing';
+import type { Address, Parley } from 'model';
+import type { Link } from 'network';
+import { browser, until } from './people';
+
+export const firstLink = process.env['PARLEY_FIRST_LINK'] ?? '';
+export const privateNode = firstLink.split('#')[0]!;
+
+export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
+
+export const connected = (one: Parley): Promise<void> =>
+  until(() => one.connection.value.state === 'live', 'the connection');
+
+/** Somebody without an account who opens a link and types a name. */
+export async function newcomer(name: string, link: Pick<Link, 'url'>, node = link.url!.split('#')[0]!) {
+  const one = await browser(node);
+  await one.joining.join(codeOf(link), name);
+  await connected(one);
+  return one;
+}
+
+export const isOutside = (one: Parley) => computed(() => one.problems.value.some(({ code }) => code === 'not_invited'));
+
+/** Signs requests as a user, past the engine. */
+export async function apiOf(one: Parley, node = privateNode): Promise<Api> {
+  return new Api(node, keySigner(await signingKey(secretOf((await one.account.words()).address.join(' ')))));
+}
+
+/** Joins with a new key that has no page. */
+export async function joinQuietly(link: Pick<Link, 'url'>, role: 'member' | 'node' = 'member'): Promise<Address> {
+  const { signer, form, lead } = JoinLink.parse(codeOf(link));
+  const node = link.url!.split('#')[0]!;
+  const [asLink, api] = [new Api(node, signer), new Api(node, keySigner(newPrivateKey()))];
+  const { network, group } = await asLink.get<any>(form === 'group' ? `/invitation?group=${lead}` : '/invitation');
+  const ops = [];
+  for (const { chat_id, kind, op_id } of [network, group].filter(Boolean)) {
+    const add = { op: 'add', target: api.signer.address, role, kind, prev: [op_id] } as const;
+    const { prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
+    ops.push({ chat_id, kind, role, prev, ts, sig });
+  }
+  await api.post('/join', { invitation: signer.address, ops });
+  return api.signer.address;
+}
