@@ -3,6 +3,7 @@ package dev.parley;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
+import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.demos.DemosServerOptions;
 import dev.parley.demos.client.DemosOptions;
@@ -10,6 +11,7 @@ import dev.parley.demos.mail.MailOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.direct.DirectOptions;
+import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -63,7 +65,9 @@ class OptionsTest {
             GossipOptions.DEFAULT,
             IdentifyOptions.DEFAULT,
             KademliaOptions.DEFAULT,
+            LinkOptions.PERSON,
             MdnsOptions.DEFAULT,
+            OperatorOptions.NONE,
             RememberOptions.DEFAULT,
             RequestOptions.DEFAULT,
             SyncOptions.DEFAULT,
