@@ -22,6 +22,7 @@ import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -37,15 +38,16 @@ public final class TestNode implements AutoCloseable {
 
   private final Supplier<TestNode> successor;
 
-  private TestNode(Path data, RateLimit limit, InstantSource clock) {
-    this(data, limit, clock, PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()), 0);
+  private TestNode(StoreOptions kept, RateLimit limit, InstantSource clock) {
+    this(kept, limit, clock, PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()), 0);
   }
 
-  private TestNode(Path data, RateLimit limit, InstantSource clock, PrivateKey key, int port) {
+  private TestNode(
+      StoreOptions kept, RateLimit limit, InstantSource clock, PrivateKey key, int port) {
     peerId = NodeId.of(key.peerId().bytes());
     Addresses addresses = Addresses.of(peerId);
     BusCodec.registerAll(vertx.eventBus());
-    store = Store.open(StoreOptions.at(data), clock);
+    store = Store.open(kept, clock);
     await(store.deploy(vertx, addresses));
     HttpOptions options =
         HttpOptions.defaults().listenOn("127.0.0.1", port).withInstances(1).withRates(limit, limit);
@@ -56,7 +58,7 @@ public final class TestNode implements AutoCloseable {
             HttpService.open(
                 vertx, options, node, OperatorOptions.NONE, EntranceOptions.NONE, clock, meters));
     int bound = http.port();
-    successor = () -> new TestNode(data, limit, clock, key, bound);
+    successor = () -> new TestNode(kept, limit, clock, key, bound);
   }
 
   public static TestNode start(Path data) {
@@ -64,11 +66,15 @@ public final class TestNode implements AutoCloseable {
   }
 
   public static TestNode at(Path data, InstantSource clock) {
-    return new TestNode(data, RateLimit.OFF, clock);
+    return new TestNode(StoreOptions.at(data), RateLimit.OFF, clock);
+  }
+
+  public static TestNode keeping(Duration retention, Path data, InstantSource clock) {
+    return new TestNode(StoreOptions.at(data).withRetention(retention), RateLimit.OFF, clock);
   }
 
   public static TestNode limited(Path data, RateLimit limit) {
-    return new TestNode(data, limit, InstantSource.system());
+    return new TestNode(StoreOptions.at(data), limit, InstantSource.system());
   }
 
   /** Starts a closed node again, with the same data, key and port. */

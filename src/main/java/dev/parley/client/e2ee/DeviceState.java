@@ -134,6 +134,13 @@ record DeviceState(
     return new DeviceState(keyring, own, contacts, sentKeys, changed);
   }
 
+  /** Whether {@link #withoutOld} may drop something. */
+  boolean hasOld(long nowMs) {
+    return keyring.hasOld(nowMs)
+        || sentKeys.values().stream().anyMatch(key -> key.ts() + GivenKeys.KEPT_MS < nowMs)
+        || givenKeys.values().stream().anyMatch(keys -> keys.untilMs() < nowMs);
+  }
+
   /** A copy without the secrets whose messages have all expired. The clock must be right. */
   DeviceState withoutOld(long nowMs) {
     Map<Hash, SentKey> sent = new LinkedHashMap<>(sentKeys);

@@ -171,6 +171,15 @@ record Keyring(List<Line> lines) {
             .toList());
   }
 
+  /** Whether {@link #withoutOld} may drop something. */
+  boolean hasOld(long nowMs) {
+    return lines.stream()
+        .anyMatch(
+            line ->
+                !line.isInUse() && line.endedMs + NEEDED_MS < nowMs
+                    || line.replaced.values().stream().anyMatch(time -> time + NEEDED_MS < nowMs));
+  }
+
   /**
    * Adds the secret from another device, if the announced key derives from it.
    *

@@ -7,7 +7,9 @@ import dev.parley.client.ParleyClient;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -85,10 +87,23 @@ public final class OwnKeys {
 
   private Future<DeviceState> note(Identity identity) {
     long nowMs = client.nowMs();
-    return client.compute(
-        () ->
-            device.update(
-                state -> noted(state, state.own().learn(identity, nowMs)).withoutOld(nowMs)));
+    return client
+        .compute(() -> device.update(state -> noted(state, state.own().learn(identity, nowMs))))
+        .compose(state -> state.hasOld(nowMs) ? forgetOld(nowMs) : Future.succeededFuture(state));
+  }
+
+  /** Deletes old secrets; later by as many days as the node keeps messages longer than usual. */
+  private Future<DeviceState> forgetOld(long nowMs) {
+    long usualDays = Limits.RETENTION.toDays();
+    return client
+        .status()
+        .map(node -> node.getLong("message_days", usualDays))
+        .compose(
+            days -> {
+              boolean isForEver = days <= 0 || days > nowMs / Hlc.DAY_MS;
+              long thenMs = isForEver ? 0 : nowMs - Math.max(0, days - usualDays) * Hlc.DAY_MS;
+              return client.compute(() -> device.update(state -> state.withoutOld(thenMs)));
+            });
   }
 
   /** Learns the user's identity from the node, and publishes nothing. */

@@ -204,6 +204,24 @@ class OwnKeysTest {
     assertThat(publicKeys(alice)).doesNotContain(old.publicKey()).hasSize(2);
   }
 
+  @Test
+  void secrets_are_kept_longer_if_the_node_keeps_messages_longer() {
+    node.close();
+    node = TestNode.keeping(Duration.ofDays(100), data, clock);
+    TestDevice carol = TestDevice.create(node.url(), clock);
+    carol.check();
+    Bytes old = publicKeys(carol).get(0);
+    clock.advance(Duration.ofDays(8));
+    carol.check();
+    clock.advance(Duration.ofDays(107));
+    carol.check();
+    assertThat(publicKeys(carol)).contains(old);
+
+    clock.advance(Duration.ofDays(2));
+    carol.check();
+    assertThat(publicKeys(carol)).doesNotContain(old);
+  }
+
   private static List<Bytes> publicKeys(TestDevice device) {
     return new Device(device.store())
         .state().keyring().ownKeys().stream().map(own -> own.key().publicKey()).toList();
