@@ -220,6 +220,8 @@ class PagesTest {
             "addresses",
             "protocol",
             "version",
+            "access",
+            "message_days",
             "limits",
             "warnings",
             "peers",

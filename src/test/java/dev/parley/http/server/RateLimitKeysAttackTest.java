@@ -33,7 +33,7 @@ class RateLimitKeysAttackTest {
   @Test
   void only_keys_with_full_buckets_are_evicted() {
     limiter.take("once", 10);
-    now.addAndGet(12_000_000_000L);
+    now.addAndGet(22_000_000_000L); // A key may owe a whole bucket, so refilling can take 20 s.
 
     assertThat(limiter.keys()).isZero();
     assertThat(limiter.take("once", 10)).isZero();
