@@ -97,7 +97,9 @@ public final class OwnKeys {
     long usualDays = Limits.RETENTION.toDays();
     return client
         .status()
-        .map(node -> node.getLong("message_days", usualDays))
+        // A node of Parley leaves the days out while it does not know them. Then nothing is
+        // deleted.
+        .map(node -> node.getLong("message_days", node.containsKey("access") ? 0 : usualDays))
         .compose(
             days -> {
               boolean isForEver = days <= 0 || days > nowMs / Hlc.DAY_MS;
