@@ -20,6 +20,7 @@ import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.RosterRows;
 import org.rocksdb.RocksDBException;
 
@@ -128,7 +129,12 @@ final class ClientLimits {
     }
     return op.role().isLimited()
         ? groups.limited(op.chat(), op.target()).anyMatch(add -> ends(add, op))
-        : groups.role(op.chat(), op.target()) != null;
+        : isSureToRemove(groups.member(op.chat(), op.target()));
+  }
+
+  /** If the target has too many grants for a row, the node cannot check that the op ends them. */
+  private static boolean isSureToRemove(MemberRow target) {
+    return target.isMember() && target.membership() != null;
   }
 
   /** A link that has removed itself still needs an admin's removal as its end. */

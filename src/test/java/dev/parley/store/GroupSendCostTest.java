@@ -25,8 +25,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GroupSendCostTest {
 
-  /** The message, its id, its place in time, its arrival, and its entry in the journal. */
-  private static final int ROWS_OF_A_MESSAGE = 5;
+  /**
+   * The message, its id, its place in time, its arrival, its entry in the journal, and the bytes of
+   * its author and of all.
+   */
+  private static final long ROWS_OF_A_MESSAGE = 7;
+
+  /** The author moves in the list of the largest authors now and then. */
+  private static final long ROWS_OF_A_RANK = 2;
 
   @TempDir Path directory;
 
@@ -35,26 +41,26 @@ class GroupSendCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 100, 10_000})
-  void a_send_writes_five_rows_however_many_members_there_are(int members) {
+  void a_send_writes_few_rows_however_many_members_there_are(int members) {
     try (TestStore store = new TestStore(directory)) {
       fill(store, members);
       long before = store.database.rocks().getLatestSequenceNumber();
       assertThat(store.local(Records.toGroup(alice, group, ChatKind.GROUP, "hi", NOW)).status())
           .isEqualTo(Status.STORED);
       long written = store.database.rocks().getLatestSequenceNumber() - before;
-      assertThat(written).isEqualTo(ROWS_OF_A_MESSAGE);
+      assertThat(written).isIn(ROWS_OF_A_MESSAGE, ROWS_OF_A_MESSAGE + ROWS_OF_A_RANK);
       assertThat(store.inbox(member(members))).singleElement().returns(1, row -> row.unread());
     }
   }
 
   @Test
-  void a_message_of_a_busy_dialog_writes_five_rows_too() {
+  void a_message_of_a_busy_dialog_writes_few_rows_too() {
     try (TestStore store = new TestStore(directory)) {
       store.local(Records.dialog(alice, user(2), "first", NOW));
       long before = store.database.rocks().getLatestSequenceNumber();
       store.local(Records.dialog(alice, user(2), "second", NOW));
       long written = store.database.rocks().getLatestSequenceNumber() - before;
-      assertThat(written).isEqualTo(ROWS_OF_A_MESSAGE);
+      assertThat(written).isIn(ROWS_OF_A_MESSAGE, ROWS_OF_A_MESSAGE + ROWS_OF_A_RANK);
     }
   }
 

@@ -173,6 +173,20 @@ class QuotaAttackTest {
   }
 
   @Test
+  void removals_of_somebody_who_was_added_very_often_are_not_free() {
+    for (int i = 0; i < 65; i++) {
+      group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
+    }
+    flood(i -> text(mallory, 1));
+    long before = bytesOfAll();
+    for (int i = 0; i < 20; i++) {
+      store.local(
+          group.op(mallory, OpType.REMOVE, ben, Role.MEMBER, NONE, List.of(group.create.key())));
+    }
+    assertThat(bytesOfAll() - before).isLessThan(2_000);
+  }
+
+  @Test
   void a_join_counts_for_the_newcomer_since_each_link_has_a_new_key() {
     ScriptedGroup other = new ScriptedGroup(store, Records.create(ben, 1, ChatKind.GROUP, "", NOW));
     MemberOp link = other.accepted(other.add(ben, user(9), Role.INVITATION, NONE));

@@ -2,6 +2,7 @@ package dev.parley.store.group;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupOp;
@@ -111,7 +112,8 @@ final class GroupPermissions {
   }
 
   private Refusal refusal(MemberRow author, MemberRow target) {
-    if (op.type() == OpType.REMOVE && !hasRoleToRemove(target)) {
+    if (op.type() == OpType.REMOVE
+        && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
       return Refusal.NOT_FOUND;
     }
     // Such an op could outrank, or make void, what the client has not seen.
@@ -129,8 +131,17 @@ final class GroupPermissions {
         return Refusal.STALE_PREV;
       }
     }
+    boolean removesPerson = op.type() == OpType.REMOVE && !op.role().isLimited();
+    boolean undoesAdmin = undo && power != null && outranks(power, target);
+    if (removesPerson && !target.isMember() && !undoesAdmin) {
+      return Refusal.NOT_FOUND;
+    }
+    if (removesPerson && target.membership() == null) {
+      requireJoins(target.by());
+    }
     for (Grant grant : open(target.membership())) {
-      if (op.canRevoke(grant)) {
+      // An undo makes the op void by which the admin has stepped down.
+      if (op.canRevoke(grant) && !(undoesAdmin && grant.by().equals(op.target()))) {
         if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
           return Refusal.NOT_ADMIN;
         }
@@ -143,10 +154,31 @@ final class GroupPermissions {
     return lacksCovered || !lacking.isEmpty() ? Refusal.STALE_PREV : null;
   }
 
-  private boolean hasRoleToRemove(MemberRow target) {
-    return op.role().isLimited()
-        ? rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended())
-        : target.isMember();
+  private boolean hasLimitedRoleToRemove() {
+    return rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended());
+  }
+
+  /** Whether the op can end an Add of its target as admin, even if the target has given that up. */
+  private boolean outranks(Seniority power, MemberRow target) {
+    return target.membership() != null
+        && target.membership().grants().stream()
+            .anyMatch(
+                grant ->
+                    grant.isAdmin()
+                        && power.isOlderThan(grant.place())
+                        && isSeen(grant.place().op()));
+  }
+
+  /**
+   * A target with too many grants for a row may have come by this link; the row does not say how.
+   */
+  private void requireJoins(Address link) {
+    for (LimitedAdd add : rows.limited(chat, link).limit(MAX_UNSEEN).toList()) {
+      rows.addedBy(chat, add.id())
+          .filter(join -> join.getValue().equals(op.target()))
+          .takeWhile(any -> lacking.size() < MAX_UNSEEN)
+          .forEach(join -> require(join.getKey()));
+    }
   }
 
   /**

@@ -44,6 +44,9 @@ public final class GroupReplayQueue {
   private final Lane quick;
   private final Lane slow;
 
+  /** For the roster alone, so that no group can delay a removal from the network. */
+  private final Lane roster;
+
   /** The slow groups that were replayed lately. */
   private final Map<Hash, Boolean> knownSlow = new BoundedMap<>(MAX_KNOWN_SLOW);
 
@@ -70,6 +73,7 @@ public final class GroupReplayQueue {
     this.written = written;
     quick = new Lane(name + ".groups");
     slow = new Lane(name + ".slow-groups");
+    roster = new Lane(name + ".roster");
   }
 
   /** Queues the groups that the writer could not update incrementally. Call it after writes. */
@@ -82,7 +86,11 @@ public final class GroupReplayQueue {
   }
 
   private void add(Hash chat) {
-    (knownSlow.containsKey(chat) ? slow : quick).add(chat);
+    if (chat.equals(database.options().network())) {
+      roster.add(chat);
+    } else {
+      (knownSlow.containsKey(chat) ? slow : quick).add(chat);
+    }
   }
 
   /** Everybody can read the warning, so only the log names the group. */
@@ -105,7 +113,7 @@ public final class GroupReplayQueue {
   /** Stops all replays. Unfinished ones are repeated at the next start. */
   public Future<Void> stop() {
     stopped = true;
-    return Future.join(quick.stop(), slow.stop()).mapEmpty();
+    return Future.join(quick.stop(), slow.stop(), roster.stop()).mapEmpty();
   }
 
   /** Replays one group after the other on one thread. */

@@ -84,9 +84,7 @@ public final class Invitations {
           State.INVITER_LEFT,
           Hlc.physicalMs(Math.max(add.from(), rows.member(chat, gone).removedAt())));
     }
-    return add.group() == null || add.group().equals(chat)
-        ? new Status(State.LIVE, 0)
-        : inGroup(add);
+    return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
   }
 
   /** The status of a roster's invitation in the group that its link leads to. */

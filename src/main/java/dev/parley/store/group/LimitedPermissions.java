@@ -89,7 +89,7 @@ final class LimitedPermissions {
     }
     // Who cannot get into the link's group does not get into the network by it either.
     Hash next = link.group();
-    boolean isLast = next == null || next.equals(where) || rows.role(next, op.target()) != null;
+    boolean isLast = next == null || rows.role(next, op.target()) != null;
     return isLast ? null : joinRefusal(next, invitations.best(next, link.key()));
   }
 

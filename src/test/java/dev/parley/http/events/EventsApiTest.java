@@ -16,6 +16,7 @@ import dev.parley.http.TestStream.Block;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.server.HttpLimits;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.SignedRecord;
@@ -135,9 +136,8 @@ class EventsApiTest {
             .getJsonObject("content")
             .getJsonObject("text/event-stream")
             .getJsonObject("x-events");
-    SignedRecord[] one = {
-      random.message(), random.memberOp(), random.identity(), random.readMark()
-    };
+    SignedRecord[] one =
+        Stream.of(Domain.values()).map(this::withPossibleTime).toArray(SignedRecord[]::new);
     try (TestStream stream = live()) {
       feed.add(one);
 
@@ -149,6 +149,14 @@ class EventsApiTest {
             .isTrue();
       }
     }
+  }
+
+  /** A random record whose signed time fits into an hlc, as that of every stored record does. */
+  private SignedRecord withPossibleTime(Domain domain) {
+    return Stream.generate(() -> random.of(domain))
+        .filter(record -> record.signed().originTs() < 1L << 47)
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test

@@ -32,6 +32,7 @@ import dev.parley.protocol.Terms;
 import dev.parley.store.Records;
 import dev.parley.store.TestStore;
 import dev.parley.store.db.StoreOptions;
+import dev.parley.store.rows.RosterRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What the store accepts from its own clients, and answers, about links and the roster. */
 class InvitationsTest {
@@ -241,6 +244,45 @@ class InvitationsTest {
     MemberOp nodeAdd = addNodeAndBen();
     roster.accepted(configure(NONE.with(Term.MEMBERS_INVITE, 0)));
     assertThat(store.local(memberLink(nodeAdd, link)).refusal()).isEqualTo(Refusal.NOT_ADMIN);
+  }
+
+  @Test
+  void joining_and_leaving_again_and_again_does_not_prevent_a_removal() {
+    MemberOp add = link(roster, NONE);
+    for (int i = 0; i < 64; i++) {
+      MemberOp join = roster.accepted(roster.join(add, ben));
+      roster.accepted(roster.remove(ben, ben, MEMBER, List.of(join.key())));
+    }
+    MemberOp last = roster.accepted(roster.join(add, ben));
+
+    assertThat(store.local(roster.remove(ada, ben, MEMBER, List.of())).unseen())
+        .contains(last.key());
+    for (List<Hash> unseen;
+        (unseen = store.local(roster.remove(ada, ben, MEMBER, List.of())).unseen()).size() > 0; ) {
+      List<Hash> prev = Stream.concat(roster.heads().stream(), unseen.stream().limit(15)).toList();
+      roster.accepted(roster.op(ada, OpType.CONFIGURE, ada, MEMBER, NONE, prev));
+    }
+    assertThat(roster.role(ben)).isNull();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ADD", "REMOVE"})
+  void a_senior_can_undo_the_purge_of_an_admin_who_has_stepped_down_or_left(OpType givingUp) {
+    List<Hash> before = roster.heads();
+    roster.accepted(
+        roster.op(ada, OpType.PURGE, ada, MEMBER, NONE.with(Term.AUTHORS, ben), before));
+    roster.accepted(roster.op(ada, givingUp, ada, MEMBER, NONE, roster.heads()));
+
+    assertThat(roster.undo(roster.op(root, OpType.REMOVE, ada, MEMBER, NONE, before)).status())
+        .isEqualTo(Status.STORED);
+    assertThat(new RosterRows(store.database).purges()).isEmpty();
+    assertThat(roster.role(ada)).isNull();
+  }
+
+  @Test
+  void a_link_whose_group_is_the_roster_lets_nobody_in() {
+    MemberOp add = link(roster, NONE.with(Term.GROUP, roster.id));
+    assertThat(store.local(roster.join(add, ben)).refusal()).isEqualTo(Refusal.INVITATION_REVOKED);
   }
 
   @Test
