@@ -133,7 +133,7 @@ export function troubled(now: number): NodeState {
     ],
     blocked: [{ peer_id: '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr', by: 'operator' }],
     node: { ...state.node, log: { level: 'debug', until: now + 8 * MINUTE } },
-    disk: { used: 41e9, free: 3.2e9, purged: 0, full_in_ms: null },
+    disk: { used: 41e9, free: 3.2e9, purged: 12e6, full_in_ms: null },
     check: { running: false, started: now - HOUR, tables: 40, read: 40, damaged: [] },
   };
 }

@@ -19,6 +19,9 @@ import java.util.TreeSet;
  */
 final class StorageReads {
 
+  /** Thousands of joins take less. A link that stores more is being misused. */
+  private static final long LINK_BYTES = 1_000_000;
+
   private final AuthorBytes authors;
   private final RosterRows roster;
 
@@ -42,7 +45,7 @@ final class StorageReads {
       Address key = keys.next();
       long bytes = authors.of(key);
       known += bytes;
-      if (fromRoster && bytes > 0 && roster.standing(key) == only) {
+      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isOrdinaryLink(key, bytes)) {
         largest.add(new Sum(key, bytes));
         if (largest.size() > asked.limit()) {
           largest.pollLast();
@@ -55,6 +58,11 @@ final class StorageReads {
             : authors.largest(asked.limit(), key -> only == null || roster.standing(key) == only);
     return new Storage(
         total, Math.max(0, total - known), listed.stream().map(this::author).toList());
+  }
+
+  /** A link signs its joins, but is no former member. */
+  private boolean isOrdinaryLink(Address key, long bytes) {
+    return bytes < LINK_BYTES && roster.isOnlyLink(key);
   }
 
   private Storage.Author author(Sum sum) {

@@ -218,6 +218,9 @@ class QuotaAttackTest {
     store.replica(stamped(text(user(9), 188)));
     roster.accepted(roster.remove(root, ben, Role.MEMBER, List.of()));
 
+    roster.accepted(
+        roster.join(roster.accepted(roster.add(root, user(8), Role.INVITATION, NONE)), user(7)));
+
     Storage all = largest(1, null);
     assertThat(all.total()).isEqualTo(bytesOfAll());
     assertThat(all.strangers()).isEqualTo(3_000);

@@ -109,6 +109,12 @@ public final class RosterRows {
         : Standing.FORMER;
   }
 
+  /** Whether a key of the roster has never been anything but an invitation. */
+  public boolean isOnlyLink(Address key) {
+    return groups.member(id, key).equals(MemberRow.STRANGER)
+        && groups.limited(id, key).allMatch(add -> add.role() == Role.INVITATION);
+  }
+
   private <T> List<T> all(byte form, BiFunction<byte[], byte[], T> read) {
     return id == null ? List.of() : groups.scan(GroupKeys.prefix(id, form), read).toList();
   }
