@@ -83,10 +83,19 @@ public final class RunningStore {
 
   /** Keeps the writer's only thread busy until the latch is released. */
   CountDownLatch holdWriter() throws InterruptedException {
+    return hold(addresses.writer());
+  }
+
+  /** Keeps the thread that replays ordinary groups busy until the latch is released. */
+  CountDownLatch holdGroupReplays() throws InterruptedException {
+    return hold(addresses.writer() + ".groups");
+  }
+
+  private CountDownLatch hold(String pool) throws InterruptedException {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
     vertx
-        .createSharedWorkerExecutor(addresses.writer(), 1)
+        .createSharedWorkerExecutor(pool, 1)
         .executeBlocking(
             () -> {
               held.countDown();

@@ -16,11 +16,16 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Terms;
+import dev.parley.store.db.StoreOptions;
+import dev.parley.store.group.ScriptedGroup;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,13 +42,16 @@ class SlowGroupAttackTest {
 
   private final Address mallory = user(66);
   private final Hash group = Records.group(mallory, 1);
+  private final Address root = user(7);
+  private final MemberOp founding = Records.create(root, 1, ChatKind.NETWORK, "Club", NOW + 60_000);
   private Vertx vertx;
   private TestStore store;
 
   @BeforeEach
   void open(Vertx vertx) {
     this.vertx = vertx;
-    store = new TestStore(directory.resolve("store"), NOW + 60_000);
+    StoreOptions options = StoreOptions.at(directory.resolve("store"));
+    store = new TestStore(options.withNetwork(founding.chat()), NOW + 60_000);
   }
 
   @AfterEach
@@ -81,6 +89,24 @@ class SlowGroupAttackTest {
     // What the admins did before they were removed is void, as the removals had not seen it.
     while (await(running.<MembersPage>ask(query)).members().size() != 1) {
       Thread.onSpinWait();
+    }
+  }
+
+  @Test
+  void the_roster_is_replayed_while_the_replay_of_a_group_does_not_end() throws Exception {
+    ScriptedGroup roster = new ScriptedGroup(store, founding);
+    MemberOp appointment = roster.replica(roster.add(root, mallory, Role.ADMIN, Terms.NONE));
+    roster.replica(roster.add(mallory, user(67), Role.MEMBER, Terms.NONE));
+    MemberOp undo =
+        roster.op(
+            root, OpType.REMOVE, mallory, Role.MEMBER, Terms.NONE, List.of(appointment.key()));
+    RunningStore running = new RunningStore(vertx, store, store.options, 0);
+    CountDownLatch release = running.holdGroupReplays();
+    try {
+      await(running.submit(Source.REPLICA, false, undo));
+      Awaitility.await().until(() -> roster.role(user(67)) == null);
+    } finally {
+      release.countDown();
     }
   }
 

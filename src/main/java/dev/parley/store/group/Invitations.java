@@ -84,7 +84,17 @@ public final class Invitations {
           State.INVITER_LEFT,
           Hlc.physicalMs(Math.max(add.from(), rows.member(chat, gone).removedAt())));
     }
+    if (!mayInvite(chat, add.inviter())) {
+      return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
+    }
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
+  }
+
+  /** A link that a node has signed for a member is live only while members may invite. */
+  private boolean mayInvite(Hash chat, Address inviter) {
+    return inviter == null
+        || roster.current().settings().membersInvite()
+        || rows.role(chat, inviter) == Role.ADMIN;
   }
 
   /** The status of a roster's invitation in the group that its link leads to. */

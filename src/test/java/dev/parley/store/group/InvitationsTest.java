@@ -247,6 +247,13 @@ class InvitationsTest {
   }
 
   @Test
+  void the_links_of_members_end_when_members_may_no_longer_invite() {
+    MemberOp add = roster.accepted(memberLink(addNodeAndBen(), link));
+    roster.accepted(configure(NONE.with(Term.MEMBERS_INVITE, 0)));
+    assertThat(store.local(roster.join(add, cem)).refusal()).isEqualTo(Refusal.INVITATION_REVOKED);
+  }
+
+  @Test
   void joining_and_leaving_again_and_again_does_not_prevent_a_removal() {
     MemberOp add = link(roster, NONE);
     for (int i = 0; i < 64; i++) {
