@@ -153,6 +153,7 @@ test('a removed member keeps the history, and is let in again by a new link or b
   await admin.remove(addressOf(gus));
   await until(() => isOutside(gus).value, 'that he is out');
   assert.deepEqual([texts(chat), gus.network.value], [['Before'], undefined]);
+  assert.deepEqual(gus.problems.value, [{ code: 'not_invited', removed: true }]);
   await assert.rejects(
     (await browser(privateNode)).joining.look(codeOf(own)),
     ({ problem }: any) => problem.code === 'link_ended',
@@ -170,9 +171,50 @@ test('a removed member keeps the history, and is let in again by a new link or b
   const stranger = await browser(privateNode);
   await stranger.account.start('Hal');
   await until(() => isOutside(stranger).value, 'that the stranger is out');
+  assert.deepEqual(stranger.problems.value, [{ code: 'not_invited', removed: false }]);
   await admin.add([addressOf(stranger), addressOf(ada)]);
   await connected(stranger);
   assert.deepEqual([isOutside(stranger).value, ada.network.value!.role], [false, 'admin']);
+});
+
+test('somebody who was removed and purged while away is not called a member, and comes back with name and keys', async () => {
+  const id = await ada.groups.create('group', 'Quad', []);
+  const old = await ada.links.forGroup(id);
+  const before = await newcomer('Pia', old);
+  const [words, path] = [await before.account.words(), `/identity/${addressOf(before)}`];
+  const api = await apiOf(ada);
+  const { blob } = await api.get<WireIdentity>(path);
+  await closeTabs(before);
+  await admin.remove(addressOf(before), { purge: true });
+  await assert.rejects(api.get(path), { code: 'not_found' });
+
+  const pia = await browser(privateNode, databaseOf(before));
+  assert.equal((await pia.joining.look(codeOf(old))).joined, false);
+  await assert.rejects(pia.joining.join(codeOf(old)), endedBy('removed'));
+  await pia.joining.join(codeOf(await ada.links.forNetwork()));
+  await connected(pia);
+
+  assert.deepEqual(pia.problems.value, []);
+  assert.equal((await api.get<WireIdentity>(path)).blob, blob);
+  assert.deepEqual(await pia.account.words(), words);
+});
+
+test('a node that is no longer in its network says so, until it is back', async context => {
+  let isRemoved = true;
+  const proxy = await startProxy(
+    privateNode,
+    ({ url = '' }, response) =>
+      isRemoved && url.startsWith('/events') && Boolean(response.writeHead(503).end('{"code":"node_removed"}')),
+  );
+  context.after(() => proxy.close());
+  const rui = await browser(proxy.url);
+  await rui.joining.join(codeOf(await ada.links.forNetwork()), 'Rui');
+  await until(() => rui.problems.value[0]?.code === 'node_removed', 'the problem');
+
+  isRemoved = false;
+
+  await connected(rui);
+  assert.deepEqual(rui.problems.value, []);
 });
 
 test('settings reach the members: a shorter time is announced, and without invites a link is for colleagues', async context => {

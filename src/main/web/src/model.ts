@@ -154,8 +154,13 @@ export type Problem =
   | { readonly code: 'link_ended'; readonly reason: LinkEnd; readonly ask?: Person }
   /** The link is for a node, not for a person. */
   | { readonly code: 'link_for_node' }
-  /** This account is not, or no longer, in the node's private network. Its history stays readable. */
-  | { readonly code: 'not_invited' }
+  /**
+   * This account is not in the node's private network. Its history stays readable. `removed`: the same node has served
+   * it as a member before.
+   */
+  | { readonly code: 'not_invited'; readonly removed?: boolean }
+  /** The node itself is no longer in its private network. */
+  | { readonly code: 'node_removed' }
   /** Only admins may invite people into this network; or the user has made too many links. */
   | { readonly code: 'invites_off' | 'too_many_links' }
   /** The action would keep `count` joins for good: ask, and call again with `confirmed`. */

@@ -177,6 +177,7 @@ export function problemOf(e: unknown, quota = 0): Problem {
     case 'group_busy':
     case 'group_frozen':
     case 'not_invited':
+    case 'node_removed':
     case 'disk_low':
       return { code: e.code };
     case 'too_many_invitations':

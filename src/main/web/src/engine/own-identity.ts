@@ -47,8 +47,8 @@ export class OwnIdentity {
 
   /**
    * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due,
-   * or the present ones again if the node has an older identity. Never replaces a key that was made elsewhere: that is
-   * the user's decision.
+   * or the present ones again if the node has an older identity, or a private node has none. Never replaces a key that
+   * was made elsewhere: that is the user's decision.
    * @returns a problem that the user has to decide on
    */
   async check(): Promise<Problem | undefined> {
@@ -65,11 +65,12 @@ export class OwnIdentity {
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
     this.isPostponed = (!served || isServedOlder) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
-    // The node may hide a newer key, so the user decides whether this one is published again.
-    if (!served) return { code: 'keys_unknown' };
+    // The node may hide a newer key, so the user decides whether this one is published again. But in a private network,
+    // identities are deleted by purges.
+    if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
     if (Date.now() - known.ts > RENEW_AFTER) {
       await this.publish(identity!, renewed(followed, Date.now()));
-    } else if (isServedOlder || this.account.name !== undefined) {
+    } else if (!served || isServedOlder || this.account.name !== undefined) {
       await this.publish(identity!, followed);
     }
     const now = Date.now();

@@ -1,7 +1,7 @@
 import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 export const privateServer = page => page.evaluate(() => (window.parley.access.value = 'private'));
-export const removed = page => page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited' }]));
+export const removed = page => page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited', removed: true }]));
 export const offline = page =>
   page.evaluate(() => {
     window.parley.roster.offline = true;

@@ -51,7 +51,7 @@ export class Joiner {
   async look(code: string): Promise<LinkPreview> {
     const link = JoinLink.parse(code);
     const api = this.apiOf(link);
-    const known = this.whereUserIs(link);
+    const known = await this.whereUserIs(link);
     try {
       const { network, group, inviter } = await this.offerFor(link, api);
       const to = (group ?? network)!;
@@ -86,7 +86,7 @@ export class Joiner {
         chat = await this.openWay(link, offer.group?.chat_id);
         await this.tables.joining.change('current', () => undefined);
       } catch (e) {
-        const known = hasEnded(e) && this.whereUserIs(link);
+        const known = hasEnded(e) && (await this.whereUserIs(link));
         if (!known) throw await this.refusal(e, link);
         chat = await this.openWay(link, known.chat);
       }
@@ -151,8 +151,20 @@ export class Joiner {
     return (await api.node()).access === 'private';
   }
 
-  /** What this device knows about the link's destination, if the user is there already. */
-  private whereUserIs({ form, lead }: JoinLink): LinkPreview | undefined {
+  /** The link's destination, if the user is there already. */
+  private async whereUserIs(link: JoinLink): Promise<LinkPreview | undefined> {
+    const known = this.storedDestination(link);
+    const network = this.user?.network;
+    if (!known || !network?.roster) return known;
+    // A page that has just been opened has not heard of a removal yet.
+    return network.refresh().then(
+      () => known,
+      e => (isUnknown(e) ? undefined : known),
+    );
+  }
+
+  /** What this device has stored about the link's destination, if the user was there when it last heard. */
+  private storedDestination({ form, lead }: JoinLink): LinkPreview | undefined {
     const { user, tables } = this;
     if (!user || user.isOutside.peek()) return undefined;
     if (form === 'group') {

@@ -62,6 +62,8 @@ export class Sync {
   /** The chats whose latest event has failed temporarily. */
   private readonly failing = new Set<ChatId | undefined>();
   private end: AbortSignal | undefined;
+  /** The peer id of the node that has answered last. */
+  private peer: string | undefined;
 
   constructor(
     private readonly parts: Parts,
@@ -113,7 +115,13 @@ export class Sync {
   /** Adds a problem, after removing the `solved` ones. */
   private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
     solved.forEach(code => this.problems.delete(code));
+    if (problem?.code === 'not_invited') problem = { ...problem, removed: this.wasMember };
     if (problem) this.problems.set(problem.code, problem);
+  }
+
+  /** Another node at the same URL may belong to another network. */
+  private get wasMember(): boolean {
+    return this.parts.network.roster !== undefined && this.node.at('current').peek()?.peer === this.peer;
   }
 
   private async listen(signal: AbortSignal, heard: () => void): Promise<void> {
@@ -126,7 +134,7 @@ export class Sync {
       signal,
       headers: { Accept: 'text/event-stream' },
     });
-    this.report(undefined, 'not_invited');
+    this.report(undefined, 'not_invited', 'node_removed');
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
@@ -313,6 +321,7 @@ export class Sync {
   private async checkNode(connecting = false) {
     const { api } = this.parts.session;
     const unsigned = await api.node(true);
+    this.peer = unsigned.peer_id;
     // A private node tells only its members about its peers.
     const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
     this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });

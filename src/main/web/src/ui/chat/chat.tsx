@@ -3,6 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
 import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
+import { isNodeRemoved } from '../network/membership';
 import { useParley } from '../shared/context';
 import { lazy } from '../shared/lazy';
 import { titleOf } from '../shared/person';
@@ -60,7 +61,9 @@ function SearchLayer({ chat }: { chat: Chat }): JSX.Element {
 
 /** On a wider screen, the list beside the chat says this. */
 function OfflineStrip(): JSX.Element | null {
-  if (useConnectionTrouble() !== 'offline') return null;
+  const trouble = useConnectionTrouble();
+  if (isNodeRemoved(useParley())) return <Strip urgent>{t('problem.node_removed')}</Strip>;
+  if (trouble !== 'offline') return null;
   return (
     <Strip icon="offline">
       <b>{t('strip.offline')}</b> {t('strip.offline.text')}

@@ -4,5 +4,9 @@ import type { Network } from '../../network';
 /** Whether the user may bring new people into the network. */
 export const mayInvite = ({ role, settings }: Network): boolean => role === 'admin' || settings.membersInvite;
 
+/** Whether the server itself is no longer in its network. */
+export const isNodeRemoved = ({ problems }: Parley): boolean =>
+  problems.value.some(({ code }) => code === 'node_removed');
+
 /** Whether the server has a private network that this account is not, or no longer, in. */
 export const isOutside = ({ problems }: Parley): boolean => problems.value.some(({ code }) => code === 'not_invited');

@@ -99,6 +99,8 @@ export function describeProblem(problem: Problem): string {
       return t('problem.keys_replaced', { date: date(problem.time) });
     case 'link_ended':
       return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
+    case 'not_invited':
+      return t(problem.removed ? 'problem.removed' : 'problem.not_invited');
     case 'many_joins':
       return t('problem.many_joins', { count: problem.count });
     case 'quota_exceeded':
