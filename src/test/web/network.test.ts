@@ -30,11 +30,13 @@ before(async () => {
   ada = await browser(privateNode);
   const { leadsTo, members } = await ada.joining.look(codeOf({ url: firstLink }));
   assert.deepEqual([leadsTo, members], ['network', 0]);
-  await ada.joining.join(codeOf({ url: firstLink }), 'Ada');
-  await until(() => ada.network.value?.role === 'admin', 'that she is an admin');
+  await ada.joining.join(codeOf({ url: firstLink }), 'Ada', 'Riverside');
+  // The name survives a reload.
+  await closeTabs(ada);
+  ada = await browser(privateNode, databaseOf(ada));
+  await until(() => ada.network.value?.name === 'Riverside', 'that she has named the network');
   await connected(ada);
   admin = await ada.admin();
-  await admin.rename('Riverside');
 });
 after(closeAll);
 
@@ -181,11 +183,12 @@ test('somebody who was removed and purged while away is not called a member, and
   const id = await ada.groups.create('group', 'Quad', []);
   const old = await ada.links.forGroup(id);
   const before = await newcomer('Pia', old);
-  const [words, path] = [await before.account.words(), `/identity/${addressOf(before)}`];
+  const [words, her] = [await before.account.words(), addressOf(before)];
+  const path = `/identity/${her}`;
   const api = await apiOf(ada);
   const { blob } = await api.get<WireIdentity>(path);
   await closeTabs(before);
-  await admin.remove(addressOf(before), { purge: true });
+  await admin.remove(her, { purge: true });
   await assert.rejects(api.get(path), { code: 'not_found' });
 
   const pia = await browser(privateNode, databaseOf(before));
@@ -197,6 +200,75 @@ test('somebody who was removed and purged while away is not called a member, and
   assert.deepEqual(pia.problems.value, []);
   assert.equal((await api.get<WireIdentity>(path)).blob, blob);
   assert.deepEqual(await pia.account.words(), words);
+});
+
+test('a removed person leaves the admin’s groups, and is marked in other chats until she is back', async () => {
+  const [ole, sue] = [await colleague('Ole'), await colleague('Sue')];
+  const her = addressOf(sue);
+  const own = await ada.groups.create('group', 'Board', [her]);
+  const hers = await sue.groups.create('group', 'Pair', [addressOf(ada)]);
+  await sue.groups.setRole(hers, addressOf(ada), 'admin');
+  await until(() => rowOf(ada, hers)?.role === 'admin', 'her role');
+  await ada.people.accept(hers);
+  const other = await ole.groups.create('group', 'Double', [her, addressOf(ada)]);
+  await dialog(ole, sue);
+
+  assert.deepEqual(await admin.remove(her), ['Pair']);
+
+  assert.equal((await openGroup(ada, own)).members.value.length, 1);
+  const { conversation } = await dialog(ole, sue);
+  await until(() => conversation.value.peer!.outside, 'the mark in the dialog');
+  const { members } = await openGroup(ole, other);
+  const marked = () => members.value.flatMap(({ person }) => (person.outside ? person.address : []));
+  assert.deepEqual(marked(), [her]);
+
+  await sue.joining.join(codeOf(await ada.links.forNetwork()));
+  await dialog(ole, sue);
+  await until(() => !conversation.value.peer!.outside, 'that the mark is gone');
+  await until(() => !rowOf(sue, own)?.role, 'that she knows of the other removal');
+});
+
+test('one request finds out who in a list of members is not in the network', async context => {
+  const paths: string[] = [];
+  const proxy = await startProxy(privateNode, ({ url = '' }) => paths.push(url) < 0);
+  context.after(() => proxy.close());
+  const gone = await joinQuietly(await ada.links.forNetwork());
+  await admin.remove(gone);
+  const tia = await colleague('Tia', proxy.url);
+  const { members } = await openGroup(tia, await tia.groups.create('group', 'Old', [gone, addressOf(ada)]));
+  const addresses = members.value.map(({ person }) => person.address);
+
+  tia.colleagues.checkDepartures(addresses);
+  tia.colleagues.checkDepartures(addresses);
+
+  await until(() => members.value.some(({ person }) => person.outside), 'the mark');
+  assert.deepEqual(
+    members.value.flatMap(({ person }) => (person.outside ? person.address : [])),
+    [gone],
+  );
+  assert.equal(paths.filter(path => path.includes('/members?limit=500')).length, 1);
+});
+
+test('those whom somebody has let in are found through former members and revoked links', async () => {
+  const first = await colleague('First');
+  const second = await newcomer('Second', await first.links.forPerson());
+  const link = await second.links.forPerson();
+  const third = await newcomer('Third', link);
+  const fourth = await joinQuietly(await third.links.forPerson());
+  const letInBy = async (key: string) => (await admin.leftovers(key)).letIn.map(({ address }) => address);
+  assert.deepEqual(await letInBy(addressOf(first)), [addressOf(second), addressOf(third), fourth]);
+
+  await ada.links.revoke(link);
+  await admin.remove(addressOf(second));
+
+  assert.deepEqual(await letInBy(addressOf(first)), [addressOf(third), fourth]);
+  const node = (await admin.overview()).nodes.find(({ isThis }) => isThis)!;
+  assert.ok((await letInBy(node.address)).includes(addressOf(third)));
+  await admin.remove(addressOf(first), { withLetIn: true });
+  assert.deepEqual(
+    (await everybody()).filter(one => [addressOf(first), addressOf(third), fourth].includes(one)),
+    [],
+  );
 });
 
 test('a node that is no longer in its network says so, until it is back', async context => {

@@ -213,6 +213,8 @@ export interface Person {
   /** When the user has compared the safety number. */
   readonly verified?: Time;
   readonly blocked?: true;
+  /** Not in the private network. It is checked for the open dialog, and by `Colleagues.checkDepartures`. */
+  readonly outside?: true;
 }
 
 export type Role = 'member' | 'admin';

@@ -45,9 +45,10 @@ export interface Joining {
   look(code: string): Promise<LinkPreview>;
   /**
    * Joins, and resolves to the chat to open, if there is one. In the phase `welcome` it first creates an account with
-   * `name`; if joining then fails, the phase stays `welcome`.
+   * `name`; if joining then fails, the phase stays `welcome`. A network's first admin gives `networkName`, which is
+   * set as soon as the node has made the user an admin, even after a reload.
    */
-  join(code: string, name?: string): Promise<ChatId | undefined>;
+  join(code: string, name?: string, networkName?: string): Promise<ChatId | undefined>;
   dismiss(): void;
 }
 
@@ -115,6 +116,8 @@ export interface ColleagueQuery {
 export interface Colleagues {
   /** `total` is the number of all that match. */
   find(query: ColleagueQuery): Promise<{ readonly colleagues: readonly Colleague[]; readonly total: number }>;
+  /** Asks the node which of these people are not in the network. The answer is `Person.outside`. */
+  checkDepartures(people: readonly Address[]): void;
   /** Tells the network's admins about a message of a channel, with a link by which they can purge it. */
   report(chat: ChatId, message: MessageId): Promise<void>;
   dismissNotice(): void;
@@ -159,7 +162,7 @@ export interface Purge {
 
 /** What a removal would leave behind. */
 export interface Leftovers {
-  /** The people whom the person or node has let in. */
+  /** The people whom the person or node has let in, those whom these have let in, and so on. */
   readonly letIn: readonly Person[];
   /** Live links of others that the person could know. */
   readonly links: readonly Link[];
@@ -176,7 +179,7 @@ export interface RemoveOptions {
   readonly confirmed?: boolean;
 }
 
-/** What the admins of a private network can do. It needs none of the roster's ops, so it works in a flooded roster too. */
+/** What the admins of a private network can do. No action needs the roster's ops, so all work in a flooded roster too. */
 export interface Admin {
   overview(): Promise<Overview>;
   rename(name: string): Promise<void>;
@@ -184,7 +187,11 @@ export interface Admin {
   add(people: readonly Address[]): Promise<void>;
   setRole(person: Address, role: Role): Promise<void>;
   leftovers(personOrNode: Address): Promise<Leftovers>;
-  remove(person: Address, options?: RemoveOptions): Promise<void>;
-  removeNode(node: Address, options?: RemoveOptions): Promise<void>;
+  /**
+   * Both also remove the people from the groups in which the user is an admin. They resolve to the titles of those
+   * groups in which that has failed.
+   */
+  remove(person: Address, options?: RemoveOptions): Promise<readonly string[]>;
+  removeNode(node: Address, options?: RemoveOptions): Promise<readonly string[]>;
   purge(what: Purge): Promise<void>;
 }

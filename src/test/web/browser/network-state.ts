@@ -173,6 +173,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('removeFromNetwork', address, ...flags(options));
       people = people.filter(one => one.person.address !== address);
       update({ people: people.length });
+      return [];
     },
     removeNode: async (address, options) => {
       called('removeNode', ...flags(options));
@@ -180,6 +181,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         ...(options?.purge ? overviewOf(false) : overview),
         nodes: overview.nodes.filter(one => one.address !== address),
       };
+      return [];
     },
     purge: async what => called('purge', JSON.stringify(what)),
   };
@@ -193,12 +195,13 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       pending,
       readCode,
       look,
-      join: async (code, name) => {
+      join: async (code, name, networkName) => {
         const { chat, leadsTo } = await look(code);
         if (code === 'full') throw new Refusal({ code: 'link_ended', reason: 'group_full', ask: ada });
         called('join', code);
         if (name) await begin(name);
         if (code === 'first') roster.enter({ name: 'Parley', people: 1, role: 'admin' });
+        if (networkName) await admin.rename(networkName);
         pending.value = undefined;
         return leadsTo === 'person' ? chatWith(ada) : chat;
       },
@@ -229,6 +232,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         return { colleagues: all.slice(0, limit), total: all.length };
       },
       report: async (_, message) => called('report', message),
+      checkDepartures: () => undefined,
       dismissNotice: () => update({ shortened: undefined }),
     },
   };

@@ -72,6 +72,8 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   readonly offer: Signal<OfferState>;
   /** The node, for its operator. */
   readonly node: ReturnType<typeof operatorOf>;
+  /** Somebody is no longer in the network. */
+  depart(person: Person): void;
   /** Somebody writes. */
   arrive(author: Person, chat: string, words: string | Content, more?: Partial<Message>): string;
   deliver(chat: string, delivery: Message['delivery']): void;
@@ -520,6 +522,15 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       return offer;
     },
     calls,
+    depart: who => {
+      const person = { ...who, outside: true } as const;
+      for (const [id, { conversation }] of scenes) {
+        if (conversation.peer?.address === who.address) change(id, { peer: person });
+        changeMembers(id, members =>
+          members.map(one => (one.person.address === who.address ? { ...one, person } : one)),
+        );
+      }
+    },
     open: async id => {
       if (scenes.has(id)) await open(id);
     },

@@ -87,6 +87,7 @@ export class People {
       ...(tag && { tag }),
       ...(known?.checked && { verified: known.checked }),
       ...(known?.blocked && { blocked: true }),
+      ...(known?.outside && { outside: true }),
     };
   }
 

@@ -194,6 +194,7 @@ export class User {
       this.watchPeople(() => [...this.contacts.fellows.value]),
     );
     this.end.signal.addEventListener('abort', this.watchLinks());
+    this.end.signal.addEventListener('abort', this.watchNetworkName());
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -231,6 +232,21 @@ export class User {
     });
   }
 
+  /** Sets the name that the first admin has typed, once the node has made the user an admin. Returns how to stop. */
+  private watchNetworkName(): () => void {
+    const { network } = this.session.store.tables;
+    const due = computed(() => {
+      const { roster, newName } = network.get('current') ?? {};
+      const canRename = this.status.value.state === 'live' && roster?.role === 'admin';
+      return canRename && newName?.network === roster.id ? newName.name : undefined;
+    });
+    const rename = async (name: string): Promise<void> =>
+      new (await import('./network/admin')).AdminActions(this).rename(name);
+    return effect(() => {
+      if (due.value) this.session.background(rename(due.value));
+    });
+  }
+
   /** Connects at once, after the user has joined the node's network. */
   reconnect(): void {
     if (this.leads) this.sync.admitted();
@@ -262,7 +278,9 @@ export class User {
     });
     this.opened.value = view;
     this.stopWatchingPeople();
-    this.stopWatchingPeople = this.watchPeople(() => group?.named.value ?? [chat.peer!]);
+    const stops = [this.watchPeople(() => group?.named.value ?? [chat.peer!])];
+    if (chat.peer) stops.push(this.watchDeparture(chat.peer));
+    this.stopWatchingPeople = () => stops.forEach(stop => stop());
     await view.start();
     if (!chat.accepted && this.conversations.listOf(id).peek() === 'accepted') await this.acceptOpened(chat);
     if (group) session.background(chats.askReads(id));
@@ -288,6 +306,16 @@ export class User {
       // After a temporary failure they are fetched with the next change of the status.
       asking.catch(e => isTemporary(e) && others.forEach(person => met.delete(person)));
       this.session.background(asking);
+    });
+  }
+
+  /** Checks whether a person is in the private network, and again as the status is renewed. Returns how to stop. */
+  private watchDeparture(person: Address): () => void {
+    let isFirst = true;
+    return effect(() => {
+      if (this.status.value.state !== 'live') return;
+      this.session.background(this.network.departures.check([person], isFirst ? 0 : undefined));
+      isFirst = false;
     });
   }
 

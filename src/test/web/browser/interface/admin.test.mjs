@@ -65,7 +65,7 @@ test('an admin changes a role, and removes a person with what was selected', () 
     await see('no longer an admin')(page);
     await press(/Options for .Ada/)(page);
     await choose('Remove from network')(page);
-    await page.getByLabel('people they invited').check();
+    await page.getByLabel('people who joined through them').check();
     await page.getByLabel('Turn off 1 invite link').check();
     await confirm(page, 'Remove');
     await page.getByRole('button', { name: /Options for .Ada/ }).waitFor({ state: 'detached' });

@@ -114,6 +114,7 @@ test('a hostile link for a node cannot add to the command', () =>
 test('somebody who was removed reads on, cannot write, and can paste a new link', () =>
   visit('', {}, async page => {
     await removed(page);
+    await see('An admin removed you')(page);
     await chat('Ada')(page);
     await see('no longer in this network')(page);
     await press('Paste an invite link')(page);

@@ -18,7 +18,10 @@ export default [
   ['node', steps(flood, admin('well'), press(/Raspberry/), dialog)],
   ['add a node', steps(admin(), press('Add a node'), see('parley node'))],
   ['invite people', steps(admin(), press('Invite people'), see('Number of people'))],
-  ['remove a person', steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('they invited'))],
+  [
+    'remove a person',
+    steps(admin(), press(/Options for .Ada/), choose('Remove from network'), see('joined through them')),
+  ],
   ['add an outsider', steps(admin(), press('Otto Brandt'), choose('Add to network'), see('six flags'))],
   ['shorter time', steps(admin(), page => page.getByLabel('Keep messages for').selectOption('30'), dialog)],
 ].map(([name, steps]) => [name, '#operator', steps]);

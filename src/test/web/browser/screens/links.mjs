@@ -1,7 +1,9 @@
 import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 export const privateServer = page => page.evaluate(() => (window.parley.access.value = 'private'));
-export const removed = page => page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited', removed: true }]));
+export const removed = page =>
+  page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited', removed: true }]));
+export const adaLeft = page => page.evaluate(() => window.parley.depart(window.people.ada));
 export const offline = page =>
   page.evaluate(() => {
     window.parley.roster.offline = true;
@@ -58,6 +60,14 @@ export default [
   ],
   ['settings', '', steps(inNetwork({ role: 'admin' }), goTo({ at: 'settings' }), see('Your storage'))],
   ['strips', '', steps(inNetwork({ stored: 472e6, shortened: { from: 365, to: 30 } }), see('almost full'))],
+  ['chat with somebody who was removed', '', steps(adaLeft, chat('Ada'), see('is no longer in this network'))],
+  [
+    'member who was removed',
+    '',
+    steps(adaLeft, details('Rowing club'), page =>
+      page.getByText('No longer in this network').scrollIntoViewIfNeeded(),
+    ),
+  ],
   ['chat after a removal', '', steps(removed, chat('Rowing club'), see('no longer in this network'))],
   [
     'purge a chat',

@@ -1,16 +1,20 @@
 /** What the admins of a private network do. The node checks the permissions. */
 import { type Address, Refusal, type Role } from '../../model';
 import type { Admin, Leftovers, NetworkNode, NetworkSettings, Overview, Purge, RemoveOptions } from '../../network';
+import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../bytes';
+import { roleOf } from '../group';
 import { clean } from '../names';
 import { ApiError } from '../node/api';
 import type { Change, SendOptions } from '../op-sender';
+import type { Chat } from '../store/documents';
 import { MAX_TERMS_BYTES, writeTerms } from '../terms';
 import type { User } from '../user';
 import { isAddress, isHash, require } from '../wire';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
 import { askingFirst, changeAsAdmin, explained, type Invitation, invitationsOf, type Place } from './invitations';
+import { findLetIn } from './inviters';
 import { LinkActions } from './links';
 import type { WireNode } from './state';
 
@@ -61,7 +65,7 @@ export class AdminActions implements Admin {
   }
 
   /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
-  private write(work: () => Promise<void>): Promise<void> {
+  private write<T>(work: () => Promise<T>): Promise<T> {
     return explained(work).finally(() => {
       Directory.of(this.user).forget();
       return this.user.network.refresh().catch(() => undefined);
@@ -98,8 +102,9 @@ export class AdminActions implements Admin {
     });
   }
 
-  rename(name: string): Promise<void> {
-    return this.change([this.own('set_title', { title: clean(name) })]);
+  async rename(name: string): Promise<void> {
+    await this.change([this.own('set_title', { title: clean(name) })]);
+    await this.session.store.tables.network.change('current', old => ({ ...old, newName: undefined }));
   }
 
   async configure(settings: Partial<NetworkSettings>): Promise<void> {
@@ -139,25 +144,21 @@ export class AdminActions implements Admin {
     const invitations = await invitationsOf(this.session, this.roster.id);
     const isNode = !members.some(({ address }) => address === key);
     const isOwn = ({ author, maker }: Invitation): boolean => author === key || maker === key;
-    const adders = new Set([key, ...invitations.filter(isOwn).map(({ address }) => address)]);
-    const letIn = members
-      .filter(({ added_by: by, inviter }) => adders.has(by) || inviter === key)
-      .map(({ address }) => address)
-      .filter(address => address !== key && address !== this.session.self);
+    const letIn = await findLetIn(this.user, key, members, invitations);
     // A link for several people gets around. A node can read any link that is opened in its page.
     const links = invitations.filter(one => one.state === 'live' && !isOwn(one) && (isNode || one.uses !== 1));
     return { letIn, links };
   }
 
-  remove(person: Address, options: RemoveOptions = {}): Promise<void> {
+  remove(person: Address, options: RemoveOptions = {}): Promise<string[]> {
     return this.expel(removal(person), options);
   }
 
-  removeNode(node: Address, options: RemoveOptions = {}): Promise<void> {
+  removeNode(node: Address, options: RemoveOptions = {}): Promise<string[]> {
     return this.expel(removal(node, 'node'), options);
   }
 
-  private expel(change: RosterChange, { withLetIn, withLinks, purge, confirmed }: RemoveOptions): Promise<void> {
+  private expel(change: RosterChange, { withLetIn, withLinks, purge, confirmed }: RemoveOptions): Promise<string[]> {
     return this.write(async () => {
       const { session, roster } = this;
       const { target, role } = change;
@@ -177,7 +178,24 @@ export class AdminActions implements Admin {
       const rest = [...(staysNode ? [change] : []), ...people.filter(one => present.has(one)).map(one => removal(one))];
       await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
       if (purge) await changeAsAdmin(session, roster, this.purges({ authors: people, strangers: role === 'node' }));
+      return this.removeFromGroups(people);
     });
+  }
+
+  /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */
+  private async removeFromGroups(people: readonly Address[]): Promise<string[]> {
+    const { groups, conversations } = this.user;
+    const { chat } = this.session.store.tables;
+    const actions = new GroupActions(() => this.user);
+    const failed = new Set<Chat>();
+    for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
+      // An op of the user would accept a request.
+      if (group.role !== 'admin' || !(group.accepted || conversations.listOf(group.id).peek() === 'accepted')) continue;
+      const state = await groups.state(group.id).catch(() => undefined);
+      for (const person of people.filter(one => state && roleOf(state, one)))
+        await actions.remove(group.id, person).catch(() => failed.add(group));
+    }
+    return [...failed].map(({ title }) => title);
   }
 
   purge(what: Purge): Promise<void> {

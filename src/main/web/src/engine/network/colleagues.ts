@@ -28,7 +28,7 @@ export interface WireStorage {
 /** The bytes of each author. It is as fresh as the listing that it belongs to. */
 const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 
-export class ColleagueActions implements Omit<Colleagues, 'dismissNotice'> {
+export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
   constructor(private readonly user: User) {}
 
   find({ text = '', order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {

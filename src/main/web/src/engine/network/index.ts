@@ -37,8 +37,8 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
       pending: link.code,
       readCode: codeIn,
       look: async code => (await joiner()).look(code),
-      async join(code, name) {
-        const chat = await (await joiner()).join(code, name);
+      async join(code, name, networkName) {
+        const chat = await (await joiner()).join(code, name, networkName);
         if (link.code.peek() === code) link.set(undefined);
         return chat;
       },
@@ -55,6 +55,7 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
     colleagues: {
       find: async (...args) => (await colleagues()).find(...args),
       report: async (...args) => (await colleagues()).report(...args),
+      checkDepartures: people => user().session.background(user().network.departures.check(people)),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),
     },
     admin: async () => new (await import('./admin')).AdminActions(user()),

@@ -74,7 +74,7 @@ export class Joiner {
   }
 
   /** Joins. With a lock, two tabs cannot spend one link on two new keys. */
-  async join(code: string, name = ''): Promise<ChatId | undefined> {
+  async join(code: string, name = '', networkName = ''): Promise<ChatId | undefined> {
     const link = JoinLink.parse(code);
     const asLink = this.apiOf(link);
     let chat: ChatId | undefined;
@@ -82,10 +82,16 @@ export class Joiner {
       try {
         const offer = await this.offerFor(link, asLink);
         if (offer.network?.for_nodes) throw new Refusal({ code: 'link_for_node' });
+        if (networkName && offer.network) {
+          const newName = { network: offer.network.chat_id, name: networkName };
+          await this.tables.network.change('current', old => ({ ...old, newName }));
+        }
         await this.enter(asLink, offer, name);
         chat = await this.openWay(link, offer.group?.chat_id);
         await this.tables.joining.change('current', () => undefined);
       } catch (e) {
+        if (networkName && hasEnded(e))
+          await this.tables.network.change('current', old => ({ ...old, newName: undefined }));
         const known = hasEnded(e) && (await this.whereUserIs(link));
         if (!known) throw await this.refusal(e, link);
         chat = await this.openWay(link, known.chat);

@@ -1,4 +1,4 @@
-/** What this device knows about its node's network. It is the node's word: the page never loads the roster's ops. */
+/** What this device knows about its node's network. It is the node's word: the page never resolves the roster's ops. */
 import type { Address, ChatId, Role } from '../../model';
 import type { Network } from '../../network';
 import { clean } from '../names';
@@ -7,6 +7,7 @@ import type { People } from '../people';
 import type { Session } from '../session';
 import type { Roster } from '../store/documents';
 import { isAddress, isHash, require } from '../wire';
+import { Departures } from './departures';
 
 /** Changes of the settings come in no event. */
 const REFRESH_MS = 60_000;
@@ -82,12 +83,15 @@ function rosterOf({ id, name, root, people, role, stored, settings }: WireNetwor
 }
 
 export class NetworkState {
+  readonly departures: Departures;
   private refreshed = 0;
 
   constructor(
     private readonly session: Session,
     private readonly people: People,
-  ) {}
+  ) {
+    this.departures = new Departures(session, people);
+  }
 
   private get table() {
     return this.session.store.tables.network;

@@ -84,6 +84,8 @@ export interface NetworkState {
   readonly access?: Access | undefined;
   /** Of a private network, as the node described it last. */
   readonly roster?: Roster | undefined;
+  /** The name that the network's first admin has typed, until it is set. */
+  readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
   /** How many ops of links and nodes the user's ops have named since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
 }
@@ -238,6 +240,8 @@ export interface Person {
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
   readonly checked?: Time | undefined;
   readonly blocked?: boolean | undefined;
+  /** Whether the node has said that the person is not in its private network. */
+  readonly outside?: boolean | undefined;
   /** Whether the person came into the network by a link of the user; absent until the node was asked. */
   readonly invited?: boolean | undefined;
 }

@@ -96,7 +96,13 @@ function LinkRow({ link }: { link: Link }): JSX.Element {
           {t('links.off')}
         </button>
       </span>
-      {joined.length > 0 && <small class="cell-note">{t('links.joined', { names: someNames(joined, used) })}</small>}
+      {joined.length > 0 && (
+        <small class="cell-note">
+          {link.leadsTo === 'node'
+            ? t('links.nodesJoined', { count: used })
+            : t('links.joined', { names: someNames(joined, used) })}
+        </small>
+      )}
     </li>
   );
 }

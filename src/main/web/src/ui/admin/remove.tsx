@@ -7,13 +7,15 @@ import { FlagOf } from '../components/flag';
 import { present } from '../components/modal';
 import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
+import { showToast } from '../components/toast';
 import { useManyJoins } from '../links/use-many-joins';
 import { t } from '../operator/texts';
 import { ErrorMessage } from '../shared/action';
 import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
+import { language } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
-import { change } from './changes';
+import { markChanged } from './changes';
 import { bringsStrangers, FlagOfNode, nameOfNode } from './node-facts';
 
 export const askToRemovePerson = (admin: Admin, person: Person): void =>
@@ -58,11 +60,12 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
   const { value: left, problem } = useLoad(() => admin.leftovers(address), []);
   const [options, setOptions] = useState<RemoveOptions>({ purge });
   const { confirmed, attempt } = useManyJoins();
-  const remove = (): Promise<void> =>
-    change(
-      attempt(admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed })),
-      t('remove.done', { name }),
-    );
+  const remove = async (): Promise<void> => {
+    const removal = admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed });
+    await attempt(removal).finally(markChanged);
+    const groups = new Intl.ListFormat(language.value).format(await removal);
+    showToast(t(groups ? 'remove.doneExcept' : 'remove.done', { name, groups }));
+  };
   const option = (key: keyof RemoveOptions, label: string, detail: string): JSX.Element => (
     <CheckRow
       key={key}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Chat, Message } from '../../model';
+import type { Chat, Message, Person } from '../../model';
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { DropTarget } from '../files/drop-target';
@@ -35,7 +35,7 @@ export function Composer({ chat, onSend }: Props): JSX.Element {
   if (!reason) return <Form chat={chat} onSend={onSend} />;
   return (
     <p class="read-only centered quiet">
-      {t(`composer.${reason}`)}{' '}
+      {reason === 'peerOutside' ? cannotReach(conversation.peer!) : t(`composer.${reason}`)}{' '}
       {reason === 'blocked' && (
         <Button look="link" onClick={() => void parley.people.unblock(conversation.peer!.address)}>
           {t('composer.unblock')}
@@ -44,6 +44,10 @@ export function Composer({ chat, onSend }: Props): JSX.Element {
     </p>
   );
 }
+
+/** Somebody without a name may never have been in the network. */
+const cannotReach = (peer: Person): string =>
+  peer.name ? t('composer.peerLeft', { name: nameOf(peer) }) : t('composer.peerOutside');
 
 function Form({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();

@@ -8,7 +8,7 @@ import { blockAction } from '../shared/block-action';
 import { archiveAction, deleteAction, muteAction, pinAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { focusComposer } from '../shared/focus';
-import { ChatFlag, TitleOf, titleOf } from '../shared/person';
+import { ChatFlag, describeOutside, TitleOf, titleOf } from '../shared/person';
 import { back, go, route } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
@@ -90,13 +90,14 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
 
 /** It wraps where there is no room, so that nothing can cut off "Not encrypted". */
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
-  const { kind, encryption } = conversation;
+  const { kind, encryption, peer } = conversation;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
   const isPlain = kind === 'channel' || encryption.state === 'plain';
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
   const counts = !isPlain && !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
+      {peer?.outside && <span>{describeOutside(peer)}</span>}
       {isPlain && (
         <span class={kind === 'channel' ? undefined : 'warn'}>
           <Icon name="unlock" inline /> {t('message.plain')}

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
@@ -9,7 +9,7 @@ import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { useParley } from '../shared/context';
 import { filterPeople } from '../shared/filter-people';
-import { Name } from '../shared/person';
+import { describeOutside, Name } from '../shared/person';
 import { language, t } from '../shared/texts';
 import { MemberSheet } from './member-sheet';
 
@@ -34,7 +34,8 @@ function matching(members: readonly Member[], query: string): readonly Member[] 
 
 /** The members of a group or channel. */
 export function Members({ chat }: { chat: Chat }): JSX.Element | null {
-  const me = useParley().me.value?.address;
+  const parley = useParley();
+  const me = parley.me.value?.address;
   const members = chat.members.value;
   const all = useMemo(() => sorted(members, me, language.value), [members, me, language.value]);
   /** Null while the search is closed. */
@@ -49,6 +50,9 @@ export function Members({ chat }: { chat: Chat }): JSX.Element | null {
     if (limit === STEP) return;
     head.current!.parentElement!.querySelectorAll<HTMLElement>('.with-picture')[limit - STEP]?.focus();
   }, [limit]);
+  const shown = found.slice(0, limit);
+  const addresses = shown.map(({ person }) => person.address);
+  useEffect(() => parley.colleagues.checkDepartures(addresses), [addresses.join(), parley.network.value?.people]);
   if (all.length === 0) return null;
 
   const search = (next: string | null): void => {
@@ -77,7 +81,7 @@ export function Members({ chat }: { chat: Chat }): JSX.Element | null {
           />
         )}
       </div>
-      {found.slice(0, limit).map(member => (
+      {shown.map(member => (
         <MemberRow key={member.person.address} chat={chat} member={member} isMe={member.person.address === me} />
       ))}
       {found.length > limit && <Row icon="down" label={t('member.more')} onClick={() => setLimit(limit + STEP)} />}
@@ -98,6 +102,7 @@ function MemberRow({ chat, member, isMe }: { chat: Chat; member: Member; isMe: b
           <Name person={person} marks /> {isMe && <small class="member-you">{t('member.you')}</small>}
         </>
       }
+      detail={describeOutside(person)}
       onClick={() => present(close => <MemberSheet chat={chat} opened={member} onClose={close} />)}
     >
       {role === 'admin' && <Badge look="tag">{t('member.admin')}</Badge>}

@@ -1,7 +1,5 @@
-import { effect } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Parley } from '../../model';
 import type { LinkPreview } from '../../network';
 import { Field } from '../components/field';
 import { Form } from '../components/form';
@@ -28,10 +26,10 @@ export function JoinForm({ link, preview }: { link: OpenedLink; preview: LinkPre
   const join = async (): Promise<void> => {
     isCreatingAccount.value = isNewcomer;
     try {
-      const chat = await parley.joining.join(link.code, isNewcomer ? name.trim() : undefined);
+      const renamed = isFirst && networkName.trim() !== preview.title ? networkName.trim() : undefined;
+      const chat = await parley.joining.join(link.code, isNewcomer ? name.trim() : undefined, renamed);
       closeLink(parley);
       startOver(chat ? { at: 'chat', chat } : { at: 'list' });
-      if (isFirst && networkName.trim() !== preview.title) nameNetwork(parley, networkName.trim());
       if (!chat && !isFirst && !isNewcomer && !preview.joined) showToast(t('join.done', { title: preview.title }));
     } finally {
       isCreatingAccount.value = false;
@@ -63,15 +61,4 @@ function actionOf(preview: LinkPreview): string {
   if (leadsTo === 'person') return t('paste.start');
   if (joined) return t(leadsTo === 'network' ? 'welcome.continue' : 'join.open');
   return title && title.length <= SHORT_TITLE ? t('join.go', { title }) : t('join.goShort');
-}
-
-/** The server makes the first user an admin a moment after the join. Only then can the user rename the network. */
-function nameNetwork(parley: Parley, name: string): void {
-  effect(function (this: { dispose(): void }) {
-    if (parley.network.value?.role !== 'admin') return;
-    this.dispose();
-    void Promise.resolve()
-      .then(async () => (await parley.admin()).rename(name))
-      .catch(() => showToast(t('join.first.failed')));
-  });
 }

@@ -41,7 +41,7 @@ export function ago(ms: number): string {
 
 export function bytes(size: number): string {
   const step = Math.min(SIZES.length - 1, Math.floor(Math.log10(Math.max(1, size)) / 3));
-  return withUnit(size / 1000 ** step, SIZES[step]!);
+  return withUnit(size / 1000 ** step, SIZES[step]!, step === 0 ? 'long' : 'short');
 }
 
 /** 14:02 if it was today, else the day. */

@@ -10,6 +10,10 @@ const plainName = ({ name, blocked }: Person): string => name || t(blocked ? 'pe
 export const nameOf = (person: Person): string =>
   person.tag ? `${plainName(person)} #${person.tag}` : plainName(person);
 
+/** Says that a person is not in the private network. Somebody without a name may never have been in it. */
+export const describeOutside = ({ outside, name }: Person): string | undefined =>
+  outside && t(name ? 'person.left' : 'person.outside');
+
 export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
 
 const COLOURS = 8;
