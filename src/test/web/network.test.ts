@@ -386,6 +386,14 @@ test('a reported message is purged, and so is all of a member who is removed wit
   const isStored = async (message: string) =>
     (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages`)).messages.some(one => one.msg_id === message);
   const friend = await joinQuietly(await eve.links.forPerson());
+  const junk = await eve.groups.create('group', 'Junk', [addressOf(max)]);
+  await api.get(`/groups/${junk}/members`);
+  const used = await eve.groups.create('group', 'Boats', [addressOf(max)]);
+  await say(await openGroup(max, used), 'Who rows today?');
+  await until(
+    async () => (await api.get<{ messages: WireMessage[] }>(`/groups/${used}/messages`)).messages.length > 0,
+    'the question',
+  );
 
   await max.colleagues.report(id, first!);
   await until(
@@ -400,7 +408,10 @@ test('a reported message is purged, and so is all of a member who is removed wit
     [friend],
   );
   await admin.remove(addressOf(eve), { withLetIn: true, withLinks: true, purge: true });
-  assert.equal(await isStored(second!), false);
+  assert.equal(await isStored(second!).catch(() => false), false);
+  const exists = (group: string) => api.get(`/groups/${group}/members`).then(Boolean, () => false);
+  await until(async () => !(await exists(junk)), 'the purge of the unused group');
+  assert.ok(await exists(used));
   assert.deepEqual(
     (await everybody()).filter(one => one === friend || one === addressOf(eve)),
     [],

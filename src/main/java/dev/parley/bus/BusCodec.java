@@ -41,6 +41,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           OptionalAnswer.Kind.class,
           OptionalAnswer.Profile.class,
           Storage.class,
+          Storage.Groups.class,
           StoreStats.class,
           StoreCondition.class,
           CheckTables.class,

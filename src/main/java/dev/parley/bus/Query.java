@@ -19,6 +19,7 @@ public sealed interface Query
         Query.StandingsOf,
         Query.StoredBy,
         Query.LargestAuthors,
+        Query.UnusedGroups,
         Query.KindOf,
         Query.IdentityOf,
         Query.Stats,
@@ -98,6 +99,14 @@ public sealed interface Query
    * @param only their standing in the roster; null for any
    */
   record LargestAuthors(int limit, Standing only) implements Query {}
+
+  /**
+   * The groups that a key has created and that no other person of the network has used, by id,
+   * answered by {@link Storage.Groups}.
+   *
+   * @param after the {@link Storage.Groups#next} of an earlier page, null for the first
+   */
+  record UnusedGroups(Address creator, int limit, Hash after) implements Query {}
 
   /** A group's kind, answered by {@link OptionalAnswer.Kind}. */
   record KindOf(Hash chat) implements Query {}

@@ -88,6 +88,10 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<Storage.Groups> unusedGroups(Query.UnusedGroups query) {
+    return ask(query);
+  }
+
   /** The kind of a group, null if there is no such group. */
   public Future<ChatKind> kindOf(Query.KindOf query) {
     return this.<OptionalAnswer.Kind>ask(query).map(OptionalAnswer.Kind::kind);

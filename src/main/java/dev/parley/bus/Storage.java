@@ -1,6 +1,9 @@
 package dev.parley.bus;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import java.util.List;
 
 /**
@@ -14,6 +17,16 @@ public record Storage(long total, long strangers, List<Author> authors) {
 
   /** An author, and the bytes of all records that the author has signed. */
   public record Author(Address address, long bytes, Standing standing) {}
+
+  /** A group, with the values from which its id and its creator can be checked. */
+  public record Group(Hash chat, ChatKind kind, Bytes nonce) {}
+
+  /**
+   * The answer to {@link Query.UnusedGroups}.
+   *
+   * @param next null after the last page; a page before it may be empty
+   */
+  public record Groups(List<Group> groups, Hash next) {}
 
   public Storage {
     authors = List.copyOf(authors);

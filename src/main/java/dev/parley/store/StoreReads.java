@@ -26,6 +26,7 @@ import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxReads;
 import dev.parley.store.inbox.NotificationReads;
 import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.UnusedGroups;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
@@ -131,6 +132,8 @@ public final class StoreReads {
       return storage.storedBy(asked.user());
     } else if (query instanceof Query.LargestAuthors asked) {
       return storage.largest(asked);
+    } else if (query instanceof Query.UnusedGroups asked) {
+      return new UnusedGroups(database, purged).page(asked);
     } else if (query instanceof Query.Condition) {
       return health.condition(database.damage().check());
     } else {

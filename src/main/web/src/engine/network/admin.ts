@@ -17,6 +17,7 @@ import { askingFirst, changeAsAdmin, explained, type Invitation, invitationsOf, 
 import { findLetIn } from './inviters';
 import { LinkActions } from './links';
 import type { WireNode } from './state';
+import { unusedGroupsOf } from './unused-groups';
 
 const MAX_OUTSIDERS = 100;
 /** The most people whose names are verified for a list of those whom somebody has let in. */
@@ -177,7 +178,8 @@ export class AdminActions implements Admin {
         role === 'node' && (await this.user.network.refresh()).nodes.some(one => one.address === target);
       const rest = [...(staysNode ? [change] : []), ...people.filter(one => present.has(one)).map(one => removal(one))];
       await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
-      if (purge) await changeAsAdmin(session, roster, this.purges({ authors: people, strangers: role === 'node' }));
+      if (purge)
+        await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: role === 'node' }));
       return this.removeFromGroups(people);
     });
   }
@@ -199,19 +201,22 @@ export class AdminActions implements Admin {
   }
 
   purge(what: Purge): Promise<void> {
-    return this.write(() => changeAsAdmin(this.session, this.roster, this.purges(what)));
+    return this.write(async () => changeAsAdmin(this.session, this.roster, await this.purges(what)));
   }
 
-  /** As many ops as the lists need. */
-  private purges({ messages = [], chats = [], authors = [], strangers }: Purge): RosterChange[] {
+  /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */
+  private async purges({ messages = [], chats = [], authors = [], strangers }: Purge): Promise<RosterChange[]> {
     require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
-    const terms = Object.entries({ records: messages, chats, authors }).flatMap(([name, ids]) => {
-      const all = ids.map(unhex);
-      const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
-      return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
-        writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
-      );
-    });
+    const unused = await unusedGroupsOf(this.session, authors);
+    const terms = Object.entries({ records: messages, chats: [...chats, ...unused], authors }).flatMap(
+      ([name, ids]) => {
+        const all = ids.map(unhex);
+        const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
+        return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
+          writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
+        );
+      },
+    );
     if (strangers) terms.push(writeTerms({ strangers: new Uint8Array() }));
     return terms.map(one => this.own('purge', { terms: one }));
   }

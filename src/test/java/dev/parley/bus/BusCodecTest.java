@@ -61,6 +61,9 @@ class BusCodecTest {
                 new News(random.hash(), null, true))),
         new Query.LargestAuthors(50, null),
         new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, Standing.FORMER))),
+        new Query.UnusedGroups(random.address(), 50, null),
+        new Storage.Groups(
+            List.of(new Storage.Group(random.hash(), ChatKind.GROUP, cursor)), random.hash()),
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),

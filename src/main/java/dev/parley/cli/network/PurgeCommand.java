@@ -25,7 +25,7 @@ final class PurgeCommand extends Command implements Runnable {
           "--author",
           "ADDRESS",
           Address.class,
-          "All that a key has written until now; repeatable.");
+          "All that a key has written until now, and its groups that nobody else uses; repeatable.");
   private final Argument<Boolean> strangers =
       flag("--strangers", "All that was written by keys that were never in the network.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");

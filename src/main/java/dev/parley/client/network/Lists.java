@@ -7,6 +7,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,9 @@ final class Lists {
 
   /** A hostile node could send pages forever. */
   private static final int MAX_PAGES = 400;
+
+  /** An op names 18 chats, and stays in the roster for good. */
+  private static final int MAX_UNUSED_GROUPS = 9_000;
 
   private record Page<T>(List<T> items, String next) {}
 
@@ -82,6 +86,33 @@ final class Lists {
                 .members(chat, PAGE, after)
                 .map(page -> new Page<>(page.members(), page.next())),
         wanted);
+  }
+
+  /** The groups that these keys have created and that nobody else uses, up to a limit. */
+  Future<List<Hash>> unusedGroups(List<Address> creators) {
+    List<Hash> found = new ArrayList<>();
+    return forEach(
+            creators,
+            creator ->
+                all(
+                    after -> unusedGroups(creator, after, found.size()),
+                    chat -> true,
+                    found,
+                    null,
+                    MAX_PAGES))
+        .map(found);
+  }
+
+  private Future<Page<Hash>> unusedGroups(Address creator, String after, int found) {
+    if (found >= MAX_UNUSED_GROUPS) {
+      return Future.succeededFuture(new Page<>(List.of(), null));
+    }
+    String page = SignedRequests.page(Math.min(PAGE, MAX_UNUSED_GROUPS - found), after);
+    return client
+        .requests()
+        .get(
+            "/network/unused-groups/" + creator + page,
+            json -> new Page<>(NetworkAnswers.groupsOf(json, creator), json.getString("next")));
   }
 
   private static <T> Future<List<T>> all(

@@ -9,8 +9,10 @@ import dev.parley.client.IdentityBlob;
 import dev.parley.client.RecordJson;
 import dev.parley.client.network.LinkPreview.Destination;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -18,6 +20,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Parses the node's responses about links and the network. */
@@ -104,6 +107,18 @@ final class NetworkAnswers {
             settings.getLong("largest_file"),
             settings.getBoolean("members_invite")),
         nodes(json));
+  }
+
+  /** The ids are computed here, so a node can name only groups that this key has created. */
+  static List<Hash> groupsOf(JsonObject json, Address creator) {
+    return objects(json, "groups").stream()
+        .map(
+            item ->
+                Ids.groupChat(
+                    creator,
+                    RecordJson.kind(item),
+                    Bytes.of(HexFormat.of().parseHex(text(item, "nonce")))))
+        .toList();
   }
 
   static Storage storage(JsonObject json) {

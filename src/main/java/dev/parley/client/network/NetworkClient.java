@@ -161,12 +161,21 @@ public final class NetworkClient {
 
   /**
    * Makes all nodes delete and refuse records. Devices keep what they have. A long purge takes
-   * several ops; the receipt is that of the first.
+   * several ops; the receipt is that of the first. With an author it takes up to 9 000 groups that
+   * the author has created and that no other person of the network has used.
    */
   public Future<Receipt> purge(Purge purge) {
-    List<Change> ops = purge.split().stream().map(Change::purge).toList();
-    return ops.isEmpty()
-        ? Future.failedFuture(new Malformed("a purge must name something"))
-        : get().compose(network -> client.groups().sender().sendAll(network.id(), ops));
+    if (purge.isEmpty()) {
+      return Future.failedFuture(new Malformed("a purge must name something"));
+    }
+    return get()
+        .compose(
+            network ->
+                lists
+                    .unusedGroups(purge.authors())
+                    .map(
+                        unused ->
+                            purge.withChats(unused).split().stream().map(Change::purge).toList())
+                    .compose(ops -> client.groups().sender().sendAll(network.id(), ops)));
   }
 }

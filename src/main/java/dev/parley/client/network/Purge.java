@@ -9,6 +9,7 @@ import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What all nodes of a network shall delete.
@@ -34,6 +35,11 @@ public record Purge(
   /** Whether it names nothing. */
   public boolean isEmpty() {
     return split().isEmpty();
+  }
+
+  Purge withChats(List<Hash> more) {
+    List<Hash> all = Stream.concat(chats.stream(), more.stream()).distinct().toList();
+    return new Purge(messages, all, authors, strangers);
   }
 
   /** The terms of as many ops as it takes. */

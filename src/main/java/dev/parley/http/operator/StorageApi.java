@@ -15,6 +15,8 @@ import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.http.server.QueryParameters;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
@@ -25,7 +27,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The endpoint {@code GET /network/storage}: who stores how much, for admins and operators. */
+/** Shows admins and operators who stores how much, and admins the groups that nobody uses. */
 public final class StorageApi {
 
   private static final int MAX_AUTHORS = 10_000;
@@ -49,6 +51,38 @@ public final class StorageApi {
 
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.STORAGE, this::admit);
+    actions.put(Endpoint.UNUSED_GROUPS, this::unusedGroups);
+  }
+
+  private void unusedGroups(HttpCall call) {
+    authenticator.requireRequest(call);
+    QueryParameters query = call.query();
+    Bytes after = query.cursor("after", Hash.LENGTH);
+    Query.UnusedGroups asked =
+        new Query.UnusedGroups(
+            call.addressParameter("address"),
+            query.limit(),
+            after == null ? null : Hash.of(after.view()));
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        standings -> {
+          if (standings.get(0) != Standing.ADMIN) {
+            throw HttpError.because(
+                ErrorCode.NOT_ADMIN, "only the network's admins see unused groups");
+          }
+          call.then(reader.unusedGroups(asked), page -> call.answer(200, json(page)));
+        });
+  }
+
+  private static JsonWriter json(Storage.Groups page) {
+    JsonWriter json = new JsonWriter(128 + 160 * page.groups().size()).object();
+    json.name("groups").array();
+    for (Storage.Group group : page.groups()) {
+      json.object().field("chat_id", group.chat()).field("kind", group.kind().toString());
+      json.field("nonce", group.nonce().toHex()).end();
+    }
+    json.endArray().name("next");
+    return (page.next() == null ? json.nullValue() : json.hex(page.next())).end();
   }
 
   private void admit(HttpCall call) {

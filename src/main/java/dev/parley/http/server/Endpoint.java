@@ -33,6 +33,8 @@ public enum Endpoint {
   NODE(HttpMethod.GET, "/node", Access.OPEN),
   NETWORK(HttpMethod.GET, "/network", Access.REQUEST),
   STORAGE(HttpMethod.GET, "/network/storage", Access.REQUEST, "limit", "standing"),
+  UNUSED_GROUPS(
+      HttpMethod.GET, "/network/unused-groups/{address}", Access.REQUEST, "limit", "after"),
   INVITE(HttpMethod.POST, "/network/invitations", Access.REQUEST, "wait"),
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),
   JOIN(HttpMethod.POST, "/join", Access.REQUEST, "wait"),

@@ -58,7 +58,7 @@ public final class InboxKeys {
         .array();
   }
 
-  static byte[] prefix(Address user, byte list) {
+  public static byte[] prefix(Address user, byte list) {
     return ByteBuffer.allocate(Address.LENGTH + 1).put(user.view()).put(list).array();
   }
 

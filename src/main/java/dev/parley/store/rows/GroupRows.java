@@ -68,6 +68,11 @@ public final class GroupRows {
     return value == null ? MemberRow.STRANGER : MemberRow.decode(value);
   }
 
+  /** Everybody who is or was a member. */
+  public Stream<Address> users(Hash chat) {
+    return scan(GroupKeys.prefix(chat, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+  }
+
   /** A user's current role, null for a non-member. It does not decode the grants. */
   public Role role(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));

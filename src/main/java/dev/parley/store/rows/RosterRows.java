@@ -80,8 +80,7 @@ public final class RosterRows {
     if (id == null) {
       return Stream.empty();
     }
-    Stream<Address> people =
-        groups.scan(GroupKeys.prefix(id, GroupKeys.MEMBER), (key, row) -> GroupKeys.userOf(key));
+    Stream<Address> people = groups.users(id);
     // The adds of a key follow each other.
     AtomicReference<Address> previous = new AtomicReference<>();
     Stream<Address> others =
