@@ -60,7 +60,8 @@ final class RosterOracle {
     if (record instanceof Message && purge.terms().ids(Term.RECORDS).contains(record.key())) {
       return true;
     }
-    if (record.signed().originTs() > purge.signed().originTs()) {
+    long laterMs = record.signed().originTs() - purge.signed().originTs();
+    if (laterMs > (namesAsStranger(purge, record.author()) ? 60_000 : 0)) {
       return false;
     }
     if (record instanceof MemberOp op) {

@@ -55,5 +55,10 @@ final class PurgeCommand extends Command implements Runnable {
     }
     Receipt receipt = session.link().await(session.admin().purge(purge));
     session.print("purged " + receipt.key(), new JsonObject().put("op_id", receipt.key().toHex()));
+    if (!purge.authors().isEmpty()) {
+      err()
+          .println(
+              "Messages can be dated ahead. If the author was still writing, purge again after a minute.");
+    }
   }
 }

@@ -35,6 +35,12 @@ public final class Purges {
   /** Before every signed time. */
   private static final long NEVER = Long.MIN_VALUE;
 
+  /**
+   * How long after its signed time a purge of strangers reaches: a hostile node can date records 50
+   * seconds ahead. A newcomer loses nothing by that, since it is no stranger once its join is here.
+   */
+  static final long STRANGERS_AHEAD_MS = 60_000;
+
   private final List<MemberOp> ops;
   private final Set<Hash> messages = new HashSet<>();
   private final Set<Hash> chats = new HashSet<>();
@@ -57,7 +63,7 @@ public final class Purges {
       chats.remove(op.chat());
       op.terms().addresses(Term.AUTHORS).forEach(key -> authors.merge(key, signed, Math::max));
       if (op.terms().has(Term.STRANGERS)) {
-        strangers = Math.max(strangers, signed);
+        strangers = Math.max(strangers, signed + STRANGERS_AHEAD_MS);
       }
     }
     strangersUntil = strangers;
@@ -98,7 +104,7 @@ public final class Purges {
     return create == null || isOfStranger(create, context);
   }
 
-  /** What was signed after the purge stays, so a later newcomer's join may arrive at any time. */
+  /** What was signed later stays, so a later newcomer's join may arrive at any time. */
   private boolean isOfStranger(SignedRecord record, Context context) {
     return record.signed().originTs() <= strangersUntil && context.isStranger(record.author());
   }

@@ -23,8 +23,10 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -190,13 +192,29 @@ class PurgeTest {
   void a_newcomer_whose_join_arrives_late_loses_nothing() {
     Message beforePurge = say(STRANGER, BEN);
     club.purge(STRANGERS);
+    Message soonAfter = dialog(STRANGER, BEN, "hi", club.tick());
+    assertThat(club.offer(soonAfter).refusal()).isEqualTo(Refusal.PURGED);
+    club.nowMs += Purges.STRANGERS_AHEAD_MS;
     Message afterPurge = say(STRANGER, BEN);
     assertThat(club.served(beforePurge, afterPurge)).containsExactly(afterPurge);
 
     club.add(STRANGER);
     club.finish();
+    club.receive(soonAfter);
 
-    assertThat(club.served(beforePurge, afterPurge)).hasSize(2);
+    assertThat(club.served(beforePurge, soonAfter, afterPurge)).hasSize(3);
+  }
+
+  @Test
+  void strangers_takes_a_flood_that_is_dated_as_far_ahead_as_nodes_allow() {
+    long stampMs = club.nowMs + Limits.MAX_DRIFT_MS;
+    Message junk = dialog(STRANGER, BEN, "junk", stampMs + Limits.MAX_STAMP_DISTANCE_MS);
+    club.store.apply(List.of(junk.stamped(Hlc.of(stampMs, 0))), Source.REPLICA);
+    assertThat(club.bytesOf(STRANGER)).isPositive();
+
+    club.purge(STRANGERS);
+
+    assertThat(club.bytesOf(STRANGER)).isZero();
   }
 
   @Test
