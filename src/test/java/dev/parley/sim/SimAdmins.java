@@ -4,7 +4,6 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
@@ -18,12 +17,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** What admins, newcomers and former admins do to the roster of a private network. */
+/** What admins and former admins do to the roster of a private network. */
 final class SimAdmins {
 
   private static final int MOST_PAUSE_MILLIS = 2_500;
-
-  private record Link(Holder key, Holder maker) {}
 
   private final World world;
   private final Random random;
@@ -32,7 +29,7 @@ final class SimAdmins {
   private final SimStrangers strangers;
   private final List<Holder> juniors = new ArrayList<>();
   private final List<Holder> formerAdmins = new ArrayList<>();
-  private final List<Link> links = new ArrayList<>();
+  private final SimLinks links;
   private boolean stopped;
 
   SimAdmins(World world, SimRoster roster, SimUsers users) {
@@ -41,6 +38,7 @@ final class SimAdmins {
     this.roster = roster;
     this.users = users;
     this.strangers = new SimStrangers(world);
+    this.links = new SimLinks(world, roster, users);
   }
 
   void start() {
@@ -73,16 +71,18 @@ final class SimAdmins {
       appoint(machine);
       return;
     }
-    switch (random.nextInt(links.isEmpty() ? 11 : 16)) {
-      case 0, 1 -> makeLink(machine);
+    switch (random.nextInt(links.isEmpty() ? 14 : 21)) {
+      case 0 -> links.makeAsAdmin(machine, anyAdmin());
+      case 1 -> links.makeAsMember(machine);
       case 2 -> changeMember(machine);
       case 3, 4, 5 -> purge(machine);
       case 6 -> dismiss(machine);
       case 7, 8 -> strangers.flood(machine);
       case 9 -> comeBack(machine);
       case 10 -> changeNode(machine);
-      case 11, 12, 13 -> join(world.oneOf(links));
-      default -> revoke(machine, world.oneOf(links));
+      case 11, 12, 13 -> links.makeForGroup(machine, anyAdmin());
+      case 14, 15, 16, 17, 18 -> links.join();
+      default -> links.revoke(machine, anyAdmin());
     }
   }
 
@@ -104,51 +104,11 @@ final class SimAdmins {
     formerAdmins.add(junior);
     Draft removal = Draft.remove(roster.senior.user(), junior.user().address(), Role.MEMBER);
     if (random.nextInt(4) == 0) {
-      roster.sendAfterAll(machine, removal, op -> count("dismissal", op));
+      roster.sendAfterAll(machine, removal, op -> roster.count("dismissal", op));
     } else {
-      roster.send(machine, removal, List.of(junior.add()), Source.UNDO, op -> count("undo", op));
-    }
-  }
-
-  private void makeLink(SimMachine machine) {
-    Holder maker = anyAdmin();
-    SimUser key = roster.newKey();
-    Terms terms =
-        Terms.NONE
-            .with(Term.EXPIRES, world.wallClock() + 10_000 + random.nextInt(120_000))
-            .with(Term.USES, 1 + random.nextInt(4));
-    roster.sendAfterAll(
-        machine,
-        Draft.add(maker.user(), key.address(), Role.INVITATION).with(terms),
-        add -> links.add(new Link(new Holder(key, add.key()), maker)));
-  }
-
-  /** At several nodes at once, which may be on both sides of a partition. */
-  private void join(Link link) {
-    for (int i = 1 + random.nextInt(3); i > 0; i--) {
-      SimMachine machine = world.oneOf(world.honestUp());
-      SimUser newcomer = random.nextBoolean() ? users.anybody() : users.add(roster.newKey());
       roster.send(
-          machine,
-          Draft.add(link.key().user(), newcomer.address(), Role.MEMBER),
-          List.of(link.key().add()),
-          Source.LOCAL,
-          op -> count("join", op));
+          machine, removal, List.of(junior.add()), Source.UNDO, op -> roster.count("undo", op));
     }
-  }
-
-  private void revoke(SimMachine machine, Link link) {
-    links.remove(link);
-    Draft removal = Draft.remove(link.maker().user(), link.key().user().address(), Role.INVITATION);
-    if (random.nextBoolean()) {
-      roster.sendAfterAll(machine, removal, op -> count("revocation", op));
-    } else {
-      List<Hash> prev = List.of(link.key().add(), link.maker().add());
-      roster.send(machine, removal, prev, Source.UNDO, op -> count("undo", op));
-    }
-    // Its key goes on signing, and a hostile node passes that on.
-    Draft join = Draft.add(link.key().user(), users.anybody().address(), Role.MEMBER);
-    push(world.oneOf(world.honestUp()), join, List.of(link.key().add()));
   }
 
   private void changeMember(SimMachine machine) {
@@ -158,7 +118,7 @@ final class SimAdmins {
       roster.sendAfterAll(machine, Draft.add(admin, user, Role.MEMBER), op -> {});
     } else {
       roster.sendAfterAll(
-          machine, Draft.remove(admin, user, Role.MEMBER), op -> count("removal", op));
+          machine, Draft.remove(admin, user, Role.MEMBER), op -> roster.count("removal", op));
     }
   }
 
@@ -170,12 +130,14 @@ final class SimAdmins {
         random.nextBoolean()
             ? Draft.add(admin, node, Role.NODE)
             : Draft.remove(admin, node, Role.NODE);
-    roster.sendAfterAll(machine, op, stored -> count("node", stored));
+    roster.sendAfterAll(machine, op, stored -> roster.count("node", stored));
   }
 
   private void purge(SimMachine machine) {
     roster.sendAfterAll(
-        machine, Draft.purge(anyAdmin().user(), anyPurge(machine)), op -> count("purge", op));
+        machine,
+        Draft.purge(anyAdmin().user(), anyPurge(machine)),
+        op -> roster.count("purge", op));
   }
 
   private Terms anyPurge(SimMachine machine) {
@@ -204,16 +166,6 @@ final class SimAdmins {
           case 1 -> Draft.add(former.user(), users.anybody().address(), Role.ADMIN);
           default -> Draft.purge(former.user(), anyPurge(machine));
         };
-    push(machine, op, List.of(former.add()));
-  }
-
-  private void push(SimMachine machine, Draft draft, List<Hash> prev) {
-    MemberOp op = roster.sign(draft, prev, machine.name(), world.wallClock());
-    machine.records().submit(List.of(SimRoster.stamped(op)));
-    count("late op", op);
-  }
-
-  private void count(String kind, MemberOp op) {
-    world.chronicle.fault(kind, kind + ": " + op.key().toHex().substring(0, 8));
+    roster.push(machine, op, List.of(former.add()));
   }
 }

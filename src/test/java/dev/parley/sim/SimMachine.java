@@ -5,6 +5,7 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
+import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
@@ -296,6 +297,11 @@ final class SimMachine implements MachineStore.Listener {
 
   AcknowledgedWrites ledger() {
     return ledger;
+  }
+
+  /** The node as the author of ops. */
+  SimUser signer() {
+    return new SimUser(0, SigningKey.of(key.secret()));
   }
 
   NodeId name() {

@@ -28,23 +28,31 @@ final class SimRoster {
   /** A key with a role, and the op that gave it that role. */
   record Holder(SimUser user, Hash add) {}
 
-  /** An op before it is signed. */
-  record Draft(SimUser author, OpType type, Address target, Role role, Terms terms) {
+  /**
+   * An op before it is signed.
+   *
+   * @param group null for an op of the roster
+   */
+  record Draft(SimUser author, OpType type, Address target, Role role, Terms terms, Hash group) {
 
     static Draft add(SimUser author, Address target, Role role) {
-      return new Draft(author, OpType.ADD, target, role, Terms.NONE);
+      return new Draft(author, OpType.ADD, target, role, Terms.NONE, null);
     }
 
     static Draft remove(SimUser author, Address target, Role role) {
-      return new Draft(author, OpType.REMOVE, target, role, Terms.NONE);
+      return new Draft(author, OpType.REMOVE, target, role, Terms.NONE, null);
     }
 
     static Draft purge(SimUser author, Terms terms) {
-      return new Draft(author, OpType.PURGE, author.address(), Role.MEMBER, terms);
+      return new Draft(author, OpType.PURGE, author.address(), Role.MEMBER, terms, null);
     }
 
     Draft with(Terms value) {
-      return new Draft(author, type, target, role, value);
+      return new Draft(author, type, target, role, value, group);
+    }
+
+    Draft in(Hash chat) {
+      return new Draft(author, type, target, role, terms, chat);
     }
   }
 
@@ -103,11 +111,11 @@ final class SimRoster {
                 ts,
                 by ->
                     MemberOp.of(
-                        id(),
+                        chatOf(op),
                         op.target(),
                         op.type(),
                         op.role(),
-                        ChatKind.NETWORK,
+                        op.group() == null ? ChatKind.NETWORK : ChatKind.GROUP,
                         Bytes.EMPTY,
                         "",
                         named,
@@ -115,9 +123,16 @@ final class SimRoster {
                         by)));
   }
 
+  private Hash chatOf(Draft op) {
+    return op.group() == null ? id() : op.group();
+  }
+
   /** Sends an op that is after all that the node has, as an honest admin's client does. */
   void sendAfterAll(SimMachine machine, Draft op, Consumer<MemberOp> stored) {
-    List<Hash> heads = machine.store().heads(id());
+    List<Hash> heads = machine.store().heads(chatOf(op));
+    if (heads.isEmpty()) {
+      return; // The node lacks the group.
+    }
     send(machine, op, heads, Source.LOCAL, stored)
         .onSuccess(
             outcome -> {
@@ -136,8 +151,9 @@ final class SimRoster {
         .onSuccess(
             outcome -> {
               world.chronicle.event(
-                  "roster: %s %s %s at %s: %s %s"
+                  "%s: %s %s %s at %s: %s %s"
                       .formatted(
+                          draft.group() == null ? "roster" : "group",
                           op.key().toHex().substring(0, 8),
                           op.type(),
                           op.role(),
@@ -148,6 +164,17 @@ final class SimRoster {
                 stored.accept(op);
               }
             });
+  }
+
+  /** Signs an op that no honest node would accept from a client, and pushes it as a peer does. */
+  void push(SimMachine machine, Draft draft, List<Hash> prev) {
+    MemberOp op = sign(draft, prev, machine.name(), world.wallClock());
+    machine.records().submit(List.of(stamped(op)));
+    count("late op", op);
+  }
+
+  void count(String kind, MemberOp op) {
+    world.chronicle.fault(kind, kind + ": " + op.key().toHex().substring(0, 8));
   }
 
   /** The record with the stamp that its node would have given it at once. */
