@@ -42,7 +42,8 @@ final class Sweep {
     this.database = database;
     this.purges = purges;
     purges.messages().forEach(this::addMessage);
-    purges.chats().forEach(this::addChat);
+    purges.chats().forEach(chat -> parts.add(new Part(Column.MEMBERS, chat.view())));
+    purges.chats().forEach(this::addMessagesOf);
     if (purges.takesStrangers()) {
       parts.add(new Part(Column.MEMBERS, ALL));
     }
@@ -64,8 +65,7 @@ final class Sweep {
     }
   }
 
-  private void addChat(Hash chat) {
-    parts.add(new Part(Column.MEMBERS, chat.view()));
+  private void addMessagesOf(Hash chat) {
     for (byte[] place : List.of(MessageKeys.dialog(chat), MessageKeys.group(chat))) {
       parts.add(new Part(Column.MESSAGES, place));
       parts.add(new Part(Column.MESSAGES, MessageKeys.parts(place)));
@@ -80,17 +80,35 @@ final class Sweep {
     return parts.isEmpty();
   }
 
-  /** The next rows, all of one column. */
+  /**
+   * The next rows, all of one column. A purge may name thousands of small groups, so a slice goes
+   * on past empty parts, and from the ops of one group to those of the next.
+   */
   List<Row> slice() {
-    Part part = parts.element();
     List<Row> slice = new ArrayList<>();
-    long bytes = 0;
+    for (int count = 0; count < SLICE_ROWS && !parts.isEmpty(); count++) {
+      Part part = parts.element();
+      boolean fits =
+          slice.isEmpty()
+              || part.column() == Column.MEMBERS && slice.get(0).column() == Column.MEMBERS;
+      if (!fits || !read(part, slice)) {
+        break;
+      }
+      parts.remove();
+      next = null;
+    }
+    return slice;
+  }
+
+  /** Adds the next rows of a part; false if the slice is full before the part's end. */
+  private boolean read(Part part, List<Row> slice) {
+    long bytes = slice.stream().mapToLong(row -> row.value().length).sum();
     try (RocksIterator rows = database.scanOnce(part.column())) {
       rows.seek(next == null ? part.prefix() : next);
       for (; rows.isValid() && Keys.startsWith(rows.key(), part.prefix()); rows.next()) {
         if (slice.size() == SLICE_ROWS || bytes >= SLICE_BYTES) {
           next = rows.key();
-          return slice;
+          return false;
         }
         Row row = new Row(part.column(), rows.key(), rows.value());
         slice.add(row);
@@ -100,8 +118,6 @@ final class Sweep {
       // The node warns of the table, and its repair sweeps again.
       LOG.warn("a purge skips a part of {}: {}", part.column().columnName(), damaged.getMessage());
     }
-    parts.remove();
-    next = null;
-    return slice;
+    return true;
   }
 }
