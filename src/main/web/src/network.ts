@@ -80,7 +80,7 @@ export interface LinkOptions {
 }
 
 export interface Links {
-  /** A link into the network that opens a dialog with the user. */
+  /** A link into the network that opens a dialog with the user. When it has been used, this device lists the dialog too. */
   forPerson(): Promise<Link>;
   /** For the group's admins. If the user may not invite new people into the network, it works for colleagues only. */
   forGroup(chat: ChatId, options?: LinkOptions): Promise<Link>;
@@ -135,6 +135,11 @@ export interface NetworkNode {
   /** The bytes of new records that it has brought to this node in the last day, and how many of them strangers wrote. */
   readonly brought: number;
   readonly broughtOfStrangers: number;
+  /**
+   * Set if it has brought much data of strangers, and such data is still stored. `most` means that no node has brought
+   * more, also none that was removed since. It proves nothing: honest nodes pass on what they get.
+   */
+  readonly strangers?: 'most' | 'some';
 }
 
 /** Somebody who has records on the nodes, but is not in the network. */

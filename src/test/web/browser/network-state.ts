@@ -89,9 +89,16 @@ function overviewOf(flooded: boolean): Overview {
   return {
     nodes: [
       { ...node, address: addressOf(901), peerId: SELF, name: 'Boathouse', isThis: true, brought: 0 },
-      { ...node, address: addressOf(902), peerId: PEERS[0], name: 'Cloud', url: 'https://two.riverside.example' },
+      {
+        ...node,
+        address: addressOf(902),
+        peerId: PEERS[0],
+        name: 'Cloud',
+        url: 'https://two.riverside.example',
+        ...(flooded && { brought: 308 * MB, broughtOfStrangers: 300 * MB, strangers: 'some' }),
+      },
       flooded
-        ? { ...pi, brought: 4108 * MB, broughtOfStrangers: 4100 * MB }
+        ? { ...pi, brought: 4108 * MB, broughtOfStrangers: 4100 * MB, strangers: 'most' }
         : { ...pi, connected: false, lastSeen: Date.now() - 3 * HOUR },
     ],
     stored: (flooded ? 10_200 : 6100) * MB,
@@ -179,7 +186,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('removeNode', ...flags(options));
       overview = {
         ...(options?.purge ? overviewOf(false) : overview),
-        nodes: overview.nodes.filter(one => one.address !== address),
+        nodes: (options?.purge ? overviewOf(false) : overview).nodes.filter(one => one.address !== address),
       };
       return [];
     },

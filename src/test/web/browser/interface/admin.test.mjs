@@ -19,7 +19,7 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
   visit('#operator', { phone: true }, async page => {
     await flood(page);
     await admin()(page);
-    await page.getByRole('heading', { name: /Raspberry Pi. is bringing in data from strangers/ }).waitFor();
+    await page.getByRole('heading', { name: /Data from strangers is coming from .Ben’s Raspberry Pi/ }).waitFor();
     assert.match(await card(page, 'Nodes').locator('.row').first().textContent(), /Raspberry Pi.*4\.1 GB/);
     await press('Remove node')(page);
     await confirm(page, 'Remove and delete data');

@@ -19,8 +19,8 @@ import java.util.TreeSet;
  */
 final class StorageReads {
 
-  /** Thousands of joins take less. A link that stores more is being misused. */
-  private static final long LINK_BYTES = 1_000_000;
+  /** Thousands of joins take less. A link or a node that stores more is being misused. */
+  private static final long ORDINARY_BYTES = 1_000_000;
 
   private final AuthorBytes authors;
   private final RosterRows roster;
@@ -45,7 +45,7 @@ final class StorageReads {
       Address key = keys.next();
       long bytes = authors.of(key);
       known += bytes;
-      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isOrdinaryLink(key, bytes)) {
+      if (fromRoster && bytes > 0 && roster.standing(key) == only && !isLeftOut(key, bytes)) {
         largest.add(new Sum(key, bytes));
         if (largest.size() > asked.limit()) {
           largest.pollLast();
@@ -60,9 +60,9 @@ final class StorageReads {
         total, Math.max(0, total - known), listed.stream().map(this::author).toList());
   }
 
-  /** A link signs its joins, but is no former member. */
-  private boolean isOrdinaryLink(Address key, long bytes) {
-    return bytes < LINK_BYTES && roster.isOnlyLink(key);
+  /** A link and a removed node have signed records too, but are no former members. */
+  private boolean isLeftOut(Address key, long bytes) {
+    return bytes < ORDINARY_BYTES && roster.isFormerLinkOrNode(key);
   }
 
   private Storage.Author author(Sum sum) {

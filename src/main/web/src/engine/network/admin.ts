@@ -22,6 +22,8 @@ import { unusedGroupsOf } from './unused-groups';
 const MAX_OUTSIDERS = 100;
 /** The most people whose names are verified for a list of those whom somebody has let in. */
 const MAX_NAMES = 256;
+/** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
+const STRANGERS_MATTER_BYTES = 100_000;
 /** The type and the length of a term. */
 const TERM_HEAD_BYTES = 3;
 
@@ -29,8 +31,10 @@ type RosterChange = Omit<Change, 'kind'>;
 
 const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
 
-function nodeOf(node: WireNode, { peers }: WireStorage): NetworkNode {
+function nodeOf(node: WireNode, { peers, strangers }: WireStorage): NetworkNode {
   const peer = peers.find(({ address }) => address === node.address);
+  const ofStrangers = peer?.stranger_bytes ?? 0;
+  const broughtMost = peers.every(other => other.stranger_bytes <= ofStrangers);
   return {
     address: node.address,
     ...(node.peer_id && { peerId: node.peer_id }),
@@ -40,7 +44,8 @@ function nodeOf(node: WireNode, { peers }: WireStorage): NetworkNode {
     connected: node.connected === true,
     ...(node.last_seen && { lastSeen: node.last_seen }),
     brought: peer?.bytes ?? 0,
-    broughtOfStrangers: peer?.stranger_bytes ?? 0,
+    broughtOfStrangers: ofStrangers,
+    ...(Math.min(ofStrangers, strangers) >= STRANGERS_MATTER_BYTES && { strangers: broughtMost ? 'most' : 'some' }),
   };
 }
 

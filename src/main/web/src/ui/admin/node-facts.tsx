@@ -7,14 +7,9 @@ import { NodeFlag } from '../operator/node-name';
 import { type Status, statusOf } from '../operator/peer-state';
 import { t } from '../operator/texts';
 
-/** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
-const STRANGERS_MATTER_BYTES = 100_000;
+export const bringsStrangers = (node: NetworkNode): boolean => node.strangers !== undefined;
 
-export const bringsStrangers = (node: NetworkNode): boolean => node.broughtOfStrangers >= STRANGERS_MATTER_BYTES;
-
-/** The nodes that bring data of strangers, the worst first. */
-export const suspectsOf = (nodes: readonly NetworkNode[]): NetworkNode[] =>
-  nodes.filter(bringsStrangers).sort((a, b) => b.broughtOfStrangers - a.broughtOfStrangers);
+export const isSuspect = (node: NetworkNode): boolean => node.strangers === 'most';
 
 export const hostOfNode = ({ url }: NetworkNode): string | undefined =>
   url && URL.canParse(url) ? new URL(url).host : undefined;
@@ -28,7 +23,7 @@ export const peerOf = (node: NetworkNode, state: NodeState | undefined): Peer | 
 /** Only an operator learns whether a node is up to date. */
 export function statusOfNode(node: NetworkNode, state: NodeState | undefined): Omit<Status, 'kind'> {
   const peer = peerOf(node, state);
-  if (bringsStrangers(node)) return { icon: 'alert', tone: 'alarm', label: t('node.suspect') };
+  if (isSuspect(node)) return { icon: 'alert', tone: 'alarm', label: t('node.suspect') };
   if (peer) return statusOf(peer, state!);
   return node.isThis || node.connected
     ? { icon: 'check', tone: 'calm', label: t('node.online') }

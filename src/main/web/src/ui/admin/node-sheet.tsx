@@ -9,7 +9,7 @@ import { CopyRow } from '../operator/board';
 import { bytes } from '../operator/figures';
 import { OwnDetails, PeerDetails, StatusLabel } from '../operator/peer-details';
 import { t } from '../operator/texts';
-import { bringsStrangers, FlagOfNode, nameOfNode, peerOf, statusOfNode } from './node-facts';
+import { bringsStrangers, FlagOfNode, isSuspect, nameOfNode, peerOf, statusOfNode } from './node-facts';
 import { askToRemoveNode } from './remove';
 
 interface Props {
@@ -34,7 +34,7 @@ export function NodeSheet({ admin, controls, node, onClose }: Props): JSX.Elemen
         text={<StatusLabel status={statusOfNode(node, state)} />}
         onClose={onClose}
       >
-        {bringsStrangers(node) && <Strip>{t('node.suspect.text')}</Strip>}
+        {bringsStrangers(node) && <Strip>{t(isSuspect(node) ? 'node.suspect.text' : 'node.relayed.text')}</Strip>}
         {!isThis && (
           <Card>
             <Row label={t('node.brought.all')}>{bytes(node.brought)}</Row>

@@ -12,7 +12,7 @@ import { StatusLabel } from '../operator/peer-details';
 import { t } from '../operator/texts';
 import { columns } from '../shared/viewport';
 import { AddNode } from './add-node';
-import { bringsStrangers, FlagOfNode, hostOfNode, nameOfNode, statusOfNode } from './node-facts';
+import { bringsStrangers, FlagOfNode, hostOfNode, isSuspect, nameOfNode, statusOfNode } from './node-facts';
 import { NodeSheet } from './node-sheet';
 
 interface Props {
@@ -48,7 +48,8 @@ export function NetworkNodes({ admin, controls, nodes }: Props): JSX.Element {
 
 function detailOf(node: NetworkNode): string {
   if (node.isThis) return t('nodes.self');
-  if (bringsStrangers(node)) return t('node.strangers', { size: bytes(node.broughtOfStrangers) });
+  if (bringsStrangers(node))
+    return t(isSuspect(node) ? 'node.strangers' : 'node.relayed', { size: bytes(node.broughtOfStrangers) });
   if (node.connected)
     return [hostOfNode(node), t('node.brought', { size: bytes(node.brought) })].filter(Boolean).join(' · ');
   return node.lastSeen ? t('detail.last_seen', { time: ago(Date.now() - node.lastSeen) }) : t('node.notConnected');
@@ -60,7 +61,7 @@ function NodeRow({ node, state, onClick }: { node: NetworkNode; state?: NodeStat
   const isNarrow = columns.value === 1;
   const detail = (
     <>
-      {isNarrow && status} <span class={bringsStrangers(node) ? 'alarm' : undefined}>{detailOf(node)}</span>
+      {isNarrow && status} <span class={isSuspect(node) ? 'alarm' : undefined}>{detailOf(node)}</span>
     </>
   );
   return (

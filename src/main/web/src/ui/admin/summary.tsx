@@ -9,7 +9,7 @@ import { t } from '../operator/texts';
 import type { Tone } from '../operator/tone';
 import { describeProblem } from '../shared/descriptions';
 import { locale } from '../shared/texts';
-import { nameOfNode, suspectsOf } from './node-facts';
+import { bringsStrangers, isSuspect, nameOfNode } from './node-facts';
 import { askToRemoveNode } from './remove';
 
 interface Props {
@@ -24,7 +24,7 @@ interface Props {
 export function NetworkSummary(props: Props): JSX.Element {
   const { admin, network, overview, view } = props;
   const [tone, title, text] = verdictOf(props);
-  const [suspect] = suspectsOf(overview?.nodes ?? []);
+  const suspect = overview?.nodes.find(isSuspect);
   return (
     <div class="card node-summary">
       <Verdict
@@ -58,10 +58,15 @@ export function NetworkSummary(props: Props): JSX.Element {
 function verdictOf({ overview, problem, view: { state } }: Props): [Tone, title: string, text: string] {
   if (problem) return ['alarm', t('summary.unknown'), `${describeProblem(problem)} ${t('summary.retry')}`];
   if (!overview) return ['quiet', t('summary.loading'), ''];
-  const [suspect] = suspectsOf(overview.nodes);
+  const suspect = overview.nodes.find(isSuspect);
   if (suspect) {
     const title = t('flood.title', { name: nameOfNode(suspect) });
-    return ['alarm', title, t('flood.text', { size: bytes(suspect.broughtOfStrangers) })];
+    const text = t('flood.text', { size: bytes(suspect.broughtOfStrangers) });
+    // With two nodes, there is no third whose data it could pass on.
+    return ['alarm', title, overview.nodes.length > 2 ? `${text} ${t('flood.check')}` : text];
+  }
+  if (overview.nodes.some(bringsStrangers)) {
+    return ['warn', t('flood.left.title'), t('flood.left.text', { size: bytes(overview.storedByStrangers) })];
   }
   const [tone, title] = state ? headline(state) : (['calm', t('summary.well')] as const);
   if (state && state.state !== 'well') return [tone, title, syncSummary(state)];

@@ -1,16 +1,27 @@
 package dev.parley.cli;
 
+import static dev.parley.node.PrivateNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
 import dev.parley.client.TestNode;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.protocol.Address;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +95,61 @@ class BrowserIT {
       Matcher printed = Awaitility.await().until(() -> link.matcher(node.output()), Matcher::find);
       run("network", Map.of("PARLEY_FIRST_LINK", printed.group(1)));
     }
+  }
+
+  @Test
+  void an_admin_removes_a_node_that_floods_and_the_databases_shrink() throws Exception {
+    long relayed = 600_000;
+    long direct = 3_000_000;
+    Vertx vertx = Vertx.vertx();
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      Parley first = network.first();
+      Address root = network.root().address();
+      // The path of a record is a race, so each part of the flood gets only one.
+      network.flood(network.addNode("cloud", named("Cloud")), root, relayed);
+      soon().until(() -> strangerBytes(network, first) > relayed);
+      network.stop("cloud");
+      Parley hostile = network.addNode("hostile", named("Raspberry Pi"));
+      network.flood(hostile, root, direct);
+      soon().until(() -> strangerBytes(network, first) > relayed + direct);
+      Parley cloud = network.start("cloud", named("Cloud"));
+      soon().until(() -> strangerBytes(network, cloud) > relayed + direct);
+      CompletableFuture<Void> spam =
+          CompletableFuture.runAsync(() -> network.flood(hostile, firstAdmin(network), 60_000));
+
+      run("flood", Map.of("PARLEY_FIRST_LINK", first.firstLink().url()));
+
+      spam.join();
+      soon().until(() -> strangerBytes(network, first) + strangerBytes(network, cloud) == 0);
+      soon().until(() -> network.diskBytes("first") + network.diskBytes("cloud") < direct / 2);
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  private static ConditionFactory soon() {
+    return Awaitility.await().atMost(Duration.ofMinutes(2)).ignoreExceptions();
+  }
+
+  private static UnaryOperator<ParleyOptions> named(String name) {
+    return options -> options.withMembership(options.membership().withNodeName(name));
+  }
+
+  private static long strangerBytes(PrivateNetwork network, Parley node) {
+    return await(NetworkClient.of(network.client(node, network.root())).storage(1)).strangers();
+  }
+
+  /** Waits until somebody has joined by the first link. */
+  private static Address firstAdmin(PrivateNetwork network) {
+    return soon()
+        .until(
+            () ->
+                network.roster(network.first()).members().stream()
+                    .map(member -> member.address())
+                    .filter(address -> !address.equals(network.root().address()))
+                    .findAny(),
+            found -> found.isPresent())
+        .orElseThrow();
   }
 
   /** The code that makes its first user the operator. */

@@ -3,28 +3,16 @@ package dev.parley.node;
 import static dev.parley.node.PrivateNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.Submission;
-import dev.parley.client.Author;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.client.network.Storage;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
-import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -36,9 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DiskFloodAttackTest {
 
-  private static final int MESSAGES = 100;
-  private static final int MESSAGE_BYTES = 60_000;
-  private static final long FLOOD_BYTES = (long) MESSAGES * MESSAGE_BYTES;
+  private static final long FLOOD_BYTES = 6_000_000;
 
   private static final List<String> HONEST = List.of("first", "second", "third");
 
@@ -63,12 +49,12 @@ class DiskFloodAttackTest {
       List<NetworkClient> admin =
           honest.stream().map(node -> NetworkClient.of(network.client(node, ada))).toList();
 
-      flood(hostile, ada.address());
+      network.flood(hostile, ada.address(), FLOOD_BYTES);
 
       for (NetworkClient at : admin) {
         soon().until(() -> await(at.storage(10)).strangers() > FLOOD_BYTES);
       }
-      HONEST.forEach(node -> assertThat(diskBytes(network, node)).isGreaterThan(FLOOD_BYTES));
+      HONEST.forEach(node -> assertThat(network.diskBytes(node)).isGreaterThan(FLOOD_BYTES));
       // Honest nodes pass the flood on, but at least one of them had it from its source.
       soon().until(() -> admin.stream().anyMatch(at -> blames(await(at.storage(10)), hostile)));
 
@@ -79,7 +65,7 @@ class DiskFloodAttackTest {
         String node = HONEST.get(i);
         NetworkClient at = admin.get(i);
         soon().until(() -> await(at.storage(10)).strangers() == 0);
-        soon().until(() -> diskBytes(network, node) < FLOOD_BYTES / 4);
+        soon().until(() -> network.diskBytes(node) < FLOOD_BYTES / 4);
         assertThat(await(at.get()).nodes()).hasSize(honest.size());
       }
     }
@@ -88,28 +74,5 @@ class DiskFloodAttackTest {
   private static boolean blames(Storage storage, Parley node) {
     return storage.peers().stream()
         .anyMatch(peer -> peer.peerId().equals(node.peerId()) && peer.strangerBytes() > 0);
-  }
-
-  /** Goes around the node's own entrance, as its operator can. */
-  private void flood(Parley node, Address victim) {
-    Random random = new Random(1);
-    List<SignedRecord> records = new ArrayList<>();
-    long ts = System.currentTimeMillis() - 60_000;
-    for (int i = 0; i < MESSAGES; i++) {
-      byte[] junk = new byte[MESSAGE_BYTES];
-      random.nextBytes(junk);
-      records.add(
-          new Author(SigningKey.random(), SigningString.PLAIN, node.peerId())
-              .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
-              .stamped(Hlc.of(ts, i)));
-    }
-    Submission submission = new Submission(records, Submission.Source.REPLICA, false);
-    await(vertx.eventBus().request(node.addresses().writer(), submission));
-  }
-
-  /** The size of the files of a node's database. */
-  private static long diskBytes(PrivateNetwork network, String node) {
-    File[] files = ParleyOptions.database(network.data(node)).toFile().listFiles();
-    return Stream.of(files).mapToLong(File::length).sum();
   }
 }

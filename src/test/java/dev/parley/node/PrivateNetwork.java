@@ -6,6 +6,7 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
+import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.network.LinkClient;
@@ -20,14 +21,18 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -38,6 +43,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -45,6 +51,7 @@ import java.util.stream.Stream;
 public final class PrivateNetwork implements AutoCloseable {
 
   private static final String FIRST = "first";
+  private static final int JUNK_BYTES = 60_000;
 
   private final Vertx vertx;
   private final Path directory;
@@ -113,8 +120,12 @@ public final class PrivateNetwork implements AutoCloseable {
 
   /** Starts a further node, which joins at the first one by a link. */
   public Parley addNode(String name) {
+    return addNode(name, options -> options);
+  }
+
+  public Parley addNode(String name, UnaryOperator<ParleyOptions> change) {
     JoinLink link = link(Terms.NONE.with(Term.USES, 1).with(Term.FOR_NODES));
-    return start(name, options -> options.withJoinLink(link));
+    return start(name, options -> change.apply(options.withJoinLink(link)));
   }
 
   /** Starts a node again after {@link #stop}, on new ports. */
@@ -183,7 +194,7 @@ public final class PrivateNetwork implements AutoCloseable {
 
   private MemberOp sign(OpType type, Address target, Role role, Terms terms, List<Hash> prev) {
     List<Hash> named = prev.stream().sorted().toList();
-    return new dev.parley.client.Author(root, SigningString.PLAIN, first().peerId())
+    return new Author(root, SigningString.PLAIN, first().peerId())
         .record(
             settings.apply(options(directory)).clock().millis(),
             signed ->
@@ -204,6 +215,29 @@ public final class PrivateNetwork implements AutoCloseable {
   public MembersPage roster(Parley node) {
     Query query = new Query.Members(root.address(), id, 1_000, null);
     return await(vertx.eventBus().<MembersPage>request(node.addresses().reader(), query)).body();
+  }
+
+  /** Stores messages of made-up keys at a node. It goes around the entrance, as an operator can. */
+  public void flood(Parley node, Address victim, long bytes) {
+    Random random = new Random(bytes);
+    List<SignedRecord> records = new ArrayList<>();
+    long ts = System.currentTimeMillis() - 60_000;
+    for (int i = 0; i < bytes / JUNK_BYTES; i++) {
+      byte[] junk = new byte[JUNK_BYTES];
+      random.nextBytes(junk);
+      records.add(
+          new Author(SigningKey.random(), SigningString.PLAIN, node.peerId())
+              .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
+              .stamped(Hlc.of(ts, i)));
+    }
+    Submission submission = new Submission(records, Source.REPLICA, false);
+    await(vertx.eventBus().request(node.addresses().writer(), submission));
+  }
+
+  /** The size of the files of a node's database. */
+  public long diskBytes(String name) {
+    File[] files = ParleyOptions.database(data(name)).toFile().listFiles();
+    return Stream.of(files).mapToLong(File::length).sum();
   }
 
   @Override

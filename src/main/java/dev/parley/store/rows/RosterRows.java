@@ -108,10 +108,9 @@ public final class RosterRows {
         : Standing.FORMER;
   }
 
-  /** Whether a key of the roster has never been anything but an invitation. */
-  public boolean isOnlyLink(Address key) {
-    return groups.member(id, key).equals(MemberRow.STRANGER)
-        && groups.limited(id, key).allMatch(add -> add.role() == Role.INVITATION);
+  /** Whether a key has the standing of a former member, but has never been a person. */
+  public boolean isFormerLinkOrNode(Address key) {
+    return groups.member(id, key).equals(MemberRow.STRANGER) && standing(key) == Standing.FORMER;
   }
 
   private <T> List<T> all(byte form, BiFunction<byte[], byte[], T> read) {
