@@ -89,31 +89,44 @@ test('a member’s link brings a newcomer into the network and the group, until 
   assert.ok((await everybody()).includes(addressOf(mara)));
 });
 
-test('a personal link opens a dialog that is no request, also if its maker was away', async () => {
-  const [dora, other] = [await colleague('Dora'), await colleague('Other')];
+test('a personal link opens a dialog for both, also if its maker was away until the link was revoked', async () => {
+  const dora = await colleague('Dora');
   const [first, second] = await Promise.all([dora.links.forPerson(), dora.links.forPerson()]);
-  const write = async (name: string, link: typeof first) => {
-    const one = await browser(privateNode);
-    assert.equal((await one.joining.look(codeOf(link))).inviter!.name, 'Dora');
-    const id = (await one.joining.join(codeOf(link), name))!;
-    await one.open(id);
-    await say(one.opened.value!, name);
-    assert.ok(one.opened.value!.messages.value[0]!.encrypted);
-    return id;
-  };
+  const peers = (one: Parley) => one.conversations.value.map(({ peer }) => peer?.name).sort();
 
-  const id = await write('Early', first);
+  const early = await browser(privateNode);
+  const { inviter, title } = await early.joining.look(codeOf(first));
+  assert.deepEqual([inviter!.name, title], ['Dora', 'Riverside']);
+  const id = (await early.joining.join(codeOf(first), 'Early'))!;
+  await dora.links.list();
+  await until(() => peers(dora).join() === 'Early', 'the chat with the friend');
+  await early.open(id);
+  await say(early.opened.value!, 'Hello');
+  assert.ok(early.opened.value!.messages.value[0]!.encrypted);
   await until(() => previewIn(dora, id), 'the message');
-  assert.equal(dora.conversations.value.length, 1);
-  await say(await dialog(other, dora), 'Hello');
-  await closeTabs(dora);
-  await write('Late', second);
 
+  await closeTabs(dora);
+  await newcomer('Late', second);
+  await ada.links.revoke(second);
   const again = await browser(privateNode, databaseOf(dora));
-  await until(
-    () => again.conversations.value.length === 2 && again.requests.value.length === 1,
-    'two chats, one request',
-  );
+  await until(() => peers(again).join() === 'Early,Late', 'both chats');
+});
+
+test('a colleague’s first message and group are no requests, also after an absence, and blocking hides them', async () => {
+  const [eli, gus, hana] = [await colleague('Eli'), await colleague('Gus'), await colleague('Hana')];
+  const ivo = await colleague('Ivo');
+
+  await say(await dialog(gus, eli), 'Hello');
+  await hana.groups.create('group', 'Pair', [addressOf(eli)]);
+  await until(() => eli.conversations.value.length === 2, 'the dialog and the group');
+  const withEli = await dialog(ivo, eli);
+  await closeTabs(eli);
+  await say(withEli, 'Hello');
+  const again = await browser(privateNode, databaseOf(eli));
+  await until(() => again.conversations.value.length === 3, 'the second dialog');
+
+  await again.people.block(addressOf(gus));
+  assert.deepEqual([again.conversations.value.length, again.requests.value.length], [2, 0]);
 });
 
 test('a join whose answer was lost is completed after a reload, although the link is used up', async context => {

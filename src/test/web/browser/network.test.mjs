@@ -36,8 +36,7 @@ test('the first admin opens the first link, and makes a group and its link', asy
   await ada.getByLabel('Group name').fill('Rowing club');
   await press(ada, 'Create group');
   await heading(ada, 'Rowing club');
-  await ada.getByRole('button', { name: 'Chat details' }).last().click();
-  await ada.getByRole('button', { name: 'Invite with a link' }).last().click();
+  await ada.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
   groupLink = await copyLink(ada);
 });
 
@@ -75,6 +74,24 @@ test('a stranger is asked for a link, and a link that is used up says whom to as
   assert.equal(stranger.url(), node);
   assert.deepEqual(failures(stranger), []);
   await stranger.context().close();
+});
+
+test('somebody who invites a friend sees that the friend has joined, and opens their chat', async () => {
+  await press(ada, 'New chat');
+  await press(ada, 'Invite a friend');
+  await press(ada, 'Copy link');
+  await ada.getByText('Link copied').waitFor();
+  const finn = await openPage(browser, await ada.evaluate(() => navigator.clipboard.readText()));
+  await heading(finn, /Ada. invites you to .Riverside/);
+  await start(finn, 'Finn');
+
+  await heading(ada, /Finn. joined/);
+  await chatRow(ada, 'Finn').waitFor();
+  await press(ada, 'Open chat');
+  await ada.getByRole('region', { name: 'Finn' }).waitFor();
+  await write(ada, 'Welcome!');
+  await sees(finn, 'Welcome!');
+  await finn.context().close();
 });
 
 test('a member links another device', async () => {

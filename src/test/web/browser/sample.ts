@@ -467,8 +467,13 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       called('create', kind, title, ...members);
       const id = 'abcdef0123456789'.repeat(4);
       accepted.add(id);
+      const others = (await Promise.all(members.map(people.lookUp))).map(person => member(person, mara));
       put(
-        scene({ id, kind, title, role: 'admin' }, [message(mara, Date.now(), { type: 'member', change: 'created' })]),
+        scene(
+          { id, kind, title, role: 'admin' },
+          [message(mara, Date.now(), { type: 'member', change: 'created' })],
+          [member(mara, mara, 1), ...others],
+        ),
       );
       return id;
     },

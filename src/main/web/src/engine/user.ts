@@ -40,6 +40,7 @@ export class User {
   readonly people: People;
   readonly groups: Groups;
   readonly network: NetworkState;
+  readonly newcomers: Newcomers;
   readonly chats: Chats;
   readonly history: History;
   /** Loaded lazily, since few users need it. */
@@ -70,6 +71,7 @@ export class User {
     this.people = new People(session);
     this.groups = new Groups(session);
     this.network = new NetworkState(session, this.people);
+    this.newcomers = new Newcomers(session, this.people, this.end.signal);
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
     this.chats = new Chats(session, this.groups);
@@ -108,7 +110,7 @@ export class User {
         list,
         outbox,
         network: this.network,
-        newcomers: new Newcomers(session, this.people, this.end.signal),
+        newcomers: this.newcomers,
         identity: this.identity,
       },
       status => this.tell(status),
@@ -195,6 +197,7 @@ export class User {
     );
     this.end.signal.addEventListener('abort', this.watchLinks());
     this.end.signal.addEventListener('abort', this.watchNetworkName());
+    this.end.signal.addEventListener('abort', this.watchFriends());
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -244,6 +247,20 @@ export class User {
       new (await import('./network/admin')).AdminActions(this).rename(name);
     return effect(() => {
       if (due.value) this.session.background(rename(due.value));
+    });
+  }
+
+  /** Looks for invited friends on each connection, and when the number of people changes. Returns how to stop. */
+  private watchFriends(): () => void {
+    const { network } = this.session.store.tables;
+    const people = computed(() => {
+      const { roster, friendLinks } = network.get('current') ?? {};
+      return this.status.value.state === 'live' && friendLinks?.length ? roster?.people : undefined;
+    });
+    return effect(() => {
+      if (people.value === undefined) return;
+      const { id } = this.network.roster!;
+      this.session.background(import('./network/friends').then(({ checkLinks }) => checkLinks(this, id)));
     });
   }
 

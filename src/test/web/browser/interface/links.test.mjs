@@ -1,6 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { groupLink, groupLinks, offline, privateServer, removed } from '../screens/links.mjs';
+import {
+  emptyGroup,
+  friendJoins,
+  inviteFriend,
+  groupLink,
+  groupLinks,
+  offline,
+  privateServer,
+  removed,
+} from '../screens/links.mjs';
 import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -138,6 +147,38 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await choose('1 week', /with it · Expires .in 6 days/);
     const changes = (await calls(page)).filter(call => !call.startsWith('file'));
     assert.deepEqual(changes, ['forGroup 1 100', 'forGroup 30 100', 'revoke']);
+  }));
+
+test('a friend’s link names the network', () =>
+  visit('?welcome#join=person', {}, page => heading(page, /Ada Ferreira. invites you to .Riverside Rowing/)));
+
+test('a link that was used is no longer offered, but a new one and the chat with the friend are', () =>
+  visit('', {}, async page => {
+    await inviteFriend(page);
+    await page.getByRole('button', { name: 'Copy link' }).focus();
+    await friendJoins(page);
+    await sheet(page, /Ada Ferreira. joined/).waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Copy link' }).count(), 0);
+    await page.locator('dialog:focus').waitFor();
+    await press('New link for another person')(page);
+    await page.locator('button:enabled', { hasText: 'Copy link' }).waitFor();
+    await friendJoins(page);
+    await press('Open chat')(page);
+    await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
+    assert.equal(await page.getByRole('dialog').count(), 0);
+  }));
+
+test('a group with nobody else in it offers a link and to add people, in the chat', () =>
+  visit('', { phone: true }, async page => {
+    await emptyGroup(page);
+    await press('Invite with a link')(page);
+    await sheet(page, /Invite to .Eight/)
+      .getByRole('button', { name: 'Close' })
+      .click();
+    await press('Add people')(page);
+    await page.getByRole('checkbox', { name: 'Tom Becker' }).check();
+    await press(/^Add .?1/)(page);
+    await page.getByText('only one here').waitFor({ state: 'detached' });
   }));
 
 test('an admin turns off another admin’s flooded link, and gets no link of their own', () =>

@@ -24,6 +24,24 @@ export const groupLinks = changes => page =>
     }));
   }, changes);
 
+export const inviteFriend = steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), see('Works once'));
+
+/** Ada uses the newest link, and the user comes back to the page. */
+export const friendJoins = page =>
+  page.evaluate(() => {
+    const { roster } = window.parley;
+    const [link, ...older] = roster.links;
+    roster.links = [{ ...link, state: 'used_up', used: 1, joined: [window.people.ada] }, ...older];
+    document.dispatchEvent(new Event('visibilitychange'));
+  });
+
+export const emptyGroup = steps(
+  goTo({ at: 'create', kind: 'group' }),
+  page => page.getByLabel('Group name').fill('Eight'),
+  press('Create group'),
+  see('only one here'),
+);
+
 const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
 const qr = page => page.locator('svg.qr').waitFor();
 const ADMINS_ONLY = { settings: { messageDays: 365, quota: 0, membersInvite: false } };
@@ -51,7 +69,9 @@ export default [
     steps(groupLinks([{}, { state: 'used_up', used: 100 }]), groupLink, see('Other links')),
   ],
   ['turn off a link', '', steps(groupLink, press('Turn off this link'), see('Also remove everyone'))],
-  ['invite a friend', '', steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), qr)],
+  ['invite a friend', '', inviteFriend],
+  ['friend has joined', '', steps(inviteFriend, friendJoins, see('Open chat'))],
+  ['empty group', '', emptyGroup],
   ['only admins invite', '', steps(inNetwork(ADMINS_ONLY), goTo({ at: 'begin' }), press('Invite a friend'), dialog)],
   [
     'colleagues',

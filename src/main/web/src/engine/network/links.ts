@@ -8,6 +8,7 @@ import type { Roster } from '../store/documents';
 import { writeTerms } from '../terms';
 import type { User } from '../user';
 import { isAddress } from '../wire';
+import { awaitFriend, checkLinks } from './friends';
 import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, type Place, voidLink } from './invitations';
 import { type Form, JoinLink } from './link';
 
@@ -72,6 +73,7 @@ export class LinkActions implements Links {
       const roster = await this.requireRoster(false);
       const plan = this.plan('person', this.session.self, DAYS, 1);
       await this.addToRoster(roster, plan);
+      await awaitFriend(this.user, plan.link.address);
       return this.made(plan);
     });
   }
@@ -142,9 +144,9 @@ export class LinkActions implements Links {
 
   list(chat?: ChatId): Promise<readonly Link[]> {
     return explained(async () => {
-      const id = chat ?? (this.user.network.roster ?? (await this.freshRoster()))?.id;
-      const all = id ? await invitationsOf(this.session, id) : [];
-      return this.showAll(chat ? all.map(one => ({ ...one, group: chat })) : all);
+      if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
+      const roster = this.user.network.roster ?? (await this.freshRoster());
+      return this.showAll(roster ? await checkLinks(this.user, roster.id) : []);
     });
   }
 

@@ -1,6 +1,6 @@
 /**
- * Fetches the names and keys of people who have just joined a group by a link. They publish them only after the join,
- * and no event tells the group about that.
+ * Fetches the names and keys of people who have just joined by a link. They publish them only after the join, and no
+ * event tells the group or the link's maker about that.
  */
 import type { Address } from '../../model';
 import { keyOf } from '../identity';

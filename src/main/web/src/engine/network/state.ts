@@ -126,18 +126,22 @@ export class NetworkState {
     });
   }
 
-  /** Finds out which of these people came by a link of the user, so that their dialogs are no requests. */
-  async findInvited(peers: readonly Address[]): Promise<void> {
+  /**
+   * Finds out which of these people are in the network, so that their chats are no requests. A sender need not be: a
+   * hostile node can bring messages of any key. One who was not is asked about again, since a join can arrive late.
+   */
+  async findColleagues(peers: readonly Address[]): Promise<void> {
     const { roster, session } = this;
     if (!roster) return;
-    const open = peers.filter(peer => session.store.tables.person.at(peer).peek()?.invited === undefined);
+    const known = (peer: Address) => session.store.tables.person.at(peer).peek()?.colleague;
+    const open = [undefined, false].flatMap(answer => [...new Set(peers)].filter(peer => known(peer) === answer));
     for (const peer of open.slice(0, MAX_ASKED)) {
       // The list is in the order of the addresses.
       const before = `0x${(BigInt(peer) - 1n).toString(16).padStart(40, '0')}`;
       const path = `/groups/${roster.id}/members?limit=1&after=${before}`;
       const [member] = (await session.api.get<{ members: WireColleague[] }>(path)).members;
-      const invited = member?.address === peer && member.inviter === session.self;
-      await this.people.change(peer, old => ({ ...old, invited }));
+      const colleague = member?.address === peer;
+      if (colleague !== known(peer)) await this.people.change(peer, old => ({ ...old, colleague }));
     }
   }
 }

@@ -181,7 +181,8 @@ export class Sync {
     if (author !== session.self) await people.ask(author).catch(() => undefined);
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
-    if (chat.peer === author && !chat.accepted) await this.parts.network.findInvited([author]).catch(() => undefined);
+    if (chat.peer === author && !chat.accepted)
+      await this.parts.network.findColleagues([author]).catch(() => undefined);
     const taken = await history.take(id, [wire]);
     const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
     // Old messages that were only decrypted now don't count as new.
@@ -214,6 +215,8 @@ export class Sync {
     if (isJoin && op.target !== session.self && chat?.kind === 'group') newcomers.expect(op.target);
     // The list says who has added the user.
     if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
+    if (op.target === session.self && chat?.addedBy && !chat.accepted)
+      await network.findColleagues([chat.addedBy]).catch(() => undefined);
     // A new reader of a channel can read its earlier messages.
     if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel')
       await (await this.parts.list()).fetchLast(chat);
@@ -261,10 +264,11 @@ export class Sync {
     try {
       await (await this.parts.list()).read();
       const { chat } = this.parts.session.store.tables;
-      const requests = chat.ids
+      const senders = chat.ids
         .peek()
-        .flatMap(id => (chat.at(id).peek()!.accepted ? [] : (chat.at(id).peek()!.peer ?? [])));
-      await this.parts.network.findInvited(requests);
+        .map(id => chat.at(id).peek()!)
+        .flatMap(({ accepted, peer, addedBy }) => (accepted ? [] : (peer ?? addedBy ?? [])));
+      await this.parts.network.findColleagues(senders);
       await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
       this.report(undefined, ...this.listProblem.splice(0));
       this.listPauseMs = FIRST_LIST_PAUSE_MS;

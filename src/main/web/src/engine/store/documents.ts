@@ -88,6 +88,8 @@ export interface NetworkState {
   readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
   /** How many ops of links and nodes the user's ops have named since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
+  /** The addresses of the personal links that were made on this device, until they are used or have ended. */
+  readonly friendLinks?: readonly Address[] | undefined;
 }
 
 export interface Roster extends Network {
@@ -242,8 +244,8 @@ export interface Person {
   readonly blocked?: boolean | undefined;
   /** Whether the node has said that the person is not in its private network. */
   readonly outside?: boolean | undefined;
-  /** Whether the person came into the network by a link of the user; absent until the node was asked. */
-  readonly invited?: boolean | undefined;
+  /** Whether the person was in the user's private network when the node was asked; absent until then. */
+  readonly colleague?: boolean | undefined;
 }
 
 export interface Group {

@@ -29,7 +29,7 @@ export class Conversations {
   /** The list in which a chat is, if any. */
   readonly listOf = computedFor(id => this.chooseList(this.chats.get(id)!));
 
-  /** Conversations that the user takes part in or that come from contacts, the latest first. */
+  /** Conversations that the user takes part in or that come from contacts or colleagues, the latest first. */
   readonly accepted = computed(() => this.sorted('accepted'));
   /** Those that are not archived, the pinned ones first. */
   readonly main = computed(() => {
@@ -95,7 +95,7 @@ export class Conversations {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
-    return accepted || (peer && person?.invited) || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
+    return accepted || person?.colleague || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
   }
 
   private show(chat: Chat): Conversation {

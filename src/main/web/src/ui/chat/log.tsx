@@ -10,6 +10,7 @@ import { chosenHit, focusComposer, messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 import { day } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
+import { EmptyGroup } from './empty-group';
 import { type Entry, entriesOf, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
 import { Beginning, EventLine, ShowMore, StretchLine } from './lines';
@@ -124,7 +125,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         <div>
           {hasEarlier ? !isOpening && <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
           <ol>{entries.map(rowOf)}</ol>
-          {hasLater && <ShowMore chat={chat} direction="later" />}
+          {hasLater ? <ShowMore chat={chat} direction="later" /> : kind !== 'dialog' && <EmptyGroup chat={chat} />}
         </div>
       </div>
       <FloatingDate date={floating.date} />

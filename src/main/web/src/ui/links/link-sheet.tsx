@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Link } from '../../network';
 import { Button } from '../components/button';
+import { FlagOf } from '../components/flag';
 import { present } from '../components/modal';
 import { QrCode } from '../components/qr-code';
 import { Card, Row } from '../components/row';
@@ -12,6 +14,7 @@ import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { describeState } from './describe';
+import { OpenChatButton } from './open-chat-button';
 import { opensElsewhere, ShareButtons } from './share-link';
 import { TurnOff } from './turn-off';
 import { daysOf, type LinkSource, useLink } from './use-link';
@@ -29,7 +32,14 @@ interface Props {
 
 /** One of the user's invite links to share, and below it the other links of its kind. */
 export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }: Props): JSX.Element {
-  const { link, others, busy, problem, create, change, markShared, drop } = useLink(source);
+  const { link, spent, others, busy, problem, create, change, markShared, drop } = useLink(source);
+  const friend = spent?.uses === 1 ? spent.joined[0] : undefined;
+  const news = friend && (friend.name ? t('link.used.by', { name: nameOf(friend) }) : t('link.used.bySomeone'));
+  const status = useRef<HTMLParagraphElement>(null);
+  // The button that had the focus may have gone with the link.
+  useLayoutEffect(() => {
+    if (document.activeElement === document.body) status.current!.closest('dialog')!.focus();
+  }, [link?.id, busy]);
   const turnOff = (chosen: Link): void =>
     present(close => (
       <TurnOff
@@ -40,7 +50,16 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
       />
     ));
   return (
-    <Sheet title={title} text={text} onClose={onClose}>
+    <Sheet
+      title={news ?? title}
+      picture={friend && <FlagOf address={friend.address} size={72} />}
+      text={spent ? t('link.used.text') : text}
+      onClose={onClose}
+    >
+      <p ref={status} class="visually-hidden" role="status">
+        {spent && (news ?? t('linkEnd.used_up'))}
+      </p>
+      {friend && !busy && <OpenChatButton person={friend} onOpened={onClose} />}
       {link ? (
         <>
           {opensElsewhere(link.url) ? (
@@ -60,8 +79,12 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
       )}
       <ErrorMessage of={problem} />
       {!link && !busy && source.create && (
-        <Button look="main" icon="link" onClick={() => create()}>
-          {t('link.create')}
+        <Button
+          look={friend ? 'soft' : 'main'}
+          icon="link"
+          onClick={() => create(spent && { days: daysOf(spent), uses: spent.uses })}
+        >
+          {t(friend ? 'link.another' : 'link.create')}
         </Button>
       )}
       {link && source.create && (days || link.uses === 1) && (

@@ -32,7 +32,7 @@ const isFinal = ({ code }: Problem): boolean => code === 'link_invalid' || code 
 
 /** Asks the server about a link, until it answers. `size` is that of the picture. */
 export function useLinkView(link: OpenedLink, size: number): LinkView {
-  const { joining } = useParley();
+  const { joining, network } = useParley();
   const { value: preview, problem, reload } = useLoad(() => joining.look(link.code), []);
   useEffect(() => {
     if (!problem || isFinal(problem)) return undefined;
@@ -43,7 +43,7 @@ export function useLinkView(link: OpenedLink, size: number): LinkView {
       removeEventListener('online', reload);
     };
   }, [problem]);
-  if (preview) return { kind: 'ready', preview, ...describeLink(link, preview, size) };
+  if (preview) return { kind: 'ready', preview, ...describeLink(link, preview, size, !!network.value) };
   if (!problem) return { kind: 'loading', picture: <Logo size={size} />, title: t('join.loading') };
   if (isFinal(problem)) return { kind: 'refused', picture: icon('link'), ...describeRefusal(link, problem) };
   const isOffline = problem.code === 'offline';
@@ -73,7 +73,12 @@ function describeRefusal(link: OpenedLink, problem: Problem): Pick<LinkView, 'ti
   };
 }
 
-function describeLink(link: OpenedLink, preview: LinkPreview, size: number): Omit<LinkView, 'kind'> {
+function describeLink(
+  link: OpenedLink,
+  preview: LinkPreview,
+  size: number,
+  isInNetwork: boolean,
+): Omit<LinkView, 'kind'> {
   const { leadsTo, title, members, chat, inviter, joined } = preview;
   const logo = <Logo size={size} />;
   if (leadsTo === 'node') {
@@ -85,7 +90,7 @@ function describeLink(link: OpenedLink, preview: LinkPreview, size: number): Omi
   if (leadsTo === 'person' && inviter) {
     return {
       picture: <FlagOf address={inviter.address} size={size} />,
-      title: t('join.person', { name: nameOf(inviter) }),
+      title: t(isInNetwork || !title ? 'join.person' : 'join.personTo', { name: nameOf(inviter), network: title }),
       text: <FlagRow address={inviter.address} />,
       body,
     };

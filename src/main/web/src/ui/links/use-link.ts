@@ -5,6 +5,9 @@ import { type Action, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { DAY, isListed, isShareable } from './describe';
 
+/** No event says that somebody has used a link of the network. */
+const POLL_MS = 3_000;
+
 /** A kind of link: those of one group, those to the user, or those to the network. */
 export interface LinkSource {
   readonly chat?: ChatId;
@@ -17,6 +20,8 @@ export interface LinkSource {
 interface State extends Omit<Action, 'run'> {
   /** The link to share. */
   readonly link?: Link & { url: string };
+  /** The link that was shown, if it has been used up since. */
+  readonly spent?: Link;
   readonly others: readonly Link[];
   readonly create: (options?: LinkOptions) => void;
   /** Shows a link with other terms, since those of a link cannot change. */
@@ -36,6 +41,9 @@ export function useLink(source: LinkSource): State {
   /** A link that was created here, and has been neither copied nor shared. */
   const unshared = useRef<Link>(undefined);
   const link = all.filter(isShareable).find(({ id }) => id === shownId);
+  const spent = all.find(({ id, state }) => id === shownId && state === 'used_up');
+  const list = async (): Promise<Link[]> =>
+    (await links.list(source.chat)).filter(isListed).filter(source.includes ?? (() => true));
   const drop = (dropped: Link): void => setAll(known => known.filter(({ id }) => id !== dropped.id));
   const create = async (options: LinkOptions): Promise<void> => {
     if (!source.create) return;
@@ -44,7 +52,7 @@ export function useLink(source: LinkSource): State {
     setShownId(created.id);
   };
   const load = async (): Promise<void> => {
-    const listed = (await links.list(source.chat)).filter(isListed).filter(source.includes ?? (() => true));
+    const listed = await list();
     setAll(listed);
     setShownId(listed.find(isShareable)?.id);
     // Somebody who came to turn off another admin's link wants no new one.
@@ -64,10 +72,32 @@ export function useLink(source: LinkSource): State {
       );
   };
   useEffect(() => void run(load), []);
+  // A newcomer publishes a name only after the join.
+  const mayChange = !action.busy && (link !== undefined || (spent?.uses === 1 && !spent.joined[0]?.name));
+  useEffect(() => {
+    if (!mayChange) return undefined;
+    let wanted = true;
+    let isAsking = false;
+    const poll = async (): Promise<void> => {
+      if (document.hidden || isAsking) return;
+      isAsking = true;
+      const listed = await list().catch(() => undefined);
+      isAsking = false;
+      if (wanted && listed) setAll(listed);
+    };
+    const timer = setInterval(poll, POLL_MS);
+    document.addEventListener('visibilitychange', poll);
+    return () => {
+      wanted = false;
+      clearInterval(timer);
+      document.removeEventListener('visibilitychange', poll);
+    };
+  }, [mayChange, shownId]);
   return {
     ...action,
     link,
-    others: all.filter(one => one !== link),
+    spent,
+    others: all.filter(one => one !== link && one !== spent),
     create: options => void run(() => create(options ?? {})),
     change: options => void run(() => change(options)),
     markShared: () => (unshared.current = undefined),
