@@ -8,7 +8,6 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.Loop;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordStore;
@@ -213,9 +212,9 @@ final class MachineStore implements RecordStore {
   }
 
   /** A join of somebody who is in already is answered as known, and not stored. */
-  private static boolean isPromised(SignedRecord record, Outcome outcome) {
-    boolean isOfRoster = record instanceof MemberOp op && op.kind() == ChatKind.NETWORK;
-    return isOfRoster ? outcome.status() == Outcome.Status.STORED : outcome.refusal() == null;
+  private boolean isPromised(SignedRecord record, Outcome outcome) {
+    boolean mayBeJoin = record instanceof MemberOp && isPrivate();
+    return mayBeJoin ? outcome.status() == Outcome.Status.STORED : outcome.refusal() == null;
   }
 
   private void sync() {
