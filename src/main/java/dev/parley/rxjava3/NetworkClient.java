@@ -1,6 +1,5 @@
 package dev.parley.rxjava3;
 
-import static dev.parley.rxjava3.Adapters.completable;
 import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.single;
 
@@ -13,7 +12,6 @@ import dev.parley.client.network.Storage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
-import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
 import java.util.List;
@@ -68,14 +66,14 @@ public final class NetworkClient {
     return single(() -> delegate.remove(address));
   }
 
-  /** The people whom a person or a node has let in. */
+  /** The people who are in through a person, node or link. */
   public Single<List<Address>> letInBy(Address address) {
     return single(() -> delegate.letInBy(address));
   }
 
-  /** Removes a person or a node, and the people whom it has let in. */
-  public Completable throwOut(Address address) {
-    return completable(() -> delegate.throwOut(address));
+  /** Removes a person, node or link, and the people who are in through it, whom it returns. */
+  public Single<List<Address>> throwOut(Address address) {
+    return single(() -> delegate.throwOut(address));
   }
 
   /** Gives the network another name. */

@@ -80,6 +80,7 @@ class PrivateNetworkCommandsIT {
       await().until(() -> ok(network("status")).contains(PUBLIC_URL));
       String first = ok(network("invite", "--expires", "2h"));
       assertThat(first).matches(PUBLIC_URL + "/#join=\\S+");
+      assertThat(ok(chat("Nobody", "join", first, "--look"))).contains("\"Riverside\"");
       assertThat(ok(join("Ada", first))).isEqualTo("You joined the network \"Riverside\".");
       assertThat(failure(join("Eve", first))).contains("used up. Ask");
       assertThat(failure(join("Ada", first))).contains("you are in the network already");
@@ -100,15 +101,22 @@ class PrivateNetworkCommandsIT {
 
       ok(join("Eve", ok(chat("Mara", "link"))));
       assertThat(ok(network("members"))).contains("by " + mara + "  \"Eve\"");
-      Result removal = network("remove", mara);
-      assertThat(ok(removal)).isEqualTo("removed " + mara);
-      assertThat(removal.err()).contains(eve, "--throw-out");
+      assertThat(ok(network("links"))).contains("joined: " + eve + "  \"Eve\"");
+      ok(chat("Eve", "name", "mara"));
+      assertThat(failure(network("remove", "Mara"))).contains(mara, eve, "2 people have this name");
+      assertThat(failure(network("remove", "Finn"))).contains("nobody is named \"Finn\"");
+      ok(chat("Eve", "name", "Eve"));
+      Result removal = network("remove", "Mara", "--key", key("Ada"));
+      assertThat(ok(removal).lines())
+          .containsExactly("removed " + mara, "removed " + mara + " from the group \"Rowing\"");
+      assertThat(removal.err()).contains("1 person", eve, "--throw-out", "until their admins");
+      assertThat(ok(chat("Ada", "group", "members", group))).doesNotContain(mara);
       assertThat(failure(chat("Mara", "send", group, "hello?"))).contains("you are not in it");
       assertThat(failure(network("remove", mara, "--throw-out"))).contains("nothing was changed");
       assertThat(ok(network("remove", mara, "--throw-out", "--yes"))).isEqualTo("removed " + eve);
       assertThat(failure(network("remove", eve))).contains("is no person, node or link");
 
-      ok(network("purge", "--author", mara, "--yes"));
+      ok(network("purge", "--author", "Mara", "--yes"));
       Result status =
           run("", Stream.of("network", "status", "--json", "--node", url, "--key", key("Ada")));
       JsonObject json = new JsonObject(ok(status));
@@ -116,6 +124,11 @@ class PrivateNetworkCommandsIT {
       assertThat(json.getJsonObject("storage").getLong("total")).isPositive();
       assertThat(ok(network("status")))
           .contains("this node  " + PUBLIC_URL, ada + "  admin  \"Ada\"");
+
+      await().until(() -> !ok(network("status")).contains("\"Mara\""));
+      Result back = chat("Mara", "join", ok(network("invite")));
+      assertThat(back.err()).doesNotContain("keys publish");
+      assertThat(ok(network("members"))).contains("\"Mara\"");
       for (String wrong :
           List.of("invite --expires soon", "invite --uses 0", "set --quota much", "purge")) {
         assertThat(network(wrong.split(" ")).code()).as(wrong).isEqualTo(2);

@@ -73,7 +73,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** The same with another default for the node. */
   BlockingClient open(URI node) {
-    return BlockingClient.blocking(options(node), storage());
+    return BlockingClient.blocking(options(node, key()), storage());
+  }
+
+  /** The same with a throwaway key, so it needs no key file. */
+  BlockingClient openAnonymously(URI node) {
+    return BlockingClient.blocking(options(node, SigningKey.random()));
   }
 
   /** Connects, and keeps the messages that are read. */
@@ -117,12 +122,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
   }
 
   private ClientOptions options() {
-    return options(DEFAULT_NODE);
+    return options(DEFAULT_NODE, key());
   }
 
-  private ClientOptions options(URI byDefault) {
+  private ClientOptions options(URI byDefault, SigningKey signer) {
     try {
-      return ClientOptions.of(nodes.get().isEmpty() ? List.of(byDefault) : nodes.get(), key());
+      return ClientOptions.of(nodes.get().isEmpty() ? List.of(byDefault) : nodes.get(), signer);
     } catch (IllegalArgumentException e) {
       throw wrongUsage(e.getMessage(), e);
     }

@@ -3,6 +3,7 @@ package dev.parley.cli.chat;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
 import dev.parley.client.network.LinkRefusedException.Reason;
@@ -39,7 +40,8 @@ final class JoinCommand extends Command implements Runnable {
       // A bad name must fail before the link is used up.
       IdentityBlob.EMPTY.withName(name.get());
     }
-    try (BlockingClient node = chat.open(link.node())) {
+    try (BlockingClient node =
+        look.get() ? chat.openAnonymously(link.node()) : chat.open(link.node())) {
       if (look.get()) {
         LinkPreview preview = node.await(node.chat().links().look(link));
         print(preview, "This link leads to ");
@@ -47,7 +49,7 @@ final class JoinCommand extends Command implements Runnable {
       }
       LinkPreview joined = join(node, link);
       print(joined, "You joined ");
-      publishIdentity(node);
+      publishIdentity(node, joined);
       if (!chat.json()) {
         advise(link, joined, node.client().urls().get(0));
       }
@@ -85,9 +87,10 @@ final class JoinCommand extends Command implements Runnable {
     out().flush();
   }
 
-  /** Until then nobody can encrypt for the user. */
-  private void publishIdentity(BlockingClient node) {
-    KeyStatus status = node.await(node.encrypted().keys().check());
+  /** Until then nobody can encrypt for the user. A network may have purged the old identity. */
+  private void publishIdentity(BlockingClient node, LinkPreview joined) {
+    OwnKeys keys = node.encrypted().keys();
+    KeyStatus status = node.await(joined.network() == null ? keys.check() : keys.restore());
     if (name.get() != null) {
       node.await(node.encrypted().setName(name.get()));
     }

@@ -4,6 +4,7 @@ import dev.parley.client.ManyJoinsException;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NewLink;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Prints, lists and revokes links for a command.
@@ -39,17 +41,26 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
     LinkClient links = LinkClient.of(client);
     List<Link> listed = Await.await(links.list(chat)).stream().filter(wanted).toList();
     Map<Address, JoinLink> own = Await.await(links.recover(listed));
+    Map<Address, String> names = json ? Map.of() : names(listed);
     for (Link link : listed) {
       if (json) {
         command.out().println(LinkFormat.json(link, own.get(link.address())).encode());
       } else {
-        LinkFormat.lines(link, own.get(link.address())).forEach(command.out()::println);
+        LinkFormat.lines(link, own.get(link.address()), names).forEach(command.out()::println);
       }
     }
     command.out().flush();
     if (listed.isEmpty() && !json) {
       command.err().println("There are no links.");
     }
+  }
+
+  private Map<Address, String> names(List<Link> links) {
+    List<Address> users =
+        links.stream()
+            .flatMap(link -> Stream.concat(Stream.of(link.maker()), link.joined().stream()))
+            .toList();
+    return Await.await(NetworkClient.of(client).names(users));
   }
 
   /** The address of a link, from that address or from the whole link. */
@@ -80,6 +91,10 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
     } else {
       confirmingJoins(allowed -> LinkClient.of(allowed).revoke(link));
     }
+    printRevoked(link);
+  }
+
+  public void printRevoked(Link link) {
     command.out().println(json ? LinkFormat.revoked(link).encode() : "revoked " + link.address());
     command.out().flush();
   }

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Formats links for people and for scripts. The JSON has the names of the HTTP API. */
@@ -45,7 +46,7 @@ public final class LinkFormat {
    *
    * @param secret null unless the user has made it
    */
-  public static List<String> lines(Link link, JoinLink secret) {
+  public static List<String> lines(Link link, JoinLink secret, Map<Address, String> names) {
     String uses = link.uses() == Link.NO_LIMIT ? "" : " of " + link.uses();
     String until =
         link.expires() == Link.NO_LIMIT ? "" : ", until " + TimeText.date(link.expires());
@@ -61,12 +62,21 @@ public final class LinkFormat {
                 uses,
                 until,
                 target,
-                link.maker()));
+                user(link.maker(), names.get(link.maker()))));
     if (secret != null && link.state() == Link.State.LIVE) {
       lines.add("  " + secret.url());
     }
-    link.joined().forEach(user -> lines.add("  joined: " + user));
+    link.joined().forEach(user -> lines.add("  joined: " + user(user, names.get(user))));
     return lines;
+  }
+
+  /**
+   * An address with its user's name.
+   *
+   * @param name null if there is none
+   */
+  public static String user(Address address, String name) {
+    return name == null ? address.toString() : address + "  " + Printable.quoted(name);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.parley.node.FailureText;
 import dev.parley.node.UrlFile;
 import dev.parley.node.network.RootKeyFile;
 import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import java.io.IOException;
@@ -51,12 +52,20 @@ final class NetworkAccess {
     return command.option(name, label, Path.class, help).inherited();
   }
 
-  ClientOptions options() {
+  BlockingClient open() {
     if (key.get() != null && rootKey.get() != null) {
       throw command.wrongUsage("give either --key or --root-key");
     }
-    SigningKey signer =
-        key.get() != null ? new UserKeyFile(command, key, passphraseFile).unlock() : root();
+    if (key.get() == null) {
+      return BlockingClient.blocking(options(root()));
+    }
+    UserKeyFile file = new UserKeyFile(command, key, passphraseFile);
+    SigningKey user = file.unlock();
+    // The device keeps the user's removals from groups, so that no node can hide them later.
+    return BlockingClient.blocking(options(user), file.storage(user));
+  }
+
+  private ClientOptions options(SigningKey signer) {
     try {
       return ClientOptions.of(url(), signer);
     } catch (IllegalArgumentException e) {

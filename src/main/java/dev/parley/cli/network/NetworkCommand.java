@@ -8,7 +8,9 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Printable;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** {@code parley network}: shows and changes a private network through one of its nodes. */
@@ -31,6 +33,18 @@ public final class NetworkCommand extends Command {
     void print(String text, JsonObject object) {
       command.out().println(json ? object.encode() : text);
     }
+
+    /** Waits for a step whose failure does not end the command: it prints why, and is empty. */
+    <T> Optional<T> orWarn(Future<T> step, String problem) {
+      return link.await(
+          step.map(Optional::ofNullable)
+              .otherwise(
+                  failure -> {
+                    String why = Printable.of(String.valueOf(failure.getMessage()));
+                    command.err().println(problem + ": " + why);
+                    return Optional.empty();
+                  }));
+    }
   }
 
   public NetworkCommand() {
@@ -49,23 +63,15 @@ public final class NetworkCommand extends Command {
 
   /** Runs a subcommand. An admin then also revokes the links that have ended. */
   void run(Command command, Consumer<Session> action) {
-    try (BlockingClient link = BlockingClient.blocking(access.options())) {
+    try (BlockingClient link = access.open()) {
       Network network = link.await(NetworkClient.of(link.client()).get());
-      action.accept(new Session(command, link, network, json.get()));
+      Session session = new Session(command, link, network, json.get());
+      action.accept(session);
       command.out().flush();
       if (network.isAdmin()) {
-        link.await(
-            LinkClient.of(link.client())
-                .revokeEnded(network.id())
-                .onFailure(this::warn)
-                .otherwiseEmpty());
+        session.orWarn(
+            LinkClient.of(link.client()).revokeEnded(network.id()), "Ended links were not revoked");
       }
     }
-  }
-
-  private void warn(Throwable failure) {
-    err()
-        .println(
-            "Ended links were not revoked: " + Printable.of(String.valueOf(failure.getMessage())));
   }
 }

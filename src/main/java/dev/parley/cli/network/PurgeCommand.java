@@ -10,6 +10,7 @@ import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code parley network purge}: makes all nodes delete records. */
 final class PurgeCommand extends Command implements Runnable {
@@ -20,12 +21,13 @@ final class PurgeCommand extends Command implements Runnable {
   private final Argument<List<Hash>> chats =
       repeatableOption(
           "--chat", "ID", Hash.class, "A whole chat, which can never be used again; repeatable.");
-  private final Argument<List<Address>> authors =
+  private final Argument<List<String>> authors =
       repeatableOption(
           "--author",
-          "ADDRESS",
-          Address.class,
-          "All that a key has written until now, and its groups that nobody else uses; repeatable.");
+          "WHO",
+          String.class,
+          "All that somebody has written until now, and their groups that nobody else uses.",
+          "A name or an address; repeatable.");
   private final Argument<Boolean> strangers =
       flag("--strangers", "All that was written by keys that were never in the network.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
@@ -39,14 +41,16 @@ final class PurgeCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    Purge purge = new Purge(messages.get(), chats.get(), authors.get(), strangers.get());
-    if (purge.isEmpty()) {
+    if (!strangers.get()
+        && Stream.of(messages, chats, authors).allMatch(it -> it.get().isEmpty())) {
       throw wrongUsage("name what to delete with --message, --chat, --author or --strangers");
     }
-    parent.run(this, session -> purge(session, purge));
+    parent.run(this, this::purge);
   }
 
-  private void purge(Session session, Purge purge) {
+  private void purge(Session session) {
+    List<Address> keys = authors.get().stream().map(new People(session)::resolve).toList();
+    Purge purge = new Purge(messages.get(), chats.get(), keys, strangers.get());
     if (purge.chats().contains(session.network().id())) {
       throw new Failure("this is the id of the network itself, which can't be purged");
     }

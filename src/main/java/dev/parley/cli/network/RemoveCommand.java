@@ -1,5 +1,6 @@
 package dev.parley.cli.network;
 
+import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
@@ -11,8 +12,11 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** {@code parley network remove}: removes a person or a node, or revokes a link. */
 final class RemoveCommand extends Command implements Runnable {
@@ -23,24 +27,25 @@ final class RemoveCommand extends Command implements Runnable {
   private final NetworkCommand parent;
   private final Argument<String> who =
       parameter(
-          "ADDRESS",
+          "WHO",
           String.class,
-          "The address of a person, node or link. A peer id or a whole link works too.");
+          "A person's name, or the address of a person, node or link.",
+          "A peer id or a whole link works too.");
   private final Argument<Boolean> throwOut =
-      flag("--throw-out", "Also remove everybody whom this person, node or link has let in.");
+      flag("--throw-out", "Also remove everybody whom it has let in, and whom these have let in.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
   RemoveCommand(NetworkCommand parent) {
     super(
         "Remove a person or a node, or revoke a link.",
+        "With --key, people are also removed from the groups in which you are an admin.",
         "What they have written stays; `parley network purge` deletes it.");
     this.parent = parent;
   }
 
   @Override
   public void run() {
-    Address target = Target.parse(who.get()).address();
-    parent.run(this, session -> run(session, target));
+    parent.run(this, session -> run(session, new People(session).resolve(who.get())));
   }
 
   private void run(Session session, Address target) {
@@ -48,19 +53,24 @@ final class RemoveCommand extends Command implements Runnable {
     if (target.equals(network.root())) {
       throw new Failure("this is the root key, which can't be removed");
     }
-    if (network.hasNode(target)) {
+    Set<Address> removed = new HashSet<>();
+    boolean isPerson = session.link().await(session.admin().isPerson(target));
+    if (isPerson || network.hasNode(target)) {
       confirmIfAsked(network, target);
-      remove(session, target);
-    } else if (session.link().await(session.admin().isPerson(target))) {
-      remove(session, target);
+      removed.addAll(remove(session, target));
     } else {
-      Optional<Link> link = session.links(yes.get()).find(network.id(), target);
-      if (link.isPresent()) {
-        session.links(yes.get()).revoke(link.get(), throwOut.get());
-      } else if (!throwOut.get() || !removeLetIn(session, target)) {
-        throw new Failure(target + " is no person, node or link of this network");
-      }
+      removed.addAll(revoke(session, target));
     }
+    if (isPerson) {
+      removed.add(target);
+    }
+    if (!removed.isEmpty() && !isSelf(session, target)) {
+      removeFromGroups(session, removed);
+    }
+  }
+
+  private static boolean isSelf(Session session, Address key) {
+    return key.equals(session.link().client().address());
   }
 
   private void confirmIfAsked(Network network, Address node) {
@@ -74,67 +84,95 @@ final class RemoveCommand extends Command implements Runnable {
     }
   }
 
-  private void remove(Session session, Address target) {
+  /** Removes a person or a node; returns the people who were removed with it. */
+  private List<Address> remove(Session session, Address target) {
     if (throwOut.get()) {
-      if (!yes.get()) {
-        confirm(session.link().await(session.admin().letInBy(target)));
-      }
-      session.link().await(session.admin().throwOut(target));
+      List<Address> letIn = throwOut(session, target);
       printRemoved(session, target);
-      return;
+      return letIn;
     }
-    boolean isSelf = target.equals(session.link().client().address());
-    List<Address> letIn =
-        isSelf ? List.of() : session.link().await(session.admin().letInBy(target));
     session.links(yes.get()).confirmingJoins(client -> NetworkClient.of(client).remove(target));
     printRemoved(session, target);
-    if (!isSelf) {
-      offerMore(session, target, letIn);
+    if (!isSelf(session, target)) {
+      showWhoStays(session, target);
+      warnOfSharedLinks(session);
     }
+    return List.of();
   }
 
-  /** Removes those whom somebody has let in who is gone already; false if there are none. */
-  private boolean removeLetIn(Session session, Address gone) {
-    List<Address> letIn = session.link().await(session.admin().letInBy(gone));
+  /** The same for a link, and for a person, node or link that is gone already. */
+  private List<Address> revoke(Session session, Address target) {
+    Optional<Link> link = session.links(yes.get()).find(session.network().id(), target);
+    List<Address> letIn = throwOut.get() ? throwOut(session, target) : List.of();
+    if (link.isEmpty()) {
+      if (letIn.isEmpty()) {
+        throw new Failure(target + " is no person, node or link of this network");
+      }
+    } else if (throwOut.get()) {
+      session.links(yes.get()).printRevoked(link.get());
+    } else {
+      session.links(yes.get()).revoke(link.get(), false);
+    }
+    return letIn;
+  }
+
+  private List<Address> throwOut(Session session, Address target) {
     if (!yes.get()) {
-      confirm(letIn);
+      List<Address> letIn = session.link().await(session.admin().letInBy(target));
+      if (!letIn.isEmpty()) {
+        show(session, letIn);
+        confirm("Remove " + count(letIn) + " too?");
+      }
     }
-    for (Address person : letIn) {
-      session.links(yes.get()).confirmingJoins(client -> NetworkClient.of(client).remove(person));
-      printRemoved(session, person);
-    }
-    return !letIn.isEmpty();
+    List<Address> removed = session.link().await(session.admin().throwOut(target));
+    removed.forEach(person -> printRemoved(session, person));
+    return removed;
   }
 
-  private void confirm(List<Address> letIn) {
+  private void showWhoStays(Session session, Address removed) {
+    List<Address> letIn =
+        session
+            .orWarn(session.admin().letInBy(removed), "Cannot list whom they have let in")
+            .orElse(List.of());
     if (!letIn.isEmpty()) {
-      show(letIn);
-      confirm("Remove these people too?");
-    }
-  }
-
-  private void offerMore(Session session, Address removed, List<Address> letIn) {
-    if (!letIn.isEmpty()) {
-      err().println("Still in the network, let in by " + removed + ":");
-      show(letIn);
+      err().println("Still in the network: " + count(letIn) + " who came through " + removed);
+      show(session, letIn);
       err().println("To remove them too: parley network remove --throw-out " + removed);
     }
-    long shared =
-        session
-            .link()
-            .await(LinkClient.of(session.link().client()).list(session.network().id()))
-            .stream()
-            .filter(link -> link.state() == Link.State.LIVE && link.uses() > 1)
-            .count();
-    if (shared > 0) {
+  }
+
+  private void warnOfSharedLinks(Session session) {
+    List<Link> links =
+        session.link().await(LinkClient.of(session.link().client()).list(session.network().id()));
+    if (links.stream().anyMatch(link -> link.state() == Link.State.LIVE && link.uses() > 1)) {
       err()
           .println(
               "Links for several people still work, and may be known to them: parley network links");
     }
   }
 
-  private void show(List<Address> people) {
-    people.stream().limit(SHOWN).forEach(err()::println);
+  private void removeFromGroups(Session session, Set<Address> people) {
+    if (isSelf(session, session.network().root())) {
+      err().println("They stay in their groups until the admins of these groups remove them.");
+      return;
+    }
+    boolean isDone = new GroupRemoval(session).remove(people);
+    err().println("Groups in which you are no admin keep them until their admins remove them.");
+    if (!isDone) {
+      throw new Failure(
+          "they are out of the network, but may still be in a group of yours:"
+              + " see `parley chat group remove`");
+    }
+  }
+
+  private static String count(List<Address> people) {
+    return people.size() == 1 ? "1 person" : people.size() + " people";
+  }
+
+  private void show(Session session, List<Address> people) {
+    List<Address> shown = people.stream().limit(SHOWN).toList();
+    Map<Address, String> names = session.link().await(session.admin().names(shown));
+    shown.forEach(person -> err().println(LinkFormat.user(person, names.get(person))));
     if (people.size() > SHOWN) {
       err().println("and " + (people.size() - SHOWN) + " more");
     }

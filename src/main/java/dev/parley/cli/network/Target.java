@@ -14,17 +14,31 @@ import dev.parley.protocol.NodeId;
 record Target(Address address, boolean isPeerId) {
 
   static Target parse(String text) {
-    if (text.startsWith("0x") || text.contains("#")) {
+    if (isAddressOrLink(text)) {
       return new Target(LinkActions.address(text), false);
     }
-    try {
-      Address node = Signatures.addressOf(NodeId.parse(text));
-      if (node != null) {
-        return new Target(node, true);
-      }
-    } catch (Malformed noPeerId) {
-      // Refused below.
+    Address node = nodeAddress(text);
+    if (node == null) {
+      throw new Malformed("expected an address that begins with 0x, or the peer id of a node");
     }
-    throw new Malformed("expected an address that begins with 0x, or the peer id of a node");
+    return new Target(node, true);
+  }
+
+  /** What looks like an address is never a name, so nobody can pose as another by a name. */
+  static boolean isName(String text) {
+    return !isAddressOrLink(text) && nodeAddress(text) == null;
+  }
+
+  private static boolean isAddressOrLink(String text) {
+    return text.startsWith("0x") || text.contains("#join=");
+  }
+
+  /** Null if the text is no peer id of a node. */
+  private static Address nodeAddress(String text) {
+    try {
+      return Signatures.addressOf(NodeId.parse(text));
+    } catch (Malformed noPeerId) {
+      return null;
+    }
   }
 }

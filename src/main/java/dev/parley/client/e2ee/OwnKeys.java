@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.IdentityBlob;
@@ -74,6 +75,21 @@ public final class OwnKeys {
                 found.isPresent()
                     ? check(found.get())
                     : client.isCatchingUp().compose(this::checkAbsence));
+  }
+
+  /**
+   * Does what {@link #check} does. If the node has no identity of the user, it also publishes the
+   * last one again, if this device has its key. It is for a user who has just joined a network,
+   * where a missing identity is expected and no sign that the node hides one.
+   */
+  @Internal
+  public Future<KeyStatus> restore() {
+    return check()
+        .compose(
+            status ->
+                status instanceof KeyStatus.Unpublished unpublished && unpublished.seenBefore()
+                    ? client.compute(device::state).compose(this::publishAgain)
+                    : Future.succeededFuture(status));
   }
 
   private Future<KeyStatus> check(Identity served) {

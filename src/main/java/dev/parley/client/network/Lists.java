@@ -2,12 +2,14 @@ package dev.parley.client.network;
 
 import dev.parley.client.AnswerReader;
 import dev.parley.client.ApiException;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.RecordJson;
 import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -19,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Reads the node's lists of links and members. They need none of a group's ops. */
+/** Reads the node's lists of links, members and groups. They need none of a group's ops. */
 final class Lists {
 
   private static final int PAGE = 500;
@@ -113,6 +115,16 @@ final class Lists {
         .get(
             "/network/unused-groups/" + creator + page,
             json -> new Page<>(NetworkAnswers.groupsOf(json, creator), json.getString("next")));
+  }
+
+  /** The user's groups and channels. */
+  Future<List<Conversation>> groups() {
+    return all(
+        after ->
+            client
+                .conversations(PAGE, after)
+                .map(page -> new Page<>(page.conversations(), page.next())),
+        chat -> chat.kind() != ChatKind.DM);
   }
 
   private static <T> Future<List<T>> all(

@@ -16,14 +16,17 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Reads the private network that a node is in, and lets its admins change it. It needs none of the
- * roster's ops, so it also works in a roster that somebody has flooded. Thread-safe.
+ * Reads the private network that a node is in, and lets its admins change it. Only {@link #letInBy}
+ * and {@link #throwOut} read the roster's ops, so the rest is not slowed down by a roster that
+ * somebody has flooded. Thread-safe.
  *
  * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
  * NotPrivateException}.
@@ -82,6 +85,29 @@ public final class NetworkClient {
         .toList();
   }
 
+  /** The verified names of those users who have one. It works at a node of any kind. */
+  @Internal
+  public Future<Map<Address, String>> names(Collection<Address> users) {
+    return client
+        .identities(users)
+        .map(
+            identities -> {
+              Map<Address, String> names = new TreeMap<>();
+              identities.forEach((user, one) -> names.put(user, NetworkAnswers.name(one)));
+              names.values().removeIf(String::isEmpty);
+              return names;
+            });
+  }
+
+  /** The names of the former members who store the most at the node. It is for admins. */
+  @Internal
+  public Future<Map<Address, String>> formerNames() {
+    return client
+        .requests()
+        .get("/network/storage?limit=10000&standing=former", NetworkAnswers::storage)
+        .compose(usage -> names(usage.authors().stream().map(Storage.Author::address).toList()));
+  }
+
   /** Whether a key is an admin or a member of the network. */
   @Internal
   public Future<Boolean> isPerson(Address address) {
@@ -104,13 +130,17 @@ public final class NetworkClient {
         network -> Change.remove(address, network.hasNode(address) ? Role.NODE : Role.MEMBER));
   }
 
-  /** The people whom a person has added, or who came by a link of this person or node. */
+  /**
+   * The people who are in through a person, node or link: those whom it let in, those whom these
+   * let in, and so on. Former members and revoked links count as steps. The user, and those who are
+   * in through the user, are left out.
+   */
   public Future<List<Address>> letInBy(Address address) {
     return get().compose(network -> new Removal(client, network, address).letIn());
   }
 
-  /** Removes a person or a node, and the people of {@link #letInBy} except for the user. */
-  public Future<Void> throwOut(Address address) {
+  /** Removes a person, node or link, and the people of {@link #letInBy}, whom it returns. */
+  public Future<List<Address>> throwOut(Address address) {
     return get().compose(network -> new Removal(client, network, address).throwOut());
   }
 

@@ -1,82 +1,116 @@
 package dev.parley.client.network;
 
+import dev.parley.client.ApiException;
 import dev.parley.client.Change;
-import dev.parley.client.MemberPage.Member;
+import dev.parley.client.GroupClient.History;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
-/** Removes one person or node from the roster, together with the people whom it has let in. */
+/**
+ * Removes a person, a node or a link from the roster, together with all who are in through it. For
+ * one use only.
+ */
 final class Removal {
 
   private final ParleyClient client;
   private final Network network;
   private final Address target;
   private final Lists lists;
+  private final LinkRevoker revoker;
   private final OpSender sender;
+
+  /** The target and all who came through it, also those who are gone. */
+  private final Set<Address> branch = new LinkedHashSet<>();
+
+  /** The people of the branch who were in the network at one of the readings. */
+  private final Set<Address> people = new LinkedHashSet<>();
 
   Removal(ParleyClient client, Network network, Address target) {
     this.client = client;
     this.network = network;
     this.target = target;
     this.lists = new Lists(client);
+    this.revoker = new LinkRevoker(client, lists);
     this.sender = client.groups().sender();
+    branch.add(target);
   }
 
+  /** Reads the roster, and returns the people of the branch who are in now, without the target. */
   Future<List<Address>> letIn() {
-    return links().compose(this::letIn);
+    return client
+        .groups()
+        .history(network.id(), History.NONE)
+        .compose(history -> client.compute(() -> extendBranch(history)));
   }
 
-  /** The links that the target has made, or has signed for members. */
-  private Future<List<Link>> links() {
-    return lists.links(
-        network.id(), link -> link.maker().equals(target) || link.author().equals(target));
+  private List<Address> extendBranch(History roster) {
+    List<Address> spared = List.of(network.root(), client.address());
+    InviteTree tree = new InviteTree(roster.requireComplete().ops(), spared);
+    branch.addAll(tree.from(branch));
+    List<Address> present = tree.present(branch).stream().filter(this::isNotTarget).toList();
+    people.addAll(present);
+    return present;
   }
 
-  private Future<List<Address>> letIn(List<Link> links) {
-    Set<Address> keys = links.stream().map(Link::address).collect(Collectors.toSet());
-    return lists
-        .members(
-            network.id(),
-            member -> member.invitedBy().equals(target) || keys.contains(member.addedBy()))
-        .map(
-            members ->
-                members.stream()
-                    .map(Member::address)
-                    .filter(user -> !user.equals(target) && !user.equals(client.address()))
-                    .toList());
+  private boolean isNotTarget(Address key) {
+    return !key.equals(target);
   }
 
   /**
    * First voids the joins that no admin's op has named, at no cost however many they are. Only the
-   * people who are still in after that need an op each.
+   * people who are still in after that need an op each. The roster is read before too, since a void
+   * join no longer tells who invited whom.
+   *
+   * @return the people who were removed with the target
    */
-  Future<Void> throwOut() {
-    return orNone(links())
-        .compose(
-            links ->
-                (network.hasNode(target) ? removeNode() : removePerson(links))
-                    .compose(removed -> letIn(links)))
-        .compose(rest -> Lists.forEach(rest, this::remove));
+  Future<List<Address>> throwOut() {
+    return orNoneIfFlooded(letIn())
+        .compose(before -> network.hasNode(target) ? removeNode() : Future.succeededFuture())
+        .compose(done -> links(this::isOfBranch))
+        .compose(links -> Lists.forEach(links, this::voidJoins))
+        .compose(done -> removePeople())
+        .map(done -> List.copyOf(people));
   }
 
-  private Future<?> removePerson(List<Link> links) {
-    LinkRevoker revoker = new LinkRevoker(client, lists);
-    return Lists.forEach(links, link -> revoker.asAdmin(link, true))
-        .compose(done -> remove(target));
+  private boolean isOfBranch(Link link) {
+    return link.address().equals(target)
+        || branch.contains(link.maker())
+        || branch.contains(link.author());
+  }
+
+  /** Nodes that the target's guests have let in stay: other people depend on them. */
+  private Future<Void> voidJoins(Link link) {
+    if (link.address().equals(target)) {
+      return revoker.revoke(link, true);
+    }
+    return revoker.asAdmin(link, !link.forNodes() || link.maker().equals(target));
+  }
+
+  /** The target goes first, so that it lets nobody else in. A user who leaves can only go last. */
+  private Future<?> removePeople() {
+    return target.equals(client.address())
+        ? removeRest().compose(done -> remove(target))
+        : lists
+            .members(network.id(), member -> member.address().equals(target))
+            .compose(found -> Lists.forEach(found, member -> remove(target)))
+            .compose(done -> removeRest());
+  }
+
+  private Future<Void> removeRest() {
+    return letIn().compose(rest -> Lists.forEach(rest, this::remove));
   }
 
   /** The removal must be after the node's own join. Revoking its link makes the heads so. */
   private Future<?> removeNode() {
-    LinkRevoker revoker = new LinkRevoker(client, lists);
-    return orNone(
-            lists.links(network.id(), link -> link.forNodes() && link.joined().contains(target)))
+    return links(link -> link.forNodes() && link.joined().contains(target))
         .compose(links -> Lists.forEach(links, link -> revoker.asAdmin(link, false)))
         .compose(done -> sender.sendVoiding(network.id(), Change.remove(target, Role.NODE)))
         .compose(done -> lists.requireNetwork())
@@ -88,11 +122,17 @@ final class Removal {
                     : Future.succeededFuture());
   }
 
-  /** A node that has made more links than a client lists must still be removable. */
-  private static Future<List<Link>> orNone(Future<List<Link>> links) {
-    return links.recover(
+  private Future<List<Link>> links(Predicate<Link> wanted) {
+    return orNoneIfFlooded(lists.links(network.id(), wanted));
+  }
+
+  /** A node that has signed more than a client can read must still be removable. */
+  private static <T> Future<List<T>> orNoneIfFlooded(Future<List<T>> list) {
+    return list.recover(
         failure ->
             failure instanceof UntrustedAnswerException
+                    || failure instanceof ApiException refusal
+                        && refusal.code().equals("group_frozen")
                 ? Future.succeededFuture(List.of())
                 : Future.failedFuture(failure));
   }

@@ -94,6 +94,60 @@ class NetworkClientTest {
     assertThat(club.people()).containsExactly(ada.address());
   }
 
+  private ChatClient guestOf(ChatClient inviter) {
+    ChatClient guest = club.stranger();
+    await(guest.links().join(await(inviter.links().forPerson(LinkOptions.PERSON)).link()));
+    return guest;
+  }
+
+  private void revokeAllLinks() {
+    await(ada.links().list(club.network.id())).forEach(link -> await(ada.links().revoke(link)));
+  }
+
+  @Test
+  void throwing_out_follows_inviters_through_former_members_and_revoked_links() {
+    ChatClient first = guestOf(ben);
+    ChatClient second = guestOf(first);
+    await(admin.remove(first.address()));
+    revokeAllLinks();
+    ChatClient third = guestOf(second);
+    ChatClient fourth = guestOf(third);
+    ChatClient other = guestOf(ada);
+
+    assertThat(await(admin.throwOut(ben.address())))
+        .containsExactlyInAnyOrder(second.address(), third.address(), fourth.address());
+
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), other.address());
+  }
+
+  @Test
+  void throwing_out_a_link_also_removes_whom_its_guests_let_in() {
+    ChatClient first = guestOf(ben);
+    Address link = await(ben.links().list(club.network.id())).get(0).address();
+    guestOf(first);
+
+    await(admin.throwOut(link));
+
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address());
+  }
+
+  @Test
+  void a_node_has_let_in_those_who_came_by_its_revoked_links() {
+    Address guest = guestOfBen();
+    revokeAllLinks();
+
+    assertThat(await(admin.letInBy(Signatures.addressOf(club.network.first().peerId()))))
+        .containsExactly(guest);
+  }
+
+  @Test
+  void adding_a_member_again_does_not_make_the_member_a_guest() {
+    ChatClient eve = club.person("Eve", Role.ADMIN);
+    await(eve.network().add(ben.address(), Role.MEMBER));
+
+    assertThat(await(admin.letInBy(eve.address()))).isEmpty();
+  }
+
   @Test
   void a_node_that_joined_by_a_link_is_thrown_out_and_the_guests_of_another_stay() {
     Address guest = guestOfBen();

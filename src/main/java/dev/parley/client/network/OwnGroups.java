@@ -1,0 +1,49 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Internal;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.MemberPage.Member;
+import dev.parley.client.ParleyClient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+
+/** The user's groups and channels, as the node lists them. */
+@Internal
+public final class OwnGroups {
+
+  private final ParleyClient client;
+  private final Lists lists;
+
+  public OwnGroups(ParleyClient client) {
+    this.client = client;
+    this.lists = new Lists(client);
+  }
+
+  /** Also those that the user has not accepted. */
+  public Future<List<Conversation>> all() {
+    return lists.groups();
+  }
+
+  public Future<Boolean> isAdmin(Hash group) {
+    return lists.members(group, this::isUserAsAdmin).map(found -> !found.isEmpty());
+  }
+
+  /** Those of the people who are in a group; nobody if the user is no admin there. */
+  public Future<List<Address>> removable(Hash group, Set<Address> people) {
+    return lists
+        .members(group, member -> isUserAsAdmin(member) || people.contains(member.address()))
+        .map(
+            found ->
+                found.stream().noneMatch(this::isUserAsAdmin)
+                    ? List.of()
+                    : found.stream().map(Member::address).filter(people::contains).toList());
+  }
+
+  private boolean isUserAsAdmin(Member member) {
+    return member.address().equals(client.address()) && member.role() == Role.ADMIN;
+  }
+}
