@@ -1,20 +1,20 @@
 package dev.parley.client;
 
-import java.time.Duration;
+import dev.parley.base.Internal;
+import dev.parley.protocol.Hlc;
 
 /** Counts the joins and links that a client confirms without asking its user. Thread-safe. */
-final class JoinBudget {
+@Internal
+public final class JoinBudget {
 
   static final int MAX_JOINS_A_DAY = 200;
-
-  private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private long startMs;
   private int spent;
 
   /** Throws if so many do not fit into the current day. */
-  synchronized void spend(int count, long nowMs) {
-    if (nowMs - startMs >= DAY_MS) {
+  public synchronized void spend(int count, long nowMs) {
+    if (nowMs - startMs >= Hlc.DAY_MS) {
       startMs = nowMs;
       spent = 0;
     }

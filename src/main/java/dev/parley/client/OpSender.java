@@ -10,36 +10,26 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
-import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Signs and sends the ops of one user, in groups and in the roster. An op names the heads that the
- * node knows. If the node refuses it as stale, it is signed again with the new heads, and with the
- * joins that the node says it lacks.
+ * node knows; {@link OpAttempts} signs it again if the node refuses it as stale.
  */
 public final class OpSender {
 
   private static final int CACHED = 4_096;
-  private static final int ATTEMPTS = 3;
-
-  /** How often one op is signed again with further joins; a hostile node has no end of them. */
-  private static final int ROUNDS = 200;
-
   private static final Set<String> STALE = Set.of("stale_prev", "stale_timestamp");
   private static final int OPS_A_REQUEST = 100;
 
@@ -71,7 +61,14 @@ public final class OpSender {
 
   /** Makes a change that voids nothing. It may fail with {@link ManyJoinsException}. */
   public Future<Receipt> send(Hash chat, Change change) {
-    return ownAdds(chat, change).compose(own -> new Sending(chat, change, own).attempt());
+    return ownAdds(chat, change)
+        .compose(own -> OpAttempts.run(new OverHttp(chat, own), change, this::spend));
+  }
+
+  private void spend(int joins) {
+    if (budget != null) {
+      budget.spend(joins, requests.nowMs());
+    }
   }
 
   /** Makes changes that take nothing back, in order. The receipt is that of the first. */
@@ -102,7 +99,7 @@ public final class OpSender {
 
   /** Sends a create, and then changes. The receipt is that of the create. */
   Future<Receipt> create(Function<Signed, MemberOp> create, List<Change> changes) {
-    return create(create, changes, ATTEMPTS);
+    return create(create, changes, OpAttempts.ATTEMPTS);
   }
 
   private Future<Receipt> create(
@@ -154,85 +151,41 @@ public final class OpSender {
         .toList();
   }
 
-  /** The attempts to make one change. */
-  private final class Sending {
+  private final class OverHttp implements OpAttempts.Target<Receipt> {
 
     private final Hash chat;
-    private final Change change;
     private final List<Hash> ownAdds;
 
-    /** All the limited ops that the node has asked for. */
-    private final Set<Hash> asked = new HashSet<>();
-
-    /** Those of them that no stored op has named yet. */
-    private final Set<Hash> unseen = new LinkedHashSet<>();
-
-    private int attempts = ATTEMPTS;
-    private int rounds = ROUNDS;
-
-    Sending(Hash chat, Change change, List<Hash> ownAdds) {
+    OverHttp(Hash chat, List<Hash> ownAdds) {
       this.chat = chat;
-      this.change = change;
       this.ownAdds = ownAdds;
     }
 
-    Future<Receipt> attempt() {
-      return heads
-          .apply(chat)
-          .compose(group -> prev(group).compose(prev -> sign(chat, group.kind(), prev, change)))
-          .compose(op -> post(op, false))
-          .recover(this::again);
+    @Override
+    public Future<OpAttempts.Heads> heads() {
+      return heads.apply(chat).map(page -> new OpAttempts.Heads(page.kind(), named(page, ownAdds)));
     }
 
-    private Future<Receipt> again(Throwable failure) {
-      if (!isStale(failure)) {
-        return Future.failedFuture(failure);
-      }
-      List<Hash> more =
-          AnswerReader.read(((ApiException) failure).problem(), AnswerReader::unseen).stream()
-              .filter(asked::add)
-              .toList();
-      if (more.isEmpty() ? --attempts == 0 : --rounds == 0) {
-        return Future.failedFuture(failure);
-      }
-      if (budget != null) {
-        budget.spend(more.size(), requests.nowMs());
-      }
-      unseen.addAll(more);
-      return attempt();
+    @Override
+    public Future<MemberOp> sign(ChatKind kind, Collection<Hash> prev, Change change) {
+      return OpSender.this.sign(chat, kind, prev, change);
     }
 
-    /** The ids for the op. Those that don't fit are first named by a chain of configures. */
-    private Future<Collection<Hash>> prev(MemberPage group) {
-      Set<Hash> all = new LinkedHashSet<>(named(group, ownAdds));
-      all.addAll(unseen);
-      if (all.size() <= Limits.PREV_OPS) {
-        return Future.succeededFuture(all);
-      }
-      Deque<Hash> left = new ArrayDeque<>(all);
-      List<MemberOp> chain = new ArrayList<>();
-      Future<?> signed = Future.succeededFuture();
-      for (int count = all.size(); count > Limits.PREV_OPS; count -= Limits.PREV_OPS - 1) {
-        signed = signed.compose(before -> nameFirst(group.kind(), left)).map(chain::add);
-      }
-      return signed
-          .compose(done -> postAll(chain, LARGE_OPS_A_REQUEST))
-          .map(
-              stored -> {
-                unseen.retainAll(left);
-                return left;
-              });
+    @Override
+    public Future<Receipt> store(MemberOp op) {
+      return post(op, false);
     }
 
-    /** Replaces the first ids with that of a configure which names them. */
-    private Future<MemberOp> nameFirst(ChatKind kind, Deque<Hash> ids) {
-      List<Hash> first = Stream.generate(ids::pop).limit(Limits.PREV_OPS).toList();
-      return sign(chat, kind, first, Change.configure(Terms.NONE))
-          .map(
-              op -> {
-                ids.push(op.key());
-                return op;
-              });
+    @Override
+    public Future<?> storeAll(List<MemberOp> chain) {
+      return postAll(chain, LARGE_OPS_A_REQUEST);
+    }
+
+    @Override
+    public Optional<List<Hash>> unseen(Throwable failure) {
+      return isStale(failure)
+          ? Optional.of(AnswerReader.read(((ApiException) failure).problem(), AnswerReader::unseen))
+          : Optional.empty();
     }
   }
 

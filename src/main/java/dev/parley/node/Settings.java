@@ -1,6 +1,8 @@
 package dev.parley.node;
 
+import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
+import dev.parley.base.Sizes;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,8 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Settings by name, as text. Later sources replace earlier ones. Each read validates the value, and
@@ -28,8 +28,6 @@ public final class Settings {
 
   /** The source of settings that come from a JSON object. */
   static final String JSON = "JSON";
-
-  private static final Pattern AMOUNT = Pattern.compile("(\\d{1,12})\\s*([A-Za-z]+)");
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final Set<String> known = new TreeSet<>();
@@ -87,21 +85,13 @@ public final class Settings {
     if (text == null) {
       return otherwise;
     }
-    Matcher amount = AMOUNT.matcher(text.trim());
-    if (amount.matches()) {
-      long number = Long.parseLong(amount.group(1));
-      Duration unit =
-          switch (amount.group(2)) {
-            case "ms" -> Duration.ofMillis(1);
-            case "s" -> Duration.ofSeconds(1);
-            case "m" -> Duration.ofMinutes(1);
-            case "h" -> Duration.ofHours(1);
-            default -> Duration.ZERO;
-          };
-      Duration value = unit.multipliedBy(number);
+    try {
+      Duration value = Durations.parse(text.trim());
       if (!value.isZero() && value.compareTo(max) <= 0) {
         return value;
       }
+    } catch (Malformed e) {
+      // Reported below, like a time out of range.
     }
     throw wrong(
         name,
@@ -113,19 +103,14 @@ public final class Settings {
     if (text == null) {
       return otherwise;
     }
-    Matcher amount = AMOUNT.matcher(text.trim());
-    if (amount.matches()) {
-      long unit =
-          switch (amount.group(2)) {
-            case "B" -> 1;
-            case "KiB" -> 1 << 10;
-            case "MiB" -> 1 << 20;
-            default -> 0;
-          };
-      long value = Long.parseLong(amount.group(1)) * unit;
-      if (value > 0 && value <= max) {
+    try {
+      long value = Sizes.parse(text.trim());
+      // Without a unit, 64 could be meant as KiB.
+      if (value > 0 && value <= max && text.trim().endsWith("B")) {
         return (int) value;
       }
+    } catch (Malformed e) {
+      // Reported below, like a size out of range.
     }
     throw wrong(name, "must be a size such as \"256KiB\" or \"1MiB\", at most " + max + "B");
   }

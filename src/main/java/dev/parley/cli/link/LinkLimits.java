@@ -1,17 +1,14 @@
 package dev.parley.cli.link;
 
+import dev.parley.base.Durations;
 import dev.parley.base.Malformed;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The options {@code --uses} and {@code --expires}. */
 public final class LinkLimits {
-
-  private static final Pattern TIME = Pattern.compile("(\\d{1,7}) ?(s|m|min|h|d|w)");
 
   private final Command command;
   private final Argument<Integer> uses;
@@ -35,23 +32,7 @@ public final class LinkLimits {
                 "TIME",
                 Duration.class,
                 "How long it works, such as 30m, 12h or 14d (default: " + defaultLifetime + ").")
-            .parsedBy(LinkLimits::parse);
-  }
-
-  private static Duration parse(String text) {
-    Matcher time = TIME.matcher(text);
-    if (!time.matches()) {
-      throw new Malformed("write a number and a unit, such as 30m, 12h or 14d");
-    }
-    Duration unit =
-        switch (time.group(2)) {
-          case "s" -> Duration.ofSeconds(1);
-          case "h" -> Duration.ofHours(1);
-          case "d" -> Duration.ofDays(1);
-          case "w" -> Duration.ofDays(7);
-          default -> Duration.ofMinutes(1);
-        };
-    return unit.multipliedBy(Long.parseLong(time.group(1)));
+            .parsedBy(Durations::parse);
   }
 
   public boolean isGiven() {

@@ -3,6 +3,7 @@ package dev.parley.cli.network;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.Network;
 import dev.parley.protocol.NetworkSettings;

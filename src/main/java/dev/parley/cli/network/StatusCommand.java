@@ -1,5 +1,6 @@
 package dev.parley.cli.network;
 
+import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.Storage;

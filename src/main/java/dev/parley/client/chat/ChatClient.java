@@ -137,6 +137,7 @@ public final class ChatClient {
 
   /** Events are the clock of a running client, so they also start its regular work. */
   private Future<List<ChatEvent>> apply(ChatFeed feed, LiveEvent event) {
+    cleaner.note(event);
     if (!(event instanceof LiveEvent.Interrupted)) {
       cleaner.runIfDue();
     }

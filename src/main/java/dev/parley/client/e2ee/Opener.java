@@ -14,9 +14,9 @@ import dev.parley.client.e2ee.Protection.Reason;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Utf8;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import java.util.TreeSet;
 final class Opener {
 
   private static final int MAX_KEYS = 8_192;
-  private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private final Address self;
   private final Device device;
@@ -200,7 +199,7 @@ final class Opener {
     long sentMs = message.signed().originTs();
     return !message.author().equals(self)
         && ownKeys(device.state().keyring()).stream()
-            .filter(own -> own.endedMs() > 0 && own.endedMs() + DAY_MS < sentMs)
+            .filter(own -> own.endedMs() > 0 && own.endedMs() + Hlc.DAY_MS < sentMs)
             .anyMatch(own -> sealed.source().isFor(self, own.key().publicKey()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.http.monitor;
 
+import dev.parley.base.Sizes;
 import dev.parley.http.monitor.PeerView.State;
 import dev.parley.http.monitor.Problem.Code;
 import dev.parley.http.monitor.Problem.Level;
@@ -124,7 +125,7 @@ public final class HealthMonitor {
         };
     String problem = problems.isEmpty() ? "" : problems().get(0).code().title() + ". ";
     long free = now.condition().freeBytes();
-    String space = free == 0 ? "" : " " + HumanFormat.bytes(free) + " free.";
+    String space = free == 0 ? "" : " " + Sizes.text(free) + " free.";
     String others = now.networkAnswers() ? " " + peersInWords() : "";
     return (first + problem).strip() + others + space;
   }

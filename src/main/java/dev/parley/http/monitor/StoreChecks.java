@@ -1,5 +1,6 @@
 package dev.parley.http.monitor;
 
+import dev.parley.base.Sizes;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.Warning;
 import dev.parley.http.monitor.Problem.Code;
@@ -34,7 +35,7 @@ final class StoreChecks {
       String reason =
           free < min
               ? "The disk of the data directory is nearly full: %s are free, and %s must be."
-                  .formatted(HumanFormat.bytes(free), HumanFormat.bytes(min))
+                  .formatted(Sizes.text(free), Sizes.text(min))
               : sentence(condition.refusal());
       found.add(Finding.of(Code.NOT_WRITABLE, reason));
       return;
@@ -44,15 +45,14 @@ final class StoreChecks {
           new Finding(
               Code.DISK_LOW,
               "%s are free. Below %s, photos and files are refused, and below %s all messages."
-                  .formatted(
-                      HumanFormat.bytes(free), HumanFormat.bytes(low), HumanFormat.bytes(min)),
+                  .formatted(Sizes.text(free), Sizes.text(low), Sizes.text(min)),
               Map.of("free", free, "low_free", low, "min_free", min)));
     } else if (fullInMs != null && fullInMs < SOON_MS) {
       found.add(
           new Finding(
               Code.DISK_FILLING,
               "%s are free, and used up in %s at the present rate."
-                  .formatted(HumanFormat.bytes(free), HumanFormat.time(fullInMs)),
+                  .formatted(Sizes.text(free), HumanFormat.time(fullInMs)),
               Map.of("free", free, "full_in_ms", fullInMs)));
     }
   }

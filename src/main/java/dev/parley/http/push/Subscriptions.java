@@ -3,6 +3,7 @@ package dev.parley.http.push;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hlc;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +26,6 @@ public final class Subscriptions {
   /** The subscriptions of a user expire after this time without a visit. */
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
 
-  private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
   private static final int MAX_IPS = 10_000;
 
   /** Thrown when a limit of subscriptions is reached. */
@@ -81,8 +81,8 @@ public final class Subscriptions {
     if (owner != null && owner.browsers.size() >= PER_USER) {
       throw new TooMany("you have " + PER_USER + " browsers with notifications: remove one first");
     }
-    if (day != nowMs / DAY_MS) {
-      day = nowMs / DAY_MS;
+    if (day != nowMs / Hlc.DAY_MS) {
+      day = nowMs / Hlc.DAY_MS;
       newOfIps.clear();
     }
     if (newOfIps.getOrDefault(ip, 0) >= PER_IP) {
@@ -114,7 +114,7 @@ public final class Subscriptions {
 
   /** Records a visit. The file is rewritten only if the day has changed, not at each visit. */
   private void see(Owner owner, long nowMs) {
-    changed |= nowMs / DAY_MS != owner.seenMs / DAY_MS;
+    changed |= nowMs / Hlc.DAY_MS != owner.seenMs / Hlc.DAY_MS;
     owner.seenMs = Math.max(owner.seenMs, nowMs);
     owner.visits++;
   }

@@ -6,6 +6,8 @@ import dev.parley.bus.NetworkState;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Roster;
+import dev.parley.client.JoinBudget;
+import dev.parley.client.ManyJoinsException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -20,11 +22,7 @@ final class EndedLinks {
 
   static final Duration INTERVAL = Duration.ofMinutes(5);
 
-  /** More joins may be a flood through a hostile node. An admin should look before they stay. */
-  static final int JOINS_PER_DAY = 200;
-
   private static final long GRACE_MS = Duration.ofHours(1).toMillis();
-  private static final long DAY_MS = Duration.ofDays(1).toMillis();
   private static final long STATE_TIMEOUT_MS = 5_000;
   private static final int PAGE = 100;
 
@@ -32,8 +30,7 @@ final class EndedLinks {
   private final Hash network;
   private final ReaderClient reader;
   private final NetworkClient peers;
-  private long day;
-  private int named;
+  private final JoinBudget budget = new JoinBudget();
 
   EndedLinks(ThisNode node, Hash network) {
     this.node = node;
@@ -68,8 +65,8 @@ final class EndedLinks {
             page -> {
               Future<Void> done = Future.succeededFuture();
               for (Invitation link : page.invitations()) {
-                if (link.author().equals(root.address()) && hasEnded(link) && mayName(link)) {
-                  done = done.compose(earlier -> root.revoke(link.address()));
+                if (link.author().equals(root.address()) && hasEnded(link)) {
+                  done = done.compose(earlier -> revokeWithinBudget(root, link));
                 }
               }
               return page.next() == null ? done : done.compose(all -> revoke(root, page.next()));
@@ -80,16 +77,15 @@ final class EndedLinks {
     return link.ended() != 0 && link.ended() + GRACE_MS <= node.clock().millis();
   }
 
-  private boolean mayName(Invitation link) {
-    long today = node.clock().millis() / DAY_MS;
-    if (today != day) {
-      day = today;
-      named = 0;
-    }
-    if (named + link.used() > JOINS_PER_DAY) {
-      return false;
-    }
-    named += link.used();
-    return true;
+  /**
+   * Very many joins may be a flood through a hostile node. An admin should look before they stay.
+   */
+  private Future<Void> revokeWithinBudget(RootOps root, Invitation link) {
+    return root.revoke(link.address(), joins -> budget.spend(joins, node.clock().millis()))
+        .recover(
+            failure ->
+                failure instanceof ManyJoinsException
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(failure));
   }
 }

@@ -95,7 +95,7 @@ final class FirstLink {
             earlier ->
                 earlier == null || earlier.state() == Invitation.State.REVOKED || earlier.used() > 0
                     ? Future.succeededFuture()
-                    : root.revoke(earlier.address()));
+                    : root.revoke(earlier.address(), joins -> {}));
   }
 
   /** Looks again, because somebody may have joined just before the revocation. */

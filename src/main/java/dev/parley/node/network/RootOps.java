@@ -7,31 +7,45 @@ import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.client.Author;
+import dev.parley.client.Change;
+import dev.parley.client.OpAttempts;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /** Changes the roster with the root key. For use on one context only. */
-final class RootOps {
+final class RootOps implements OpAttempts.Target<Void> {
 
-  /** Enough to name {@link EndedLinks#JOINS_PER_DAY} joins, and to wait for a replay. */
-  private static final int ATTEMPTS = 50;
+  /** How often an op is submitted while the store replays the roster. */
+  private static final int BUSY_ATTEMPTS = 50;
 
   private static final long RETRY_MS = 100;
 
-  private record Change(OpType type, Address target, Role role, Terms terms) {}
+  private static final class Refused extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Outcome outcome;
+
+    Refused(Outcome outcome) {
+      super(
+          "the store refused the root key's op: "
+              + outcome.refusal().name().toLowerCase(Locale.ROOT));
+      this.outcome = outcome;
+    }
+  }
 
   private final ThisNode node;
   private final Hash network;
@@ -59,70 +73,66 @@ final class RootOps {
   }
 
   Future<Void> add(Address target, Role role, Terms terms) {
-    return submit(new Change(OpType.ADD, target, role, terms), List.of(), ATTEMPTS);
+    return OpAttempts.run(this, new Change(OpType.ADD, target, role, "", terms), joins -> {});
   }
 
-  /** Ends a link, and keeps those who have joined by it. */
-  Future<Void> revoke(Address link) {
-    Change change = new Change(OpType.REMOVE, link, Role.INVITATION, Terms.NONE);
-    return submit(change, List.of(), ATTEMPTS);
+  /**
+   * Ends a link, and keeps those who have joined by it.
+   *
+   * @param budget see {@link OpAttempts#run}
+   */
+  Future<Void> revoke(Address link, IntConsumer budget) {
+    return OpAttempts.run(this, Change.remove(link, Role.INVITATION), budget);
   }
 
-  /** If there are too many ops to name in one op, configures without terms name them first. */
-  private Future<Void> submit(Change change, List<Hash> unseen, int attempts) {
+  @Override
+  public Future<OpAttempts.Heads> heads() {
     return reader
         .members(new Query.Members(address(), network, 1, null))
+        .map(page -> new OpAttempts.Heads(ChatKind.NETWORK, page.heads()));
+  }
+
+  @Override
+  public Future<MemberOp> sign(ChatKind kind, Collection<Hash> prev, Change change) {
+    return node.vertx()
+        .executeBlocking(
+            () ->
+                root.record(
+                    node.clock().millis(), signed -> change.toOp(network, kind, prev, signed)));
+  }
+
+  @Override
+  public Future<Void> store(MemberOp op) {
+    return store(op, BUSY_ATTEMPTS);
+  }
+
+  private Future<Void> store(MemberOp op, int attempts) {
+    return writer
+        .submit(op, true)
         .compose(
-            page -> {
-              List<Hash> prev =
-                  Stream.concat(page.heads().stream(), unseen.stream()).distinct().toList();
-              if (prev.size() <= Limits.PREV_OPS) {
-                return store(change, prev).compose(outcome -> after(change, outcome, attempts));
+            outcome -> {
+              if (outcome.refusal() == Refusal.GROUP_BUSY && attempts > 1) {
+                return node.vertx().timer(RETRY_MS).compose(over -> store(op, attempts - 1));
               }
-              Change filler = new Change(OpType.CONFIGURE, address(), Role.MEMBER, Terms.NONE);
-              return store(filler, prev.subList(0, Limits.PREV_OPS))
-                  .compose(outcome -> retry(change, outcome, attempts));
+              return outcome.refusal() == null
+                  ? Future.succeededFuture()
+                  : Future.failedFuture(new Refused(outcome));
             });
   }
 
-  private Future<Void> after(Change change, Outcome outcome, int attempts) {
-    return outcome.refusal() == null ? Future.succeededFuture() : retry(change, outcome, attempts);
-  }
-
-  private Future<Void> retry(Change change, Outcome outcome, int attempts) {
-    Refusal refusal = outcome.refusal();
-    if (refusal != null && refusal != Refusal.STALE_PREV && refusal != Refusal.GROUP_BUSY) {
-      return Future.failedFuture(
-          "the store refused the root key's op: " + refusal.name().toLowerCase(Locale.ROOT));
+  @Override
+  public Future<?> storeAll(List<MemberOp> chain) {
+    Future<Void> done = Future.succeededFuture();
+    for (MemberOp op : chain) {
+      done = done.compose(before -> store(op));
     }
-    if (attempts == 1) {
-      return Future.failedFuture("the store did not take the root key's op in time");
-    }
-    boolean waits = refusal != null && outcome.unseen().isEmpty();
-    Future<?> paused = waits ? node.vertx().timer(RETRY_MS) : Future.succeededFuture();
-    return paused.compose(over -> submit(change, outcome.unseen(), attempts - 1));
+    return done;
   }
 
-  private Future<Outcome> store(Change change, List<Hash> prev) {
-    return node.vertx()
-        .executeBlocking(() -> sign(change, prev.stream().sorted().toList()))
-        .compose(op -> writer.submit(op, true));
-  }
-
-  private MemberOp sign(Change change, List<Hash> prev) {
-    return root.record(
-        node.clock().millis(),
-        signed ->
-            MemberOp.of(
-                network,
-                change.target(),
-                change.type(),
-                change.role(),
-                ChatKind.NETWORK,
-                Bytes.EMPTY,
-                "",
-                prev,
-                change.terms(),
-                signed));
+  @Override
+  public Optional<List<Hash>> unseen(Throwable failure) {
+    return failure instanceof Refused refused && refused.outcome.refusal() == Refusal.STALE_PREV
+        ? Optional.of(refused.outcome.unseen())
+        : Optional.empty();
   }
 }

@@ -1,6 +1,5 @@
-package dev.parley.cli.network;
+package dev.parley.base;
 
-import dev.parley.base.Malformed;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
@@ -8,16 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and formats numbers of bytes. */
-final class Sizes {
+public final class Sizes {
 
   private static final Pattern SIZE =
       Pattern.compile("(\\d{1,15}(?:\\.\\d{1,3})?) ?(?:([kmgt])(i?))?b?");
-  private static final List<String> UNITS = List.of("bytes", "kB", "MB", "GB", "TB");
+  private static final List<String> UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB", "EB");
 
   private Sizes() {}
 
-  /** Reads a size such as 500MB, 1.5GB or 100MiB. */
-  static long parse(String text) {
+  /** Reads a size such as 500MB, 1.5GB or 100MiB. Throws {@link Malformed}. */
+  public static long parse(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (size.matches()) {
       BigDecimal base = BigDecimal.valueOf("i".equals(size.group(3)) ? 1024 : 1000);
@@ -30,7 +29,8 @@ final class Sizes {
     throw new Malformed("write a size such as 500MB or 2GB");
   }
 
-  static String text(long bytes) {
+  /** Such as {@code 38 GB} or {@code 1.2 MB}. */
+  public static String text(long bytes) {
     double scaled = bytes;
     int unit = 0;
     for (; scaled >= 999.5 && unit < UNITS.size() - 1; unit++) {
