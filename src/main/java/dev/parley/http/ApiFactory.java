@@ -26,7 +26,7 @@ import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.MonitoringApi;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
-import dev.parley.http.network.Guests;
+import dev.parley.http.network.GuestMailboxes;
 import dev.parley.http.network.GuestsApi;
 import dev.parley.http.network.InvitationsApi;
 import dev.parley.http.network.JoinApi;
@@ -110,7 +110,7 @@ final class ApiFactory {
   private final boolean isPrivate;
   private final Address self;
   private final Members members;
-  private final Guests guests;
+  private final GuestMailboxes guests;
   private final WriteLimit writeLimit;
 
   /** Null at a private node. */
@@ -150,7 +150,7 @@ final class ApiFactory {
     isPrivate = options.access() == Access.PRIVATE;
     self = Signatures.addressOf(node.id());
     members = new Members(self);
-    guests = new Guests(vertx, addresses.guests(), clock);
+    guests = new GuestMailboxes(vertx, addresses.guests(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
     writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
     blocked = isPrivate ? null : BlockedUsers.load(operatorOptions.blockedFile());

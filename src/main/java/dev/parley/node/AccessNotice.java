@@ -1,13 +1,13 @@
 package dev.parley.node;
 
-import dev.parley.node.network.Membership;
+import dev.parley.node.network.NodeMembership;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /** The line of the log that says, at the start, who may use a node. */
 record AccessNotice(Level level, String text) {
 
-  static AccessNotice of(Membership membership) {
+  static AccessNotice of(NodeMembership membership) {
     return switch (membership.access()) {
       case LOCAL ->
           new AccessNotice(

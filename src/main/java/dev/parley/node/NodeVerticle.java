@@ -13,10 +13,10 @@ import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.node.network.Membership;
 import dev.parley.node.network.MembershipClient;
 import dev.parley.node.network.MembershipSetup;
 import dev.parley.node.network.MembershipVerticle;
+import dev.parley.node.network.NodeMembership;
 import dev.parley.node.network.ThisNode;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -60,7 +60,7 @@ final class NodeVerticle extends VerticleBase {
   private volatile SigningKey ownKey;
   private volatile NodeId peerId;
   private volatile ThisNode node;
-  private volatile Membership membership = Membership.LOCAL;
+  private volatile NodeMembership membership = NodeMembership.LOCAL;
   private volatile boolean awaitsAdmin;
   private volatile MembershipVerticle founder;
   private volatile String founderDeployment;
@@ -80,7 +80,7 @@ final class NodeVerticle extends VerticleBase {
     return peerId;
   }
 
-  Membership membership() {
+  NodeMembership membership() {
     return membership;
   }
 
@@ -200,7 +200,7 @@ final class NodeVerticle extends VerticleBase {
         .mapEmpty();
   }
 
-  private void stopBecauseOf(Membership changed) {
+  private void stopBecauseOf(NodeMembership changed) {
     LOG.error(
         "the process with the role store now runs another network, which is {}. This process has"
             + " closed its ports: restart it",

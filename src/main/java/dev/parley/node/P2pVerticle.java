@@ -15,7 +15,7 @@ import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.pubsub.GossipOptions;
-import dev.parley.node.network.Membership;
+import dev.parley.node.network.NodeMembership;
 import dev.parley.protocol.Access;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
@@ -46,7 +46,7 @@ final class P2pVerticle extends VerticleBase {
   private final ParleyOptions options;
   private final PrivateKey key;
   private final Addresses addresses;
-  private final Membership membership;
+  private final NodeMembership membership;
   private final Future<URI> url;
   private NodeWorkerPool workers;
   private OperatorPeers operatorPeers;
@@ -71,7 +71,7 @@ final class P2pVerticle extends VerticleBase {
       ParleyOptions options,
       PrivateKey key,
       Addresses addresses,
-      Membership membership,
+      NodeMembership membership,
       Future<URI> url) {
     this.membership = membership;
     this.url = url;

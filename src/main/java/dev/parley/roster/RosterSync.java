@@ -64,7 +64,7 @@ final class RosterSync {
         .tipsFor(connection.remotePeer())
         .compose(
             tips ->
-                OpSender.show(
+                MissingOpsSender.show(
                         context.store(), request -> context.ask(connection, request), tips, theirs)
                     .map(tips));
   }

@@ -196,7 +196,7 @@ final class Visit {
     return nodes
         .refresh()
         .compose(fresh -> tips())
-        .compose(tips -> OpSender.show(context.store(), this::send, tips, List.of()));
+        .compose(tips -> MissingOpsSender.show(context.store(), this::send, tips, List.of()));
   }
 
   private Future<List<Hash>> tips() {

@@ -8,7 +8,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.Purge;
-import dev.parley.client.network.Storage;
+import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
@@ -87,7 +87,7 @@ public final class NetworkClient {
   }
 
   /** Who stores how much at the node. */
-  public Single<Storage> storage(int authors) {
+  public Single<StorageUsage> storage(int authors) {
     return single(() -> delegate.storage(authors));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
-import dev.parley.client.network.Storage;
+import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Role;
@@ -71,7 +71,7 @@ class DiskFloodAttackTest {
     }
   }
 
-  private static boolean blames(Storage storage, Parley node) {
+  private static boolean blames(StorageUsage storage, Parley node) {
     return storage.peers().stream()
         .anyMatch(peer -> peer.peerId().equals(node.peerId()) && peer.strangerBytes() > 0);
   }

@@ -15,7 +15,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.network.NetworkClient;
-import dev.parley.client.network.Storage;
+import dev.parley.client.network.StorageUsage;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -76,7 +76,7 @@ class NetworkStorageTest {
     send(member, "c".repeat(88));
     assertThat(await(NetworkClient.of(member).get()).stored()).isEqualTo(61_112);
     assertThat(await(admin.storage(1)).authors())
-        .containsExactly(new Storage.Author(key.address(), 61_112, "member"));
+        .containsExactly(new StorageUsage.Author(key.address(), 61_112, "member"));
     assertThatThrownBy(() -> await(NetworkClient.of(member).storage(1)))
         .rootCause()
         .isInstanceOfSatisfying(

@@ -3,7 +3,7 @@ package dev.parley.cli.network;
 import dev.parley.base.Sizes;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkNode;
-import dev.parley.client.network.Storage;
+import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.shell.Printable;
@@ -56,10 +56,10 @@ final class NetworkFormat {
         + (node.name().isEmpty() ? "" : "  " + Printable.quoted(node.name()));
   }
 
-  static List<String> storage(Storage storage, Map<Address, String> names) {
+  static List<String> storage(StorageUsage storage, Map<Address, String> names) {
     List<String> lines = new ArrayList<>();
     lines.add("Stored: " + share(storage.total(), storage.strangers()));
-    for (Storage.Author author : storage.authors()) {
+    for (StorageUsage.Author author : storage.authors()) {
       String name = names.get(author.address());
       lines.add(
           "  %9s  %s  %s%s"
@@ -72,7 +72,7 @@ final class NetworkFormat {
     if (!storage.peers().isEmpty()) {
       lines.add("Brought by other nodes in the last day:");
     }
-    for (Storage.Peer peer : storage.peers()) {
+    for (StorageUsage.Peer peer : storage.peers()) {
       lines.add("  " + peer.peerId() + "  " + share(peer.bytes(), peer.strangerBytes()));
     }
     return lines;
@@ -115,7 +115,7 @@ final class NetworkFormat {
         .put("last_seen", node.lastSeen() == 0 ? null : node.lastSeen());
   }
 
-  static JsonObject json(Storage storage) {
+  static JsonObject json(StorageUsage storage) {
     return new JsonObject()
         .put("total", storage.total())
         .put("strangers", storage.strangers())
@@ -123,14 +123,14 @@ final class NetworkFormat {
         .put("peers", array(storage.peers(), NetworkFormat::json));
   }
 
-  private static JsonObject json(Storage.Author author) {
+  private static JsonObject json(StorageUsage.Author author) {
     return new JsonObject()
         .put("address", author.address().toString())
         .put("bytes", author.bytes())
         .put("standing", author.standing());
   }
 
-  private static JsonObject json(Storage.Peer peer) {
+  private static JsonObject json(StorageUsage.Peer peer) {
     return new JsonObject()
         .put("peer_id", peer.peerId().toString())
         .put("bytes", peer.bytes())

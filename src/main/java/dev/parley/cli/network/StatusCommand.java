@@ -3,7 +3,7 @@ package dev.parley.cli.network;
 import dev.parley.base.Sizes;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.Network;
-import dev.parley.client.network.Storage;
+import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
@@ -34,7 +34,7 @@ final class StatusCommand extends Command implements Runnable {
 
   private void show(Session session) {
     Network network = session.network();
-    Storage storage =
+    StorageUsage storage =
         network.isAdmin() ? session.link().await(session.admin().storage(authors.get())) : null;
     if (session.json()) {
       JsonObject json = NetworkFormat.json(network);
@@ -53,7 +53,7 @@ final class StatusCommand extends Command implements Runnable {
     if (storage == null) {
       out().println("Stored for you: " + Sizes.text(network.stored()));
     } else {
-      List<Address> users = storage.authors().stream().map(Storage.Author::address).toList();
+      List<Address> users = storage.authors().stream().map(StorageUsage.Author::address).toList();
       NetworkFormat.storage(storage, session.link().names(users)).forEach(out()::println);
     }
   }

@@ -121,20 +121,20 @@ final class NetworkAnswers {
         .toList();
   }
 
-  static Storage storage(JsonObject json) {
-    return new Storage(
+  static StorageUsage storage(JsonObject json) {
+    return new StorageUsage(
         number(json, "total", 0),
         number(json, "strangers", 0),
         objects(json, "authors").stream()
             .map(
                 item ->
-                    new Storage.Author(
+                    new StorageUsage.Author(
                         address(item, "address"), number(item, "bytes", 0), text(item, "standing")))
             .toList(),
         objects(json, "peers").stream()
             .map(
                 item ->
-                    new Storage.Peer(
+                    new StorageUsage.Peer(
                         NodeId.parse(text(item, "peer_id")),
                         number(item, "bytes", 0),
                         number(item, "stranger_bytes", 0)))

@@ -105,7 +105,8 @@ public final class NetworkClient {
     return client
         .requests()
         .get("/network/storage?limit=10000&standing=former", NetworkAnswers::storage)
-        .compose(usage -> names(usage.authors().stream().map(Storage.Author::address).toList()));
+        .compose(
+            usage -> names(usage.authors().stream().map(StorageUsage.Author::address).toList()));
   }
 
   /** Whether a key is an admin or a member of the network. */
@@ -185,7 +186,7 @@ public final class NetworkClient {
    *
    * @param authors how many of the largest authors to list, at most 10 000
    */
-  public Future<Storage> storage(int authors) {
+  public Future<StorageUsage> storage(int authors) {
     return client.requests().get("/network/storage?limit=" + authors, NetworkAnswers::storage);
   }
 

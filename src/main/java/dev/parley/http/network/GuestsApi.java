@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 /**
  * Lets a member link a device at a private node. {@code POST /guests} opens a mailbox for an
  * address. Keys outside the roster can then write and read dialogs with that address by the usual
- * requests, which are served from {@link Guests} and not from the store.
+ * requests, which are served from {@link GuestMailboxes} and not from the store.
  */
 public final class GuestsApi {
 
@@ -36,9 +36,9 @@ public final class GuestsApi {
   private static final int TYPE = 9;
 
   private final Authenticator authenticator;
-  private final Guests guests;
+  private final GuestMailboxes guests;
 
-  public GuestsApi(Authenticator authenticator, Guests guests) {
+  public GuestsApi(Authenticator authenticator, GuestMailboxes guests) {
     this.authenticator = authenticator;
     this.guests = guests;
   }

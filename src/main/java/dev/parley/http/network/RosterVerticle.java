@@ -26,7 +26,7 @@ public final class RosterVerticle extends VerticleBase {
 
   private final Addresses addresses;
   private final Members members;
-  private final Guests guests;
+  private final GuestMailboxes guests;
   private final StreamQuota streams;
   private final Subscriptions subscriptions;
   private ReaderClient reader;
@@ -37,7 +37,7 @@ public final class RosterVerticle extends VerticleBase {
   public RosterVerticle(
       Addresses addresses,
       Members members,
-      Guests guests,
+      GuestMailboxes guests,
       StreamQuota streams,
       Subscriptions subscriptions) {
     this.addresses = addresses;

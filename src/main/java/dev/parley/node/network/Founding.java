@@ -47,7 +47,7 @@ final class Founding {
                     List.of(create.key()),
                     signed));
     return new NetworkFile(
-        new Membership(Access.PRIVATE, create.chat(), List.of()),
+        new NodeMembership(Access.PRIVATE, create.chat(), List.of()),
         List.of(create.stamped(Hlc.of(nowMs, 0)), add.stamped(Hlc.of(nowMs, 1))),
         null,
         Stage.AWAITING_ADMIN);

@@ -37,7 +37,7 @@ public final class MembershipClient {
    * Waits until the process with the store says who may use the node. Fails if this process must
    * not serve such a node.
    */
-  public Future<Membership> await(MembershipOptions options, Exposure exposure) {
+  public Future<NodeMembership> await(MembershipOptions options, Exposure exposure) {
     return ask()
         .recover(
             silent -> {
@@ -52,13 +52,13 @@ public final class MembershipClient {
   }
 
   /** Completes when the store has restarted with another access or network. */
-  public Future<Membership> changed(Membership known) {
+  public Future<NodeMembership> changed(NodeMembership known) {
     return askUntil(
         now -> now.access() != known.access() || !Objects.equals(now.network(), known.network()));
   }
 
-  private Future<Membership> askUntil(Predicate<Membership> wanted) {
-    Promise<Membership> found = Promise.promise();
+  private Future<NodeMembership> askUntil(Predicate<NodeMembership> wanted) {
+    Promise<NodeMembership> found = Promise.promise();
     long timer =
         node.vertx()
             .setPeriodic(
@@ -74,11 +74,11 @@ public final class MembershipClient {
     return found.future().andThen(done -> node.vertx().cancelTimer(timer));
   }
 
-  private Future<Membership> ask() {
+  private Future<NodeMembership> ask() {
     return node.vertx()
         .eventBus()
         .<JsonObject>request(query(node), null, new DeliveryOptions().setSendTimeout(TIMEOUT_MS))
-        .map(answer -> Membership.fromJson(answer.body()));
+        .map(answer -> NodeMembership.fromJson(answer.body()));
   }
 
   /** Reports a join. Completes when a newcomer who used the first link is an admin. */

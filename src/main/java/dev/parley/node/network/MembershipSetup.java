@@ -60,7 +60,7 @@ public final class MembershipSetup {
       return saved;
     }
     if (access == Access.LOCAL) {
-      return NetworkFile.of(Membership.LOCAL, Stage.DONE);
+      return NetworkFile.of(NodeMembership.LOCAL, Stage.DONE);
     }
     boolean hasRecords = hasRecords();
     if (options.join() != null) {
@@ -73,7 +73,7 @@ public final class MembershipSetup {
       return saved;
     }
     if (access == Access.OPEN) {
-      NetworkFile open = NetworkFile.of(Membership.OPEN, Stage.DONE);
+      NetworkFile open = NetworkFile.of(NodeMembership.OPEN, Stage.DONE);
       open.write(node.data());
       return open;
     }
@@ -160,7 +160,7 @@ public final class MembershipSetup {
   }
 
   /** Notes the network id beside the files of the open database. Blocks on the disk. */
-  public void markDatabase(Membership membership) {
+  public void markDatabase(NodeMembership membership) {
     try {
       if (membership.isPrivate() && !Files.exists(mark())) {
         String id = membership.network().toHex() + "\n";

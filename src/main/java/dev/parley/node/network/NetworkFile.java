@@ -27,7 +27,7 @@ import java.util.List;
  * @param stage how far founding or joining has come
  */
 public record NetworkFile(
-    Membership membership, List<MemberOp> founding, Address firstLink, Stage stage) {
+    NodeMembership membership, List<MemberOp> founding, Address firstLink, Stage stage) {
 
   /** What is left to do after a restart. */
   enum Stage {
@@ -41,7 +41,7 @@ public record NetworkFile(
   private static final String NAME = "network.json";
   private static final int MAX_BYTES = 1 << 20;
 
-  static NetworkFile of(Membership membership, Stage stage) {
+  static NetworkFile of(NodeMembership membership, Stage stage) {
     return new NetworkFile(membership, List.of(), null, stage);
   }
 
@@ -61,7 +61,7 @@ public record NetworkFile(
       return fromJson(
           new JsonObject(new String(SecretFile.read(file, MAX_BYTES), StandardCharsets.UTF_8)));
     } catch (NoSuchFileException e) {
-      return of(Membership.LOCAL, Stage.DONE);
+      return of(NodeMembership.LOCAL, Stage.DONE);
     } catch (IOException e) {
       throw new CannotStart("cannot read " + file + ": " + FailureText.of(e), e);
     } catch (RuntimeException e) {
@@ -73,7 +73,7 @@ public record NetworkFile(
   private static NetworkFile fromJson(JsonObject json) {
     String firstLink = json.getString("first_link");
     return new NetworkFile(
-        Membership.fromJson(json),
+        NodeMembership.fromJson(json),
         json.getJsonArray("founding", new JsonArray()).stream()
             .map(op -> Base64.getDecoder().decode((String) op))
             .map(op -> (MemberOp) RecordCodec.decode(Domain.MEMBERS, op))
@@ -85,7 +85,7 @@ public record NetworkFile(
   void write(Path data) {
     Path file = in(data);
     try {
-      if (membership.equals(Membership.LOCAL)) {
+      if (membership.equals(NodeMembership.LOCAL)) {
         Files.deleteIfExists(file);
       } else {
         SecretFile.replace(

@@ -97,7 +97,7 @@ final class NodeJoin {
         .limit(NODES_KEPT)
         .forEach(other -> introducers.addAll(addresses(other.peerId(), other.addresses())));
     return NetworkFile.of(
-        new Membership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
+        new NodeMembership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
   }
 
   /**

@@ -65,7 +65,7 @@ class JunkGroupsAttackTest {
   private long bytesOfEve() {
     return await(admin.storage(100)).authors().stream()
         .filter(author -> author.address().equals(eve.address()))
-        .mapToLong(Storage.Author::bytes)
+        .mapToLong(StorageUsage.Author::bytes)
         .sum();
   }
 

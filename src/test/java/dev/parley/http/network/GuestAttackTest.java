@@ -79,7 +79,8 @@ class GuestAttackTest {
   @Test
   void another_http_server_of_the_node_gets_a_copy_of_the_mailbox() {
     String address = Addresses.of(network.node.id).guests();
-    Guests other = new Guests(network.node.vertx(), address, InstantSource.system());
+    GuestMailboxes other =
+        new GuestMailboxes(network.node.vertx(), address, InstantSource.system());
     TestNode.await(other.listen());
 
     open(meeting);
@@ -123,7 +124,7 @@ class GuestAttackTest {
     open(meeting);
 
     assertThat(send(device, meeting, 9, 17_000).code()).isEqualTo("too_large");
-    for (int i = 0; i < Guests.MAX_MESSAGES; i++) {
+    for (int i = 0; i < GuestMailboxes.MAX_MESSAGES; i++) {
       assertThat(send(network.stranger(), meeting, 9, 64).status()).isEqualTo(202);
     }
     assertThat(send(device, meeting, 9, 64).code()).isEqualTo("too_large");
@@ -138,8 +139,8 @@ class GuestAttackTest {
     assertThat(meeting.get("/conversations").code()).isEqualTo("not_invited");
     assertThat(device.get("/conversations").status()).isEqualTo(200);
 
-    network.node.later.set(Duration.ofMillis(Guests.LIFETIME_MS));
-    device.now().ts += Guests.LIFETIME_MS;
+    network.node.later.set(Duration.ofMillis(GuestMailboxes.LIFETIME_MS));
+    device.now().ts += GuestMailboxes.LIFETIME_MS;
     try {
       assertThat(device.get("/conversations").code()).isEqualTo("not_invited");
     } finally {

@@ -19,7 +19,7 @@ import java.util.UUID;
  * signed by throwaway keys, so they stay in memory and never reach the store or another node. The
  * HTTP servers of a cluster each have a copy. Thread-safe.
  */
-public final class Guests {
+public final class GuestMailboxes {
 
   /** A device code lasts five minutes, and the new device needs a moment to fetch the answer. */
   static final long LIFETIME_MS = 6 * 60_000;
@@ -39,7 +39,7 @@ public final class Guests {
   private final String busAddress;
   private final InstantSource clock;
 
-  public Guests(Vertx vertx, String busAddress, InstantSource clock) {
+  public GuestMailboxes(Vertx vertx, String busAddress, InstantSource clock) {
     this.vertx = vertx;
     this.busAddress = busAddress;
     this.clock = clock;

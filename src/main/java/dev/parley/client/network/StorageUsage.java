@@ -12,7 +12,7 @@ import java.util.List;
  * @param authors the largest first
  */
 @Stable
-public record Storage(long total, long strangers, List<Author> authors, List<Peer> peers) {
+public record StorageUsage(long total, long strangers, List<Author> authors, List<Peer> peers) {
 
   /**
    * One author.
@@ -24,7 +24,7 @@ public record Storage(long total, long strangers, List<Author> authors, List<Pee
   /** The bytes of new records that another node has brought in the last day. */
   public record Peer(NodeId peerId, long bytes, long strangerBytes) {}
 
-  public Storage {
+  public StorageUsage {
     authors = List.copyOf(authors);
     peers = List.copyOf(peers);
   }

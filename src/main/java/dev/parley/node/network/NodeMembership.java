@@ -15,12 +15,12 @@ import java.util.List;
  *     the roster has arrived. Each address ends with {@code /p2p/…}, and has nothing else if that
  *     node cannot be dialled
  */
-public record Membership(Access access, Hash network, List<Multiaddr> introducers) {
+public record NodeMembership(Access access, Hash network, List<Multiaddr> introducers) {
 
-  public static final Membership LOCAL = new Membership(Access.LOCAL, null, List.of());
-  public static final Membership OPEN = new Membership(Access.OPEN, null, List.of());
+  public static final NodeMembership LOCAL = new NodeMembership(Access.LOCAL, null, List.of());
+  public static final NodeMembership OPEN = new NodeMembership(Access.OPEN, null, List.of());
 
-  public Membership {
+  public NodeMembership {
     introducers = List.copyOf(introducers);
     if ((access == Access.PRIVATE) != (network != null)) {
       throw new IllegalArgumentException("a private node has a network id, and no other has");
@@ -41,12 +41,12 @@ public record Membership(Access access, Hash network, List<Multiaddr> introducer
   }
 
   /** Throws an unchecked exception for anything that {@link #toJson} does not write. */
-  static Membership fromJson(JsonObject json) {
+  static NodeMembership fromJson(JsonObject json) {
     return switch (json.getString("access")) {
       case "local" -> LOCAL;
       case "open" -> OPEN;
       case "private" ->
-          new Membership(
+          new NodeMembership(
               Access.PRIVATE,
               Hash.parse(json.getString("network")),
               json.getJsonArray("introducers").stream()

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Shows a peer the ops of the roster that it lacks, oldest first. */
-final class OpSender {
+final class MissingOpsSender {
 
   /** Each round narrows a chain of ops 256-fold; what is still unclear then is sent. */
   private static final int ROUNDS = 3;
@@ -21,7 +21,8 @@ final class OpSender {
   private final Function<JoinRequest, Future<Buffer>> peer;
   private final List<Hash> had;
 
-  private OpSender(RosterStore store, Function<JoinRequest, Future<Buffer>> peer, List<Hash> had) {
+  private MissingOpsSender(
+      RosterStore store, Function<JoinRequest, Future<Buffer>> peer, List<Hash> had) {
     this.store = store;
     this.peer = peer;
     this.had = new ArrayList<>(had);
@@ -41,7 +42,7 @@ final class OpSender {
     if (had.containsAll(tips)) {
       return Future.succeededFuture();
     }
-    OpSender sender = new OpSender(store, peer, had);
+    MissingOpsSender sender = new MissingOpsSender(store, peer, had);
     return sender
         .ask(tips.subList(0, Math.min(tips.size(), JoinRequest.MAX_ITEMS)))
         .compose(news -> sender.missing(tips, ROUNDS))
