@@ -33,6 +33,7 @@ import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,16 +197,23 @@ class PrivatePeersTest {
     return op.stamped(Hlc.of(first.nowMs() + 1_000, 0));
   }
 
-  @Test
-  void a_removed_node_dials_once_an_hour_and_comes_back_when_its_removal_turns_void() {
+  /** Returns what signs, at any node, the root key's op that makes this removal void. */
+  private Function<Node, MemberOp> removeByAnAdmin(Node removed) {
     SigningKey admin = network.key();
     first.byRoot(OpType.ADD, admin.address(), Role.ADMIN);
-    Node removed = network.addNode(first);
     network.untilEqual(first, removed);
     List<Hash> before = first.heads();
     first.by(admin, OpType.REMOVE, removed.address(), Role.NODE);
     network.until("it knows", removed.gate::isRemoved);
     network.cluster.run(30_000);
+    return at ->
+        at.op(network.root, OpType.REMOVE, admin.address(), Role.MEMBER, Terms.NONE, before);
+  }
+
+  @Test
+  void a_removed_node_dials_once_an_hour_and_comes_back_when_its_removal_turns_void() {
+    Node removed = network.addNode(first);
+    Function<Node, MemberOp> undo = removeByAnAdmin(removed);
 
     long dials = removed.host().stats().dialsFailed();
     network.cluster.run(HOUR - 60_000);
@@ -213,9 +221,7 @@ class PrivatePeersTest {
     network.cluster.run(60_000);
     assertThat(removed.host().stats().dialsFailed()).isGreaterThan(dials);
 
-    first.write(
-        first.op(network.root, OpType.REMOVE, admin.address(), Role.MEMBER, Terms.NONE, before),
-        Source.UNDO);
+    first.write(undo.apply(first), Source.UNDO);
 
     network.untilEqual(first, removed);
     assertThat(removed.gate.isRemoved()).isFalse();
@@ -223,18 +229,10 @@ class PrivatePeersTest {
 
   @Test
   void an_undo_that_only_the_removed_node_has_brings_it_back() {
-    SigningKey admin = network.key();
-    first.byRoot(OpType.ADD, admin.address(), Role.ADMIN);
     Node removed = network.addNode(first);
-    network.untilEqual(first, removed);
-    List<Hash> before = first.heads();
-    first.by(admin, OpType.REMOVE, removed.address(), Role.NODE);
-    network.until("it knows", removed.gate::isRemoved);
-    network.cluster.run(30_000);
+    Function<Node, MemberOp> undo = removeByAnAdmin(removed);
 
-    removed.write(
-        removed.op(network.root, OpType.REMOVE, admin.address(), Role.MEMBER, Terms.NONE, before),
-        Source.UNDO);
+    removed.write(undo.apply(removed), Source.UNDO);
 
     network.untilEqual(first, removed);
   }
