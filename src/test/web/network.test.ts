@@ -444,6 +444,7 @@ test('a link for a node lets no person in, and its node can be removed', async (
   await admin.removeNode(node, { withLetIn: true, purge: true });
 
   assert.deepEqual(await others(), []);
+  assert.ok(!(await ada.links.list()).some(({ id }) => id === link.id), 'its link is revoked');
 });
 
 test('a file above the quota fails with the limit, and a text goes on', async context => {

@@ -13,7 +13,15 @@ import type { User } from '../user';
 import { isAddress, isHash, require } from '../wire';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
-import { askingFirst, changeAsAdmin, explained, type Invitation, invitationsOf, type Place } from './invitations';
+import {
+  askingFirst,
+  changeAsAdmin,
+  endLink,
+  explained,
+  type Invitation,
+  invitationsOf,
+  type Place,
+} from './invitations';
 import { findLetIn } from './inviters';
 import { LinkActions } from './links';
 import type { WireNode } from './state';
@@ -171,6 +179,7 @@ export class AdminActions implements Admin {
       const { letIn, links } = withLetIn || withLinks ? await this.findLeftovers(target) : { letIn: [], links: [] };
       const actions = new LinkActions(this.user);
       if (withLinks) for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
+      if (role === 'node') await this.revokeLinksOf(target, confirmed);
       if (withLetIn) {
         // An op that is after none of the joins makes all of them void, however many they are.
         await changeAsAdmin(session, roster, [change], { undo: true }).catch(e => {
@@ -187,6 +196,14 @@ export class AdminActions implements Admin {
         await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: role === 'node' }));
       return this.removeFromGroups(people);
     });
+  }
+
+  /** A node keeps the key of the link that it came by, and could sign in another node with it. */
+  private async revokeLinksOf(node: Address, confirmed?: boolean): Promise<void> {
+    // A node that has made the list unreadable must still be removable.
+    const links = await invitationsOf(this.session, this.roster.id).catch(() => []);
+    for (const { address } of links.filter(one => one.for_nodes && one.joined.includes(node)))
+      await endLink(this.session, this.roster, address, confirmed);
   }
 
   /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */

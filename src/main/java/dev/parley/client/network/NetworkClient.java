@@ -127,8 +127,7 @@ public final class NetworkClient {
    * fail with {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
-    return send(
-        network -> Change.remove(address, network.hasNode(address) ? Role.NODE : Role.MEMBER));
+    return get().compose(network -> new Removal(client, network, address).alone());
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.parley.client.Change;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Removes a person, a node or a link from the roster, together with all who are in through it. For
+ * Removes a person, a node or a link from the roster, alone or with all who are in through it. For
  * one use only.
  */
 final class Removal {
@@ -41,6 +42,20 @@ final class Removal {
     this.revoker = new LinkRevoker(client, lists);
     this.sender = client.groups().sender();
     branch.add(target);
+  }
+
+  /** Removes only the target, a person or a node. */
+  Future<Receipt> alone() {
+    return network.hasNode(target)
+        ? revokeLinksOfNode()
+            .compose(done -> sender.send(network.id(), Change.remove(target, Role.NODE)))
+        : remove(target);
+  }
+
+  /** A node keeps the key of the link that it came by, and could sign in another node with it. */
+  private Future<Void> revokeLinksOfNode() {
+    return links(link -> link.forNodes() && link.joined().contains(target))
+        .compose(links -> Lists.forEach(links, link -> revoker.asAdmin(link, false)));
   }
 
   /** Reads the roster, and returns the people of the branch who are in now, without the target. */
@@ -110,8 +125,7 @@ final class Removal {
 
   /** The removal must be after the node's own join. Revoking its link makes the heads so. */
   private Future<?> removeNode() {
-    return links(link -> link.forNodes() && link.joined().contains(target))
-        .compose(links -> Lists.forEach(links, link -> revoker.asAdmin(link, false)))
+    return revokeLinksOfNode()
         .compose(done -> sender.sendVoiding(network.id(), Change.remove(target, Role.NODE)))
         .compose(done -> lists.requireNetwork())
         // It has a further add that the heads were not after.
@@ -137,7 +151,7 @@ final class Removal {
                 : Future.failedFuture(failure));
   }
 
-  private Future<?> remove(Address person) {
+  private Future<Receipt> remove(Address person) {
     return sender.send(network.id(), Change.remove(person, Role.MEMBER));
   }
 }

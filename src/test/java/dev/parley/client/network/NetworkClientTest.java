@@ -13,6 +13,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.OpType;
@@ -157,6 +158,17 @@ class NetworkClientTest {
 
     assertThat(await(admin.get()).hasNode(node)).isFalse();
     assertThat(club.people()).contains(guest);
+  }
+
+  @Test
+  void a_removed_node_cannot_use_its_link_again_because_that_is_revoked() {
+    Address node = Signatures.addressOf(club.network.addNode("second").peerId());
+    Hash roster = await(admin.get()).id();
+    assertThat(await(ada.links().list(roster))).anyMatch(link -> link.joined().contains(node));
+
+    await(admin.remove(node));
+
+    assertThat(await(ada.links().list(roster))).noneMatch(link -> link.joined().contains(node));
   }
 
   @Test
