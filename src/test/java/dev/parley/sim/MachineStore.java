@@ -33,6 +33,9 @@ final class MachineStore implements RecordStore {
   private static final int EXPIRED_AT_ONCE = 10;
   private static final long EXPIRY_MILLIS = 60_000;
 
+  /** As a node does, for work that did not come through its queue. */
+  private static final long PURGE_CHECK_MILLIS = 10_000;
+
   /** Hears of what the store did. */
   interface Listener {
 
@@ -75,6 +78,7 @@ final class MachineStore implements RecordStore {
     this.disorder = disorder;
     this.listener = listener;
     loop.every(EXPIRY_MILLIS, this::expire);
+    loop.every(PURGE_CHECK_MILLIS, this::schedulePurge);
     schedulePurge();
   }
 
