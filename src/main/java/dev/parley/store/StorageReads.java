@@ -55,7 +55,10 @@ final class StorageReads {
     List<Sum> listed =
         fromRoster
             ? List.copyOf(largest)
-            : authors.largest(asked.limit(), key -> only == null || roster.standing(key) == only);
+            : authors.largest(
+                asked.limit(),
+                key ->
+                    only == null ? !isLeftOut(key, authors.of(key)) : roster.standing(key) == only);
     return new Storage(
         total, Math.max(0, total - known), listed.stream().map(this::author).toList());
   }

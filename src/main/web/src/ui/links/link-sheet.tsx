@@ -110,8 +110,13 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
             </Row>
           )}
           {link.used > 0 && <Row label={t('link.who')} detail={someNames(link.joined, link.used)} />}
-          {link.uses === 1 && (
-            <Row icon="add" label={t('link.another')} onClick={() => create({ days: daysOf(link), uses: 1 })} />
+          {(link.uses === 1 || link.used > 0) && (
+            // Somebody who was removed can come back only by a newer link.
+            <Row
+              icon="add"
+              label={t(link.uses === 1 ? 'link.another' : 'link.new')}
+              onClick={() => create({ days: daysOf(link), uses: link.uses })}
+            />
           )}
         </Card>
       )}
