@@ -71,7 +71,7 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("store", "db rows inbox group purge events"),
-          Map.entry("http", "server monitor api events push operator network pages"),
+          Map.entry("http", "server tls monitor api events push operator network pages"),
           Map.entry("demos", "proof bus mail server client cli"),
           Map.entry("cli", "key link chat node network direct bench"));
 

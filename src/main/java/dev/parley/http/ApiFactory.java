@@ -65,6 +65,7 @@ import dev.parley.http.server.HttpMetrics;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.WriteLimit;
+import dev.parley.http.tls.Certificates;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -102,6 +103,7 @@ final class ApiFactory {
   private final RateLimiter perIp;
   private final Authenticator authenticator;
   private final String pageCode = UUID.randomUUID().toString();
+  private final Certificates certificates = new Certificates();
   private final Operators operators;
   private final OperatorAccess access;
   private final LogLevel logLevel;
@@ -158,6 +160,10 @@ final class ApiFactory {
 
   HttpMetrics metrics() {
     return metrics;
+  }
+
+  Certificates certificates() {
+    return certificates;
   }
 
   Operators operators() {

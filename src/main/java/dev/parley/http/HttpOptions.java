@@ -5,6 +5,7 @@ import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.LocalMachine;
 import dev.parley.http.server.RateLimit;
+import dev.parley.http.tls.HttpsOptions;
 import dev.parley.protocol.Access;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
  * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
  * @param push notifications of browsers whose page is closed
  * @param operations a separate port for metrics and health; null to serve no metrics
+ * @param https a second port, with TLS; off
  */
 public record HttpOptions(
     boolean listens,
@@ -46,7 +48,8 @@ public record HttpOptions(
     List<String> corsOrigins,
     boolean showPeers,
     PushOptions push,
-    OperationsListener operations) {
+    OperationsListener operations,
+    HttpsOptions https) {
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
@@ -85,7 +88,8 @@ public record HttpOptions(
         List.of(),
         false,
         PushOptions.DEFAULT,
-        null);
+        null,
+        HttpsOptions.OFF);
   }
 
   /** Each event loop needs memory for long responses, so a small heap has fewer of them. */
@@ -167,6 +171,10 @@ public record HttpOptions(
     return with(copy -> copy.operations = operations);
   }
 
+  public HttpOptions withHttps(HttpsOptions https) {
+    return with(copy -> copy.https = https);
+  }
+
   private static void checkPort(int port) {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("port must be 0 to 65535");
@@ -196,6 +204,7 @@ public record HttpOptions(
     boolean showPeers = showPeers();
     PushOptions push = push();
     OperationsListener operations = operations();
+    HttpsOptions https = https();
 
     HttpOptions toOptions() {
       return new HttpOptions(
@@ -213,7 +222,8 @@ public record HttpOptions(
           corsOrigins,
           showPeers,
           push,
-          operations);
+          operations,
+          https);
     }
   }
 }

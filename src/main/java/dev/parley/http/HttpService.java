@@ -3,6 +3,7 @@ package dev.parley.http;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.tls.Certificates;
 import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -85,6 +86,16 @@ public final class HttpService {
   /** The port of the API; -1 if the node has no server of its own. */
   public int port() {
     return verticles.isEmpty() ? -1 : verticles.get(0).port();
+  }
+
+  /** The port with TLS; -1 if there is none. */
+  public int httpsPort() {
+    return -1;
+  }
+
+  /** What the port with TLS shows to its clients. */
+  public Certificates certificates() {
+    return factory.certificates();
   }
 
   /** The port of the metrics; -1 if they are not served. */

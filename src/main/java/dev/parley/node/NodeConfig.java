@@ -265,7 +265,8 @@ public record NodeConfig(
         settings.list("http.cors_origins", defaults.corsOrigins()),
         settings.flag("http.show_peers", defaults.showPeers()),
         push(settings, defaults.push()),
-        operations(settings, new HostPort(host, port)));
+        operations(settings, new HostPort(host, port)),
+        HttpsSettings.read(settings));
   }
 
   private static PushOptions push(Settings settings, PushOptions defaults) {

@@ -73,7 +73,7 @@ final class NodeVerticle extends VerticleBase {
   NodeVerticle(ParleyOptions options) {
     this.options =
         new ClientCapacity(OpenFiles.limit(), Runtime.getRuntime().maxMemory(), LOG::warn)
-            .fit(options);
+            .fit(HttpsSettings.followDomain(options));
   }
 
   NodeId peerId() {
@@ -91,6 +91,11 @@ final class NodeVerticle extends VerticleBase {
   int httpPort() {
     HttpService service = http;
     return service == null || shutDown.get() != null ? -1 : service.port();
+  }
+
+  int httpsPort() {
+    HttpService service = http;
+    return service == null || shutDown.get() != null ? -1 : service.httpsPort();
   }
 
   Router router() {
@@ -112,7 +117,8 @@ final class NodeVerticle extends VerticleBase {
         .compose(stored -> has(NodeRole.P2P) ? deployP2p() : Future.succeededFuture())
         .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
-        .compose(listening -> announce())
+        .compose(listening -> keepCertificates())
+        .compose(started -> announce())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
   }
 
@@ -221,10 +227,10 @@ final class NodeVerticle extends VerticleBase {
       url.complete();
       return Future.succeededFuture();
     }
-    boolean isKnown = httpPort() > 0 || options.membership().url() != null;
+    boolean isKnown = httpPort() > 0 || httpsPort() > 0 || options.membership().url() != null;
     int port = http == null ? options.http().port() : httpPort();
     return vertx
-        .executeBlocking(() -> Outside.url(options, port))
+        .executeBlocking(() -> Outside.url(options, port, httpsPort()))
         .onSuccess(found -> url.complete(isKnown ? found : null))
         .compose(
             found -> founder == null ? Future.succeededFuture() : founder.renewFirstLink(found));
@@ -333,6 +339,11 @@ final class NodeVerticle extends VerticleBase {
         .onSuccess(service -> http = service)
         .recover(failure -> Future.failedFuture(explain(failure)))
         .compose(service -> vertx.executeBlocking(() -> writeUrl(service.port())));
+  }
+
+  /** Starts what supplies the HTTPS port, which listens by now, with certificates. */
+  private Future<Void> keepCertificates() {
+    return Future.succeededFuture();
   }
 
   /**

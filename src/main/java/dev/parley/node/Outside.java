@@ -23,6 +23,9 @@ final class Outside {
   static Exposure exposure(ParleyOptions options) {
     boolean hasPeers = options.roles().contains(NodeRole.P2P);
     String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
+    if (options.http().https().isOn()) {
+      reason = "domain is " + options.http().https().domain();
+    }
     URI url = options.membership().url();
     if (reason == null && url != null && !LocalMachine.isHost(url.getHost())) {
       reason = "http.url is " + url;
@@ -69,10 +72,14 @@ final class Outside {
    * Where people reach the node: the setting, or else the listener. Blocks.
    *
    * @param port of the listener; not above 0 if it is not known
+   * @param httpsPort the same for the HTTPS listener
    */
-  static URI url(ParleyOptions options, int port) {
+  static URI url(ParleyOptions options, int port, int httpsPort) {
     if (options.membership().url() != null) {
       return options.membership().url();
+    }
+    if (httpsPort > 0) {
+      return options.http().https().url(httpsPort);
     }
     String host = options.http().host();
     String reachable = UrlFile.isWildcard(host) ? ownAddress() : host;

@@ -101,7 +101,7 @@ class AccessTest {
 
   @Test
   void the_url_of_a_wildcard_listener_has_a_real_address() {
-    assertThat(Outside.url(settings(Map.of("http.host", "0.0.0.0")), 3000))
+    assertThat(Outside.url(settings(Map.of("http.host", "0.0.0.0")), 3000, -1))
         .hasPort(3000)
         .extracting(URI::getHost)
         .isNotEqualTo("0.0.0.0");

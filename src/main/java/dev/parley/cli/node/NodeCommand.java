@@ -45,6 +45,13 @@ public final class NodeCommand extends Command implements Callable<Integer> {
           "The configuration file (default: conf/node.toml, if it exists).");
   private final Argument<String> data =
       option("--data", "DIR", String.class, "The node's data directory.");
+  private final Argument<String> domain =
+      option(
+          "--domain",
+          "NAME",
+          String.class,
+          "Serve HTTPS at this name or IP address, with a certificate that the node gets and"
+              + " renews by itself.");
   private final Argument<Boolean> isPrivate =
       flag(
           "--private",
@@ -194,6 +201,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
       flags.put("access", isOpen.get() ? "open" : "private");
     }
     flags.put("data", data.get());
+    flags.put("domain", domain.get());
     flags.put("roles", roles.get());
     flags.put("join", join.get());
     flags.put("network_name", networkName.get());

@@ -1,0 +1,117 @@
+package dev.parley.node;
+
+import dev.parley.http.push.PushOptions;
+import dev.parley.http.tls.HttpsOptions;
+import io.netty.util.NetUtil;
+import java.net.IDN;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Reads {@code domain} and the table {@code [https]}, and sets what follows from the domain. */
+final class HttpsSettings {
+
+  static final String DOMAIN_RULE =
+      "must be a name such as chat.example.org, or an IP address; without https:// and a port";
+
+  private static final int NAME_LENGTH = 253;
+  private static final Pattern NAME =
+      Pattern.compile("([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)*[a-z]([a-z0-9-]*[a-z0-9])?");
+  private static final Pattern EMAIL = Pattern.compile("[^\\s@:,]+@[^\\s@:,]+");
+
+  private HttpsSettings() {}
+
+  static HttpsOptions read(Settings settings) {
+    HttpsOptions defaults = HttpsOptions.OFF;
+    String text = settings.text("domain", "").strip();
+    String domain = text.isEmpty() ? null : domain(text);
+    if (!text.isEmpty() && domain == null) {
+      throw settings.wrong("domain", DOMAIN_RULE);
+    }
+    String host = settings.text("https.host", defaults.host());
+    if (host.isBlank()) {
+      throw settings.wrong("https.host", "must be a host name or an IP address");
+    }
+    int port = settings.integer("https.port", defaults.port(), 0, 65_535);
+    int redirectPort = settings.integer("https.redirect_port", defaults.redirectPort(), 0, 65_535);
+    if (redirectPort != 0 && redirectPort == port) {
+      throw settings.wrong("https.redirect_port", "must differ from https.port; 0 turns it off");
+    }
+    Path certificate = file(settings, "https.certificate");
+    Path key = file(settings, "https.key");
+    if (certificate == null != (key == null)) {
+      throw key == null
+          ? settings.wrong("https.certificate", "needs https.key too")
+          : settings.wrong("https.key", "needs https.certificate too");
+    }
+    if (certificate != null && domain == null) {
+      throw settings.wrong("https.certificate", "needs domain too: the name in the certificate");
+    }
+    String email = settings.text("https.email", defaults.email());
+    if (!email.isEmpty() && !EMAIL.matcher(email).matches()) {
+      throw settings.wrong("https.email", "must be an address such as you@example.org");
+    }
+    return new HttpsOptions(
+        domain,
+        host,
+        port,
+        redirectPort,
+        certificate,
+        key,
+        acmeUrl(settings, defaults.acmeUrl()),
+        file(settings, "https.acme_root"),
+        email);
+  }
+
+  /** A name or an IP address as browsers write it; null if the text is neither. */
+  static String domain(String text) {
+    InetAddress address = NetUtil.createInetAddressFromIpAddressString(text);
+    if (address != null) {
+      return address.isAnyLocalAddress() ? null : NetUtil.toAddressString(address);
+    }
+    try {
+      String name = IDN.toASCII(text).toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+      return name.length() <= NAME_LENGTH && NAME.matcher(name).matches() ? name : null;
+    } catch (IllegalArgumentException e) {
+      return null;
+    }
+  }
+
+  /** The options with the URL and the contact for push services, unless they are set. */
+  static ParleyOptions followDomain(ParleyOptions options) {
+    HttpsOptions https = options.http().https();
+    if (!https.isOn()) {
+      return options;
+    }
+    ParleyOptions result = options;
+    // With port 0 the URL is known only when the node listens.
+    if (options.membership().url() == null && https.port() != 0) {
+      result = result.withUrl(https.url(https.port()));
+    }
+    PushOptions push = options.http().push();
+    if (push.contact().isEmpty()) {
+      String contact = "https://" + HostPort.inUrl(https.domain());
+      result = result.withHttp(options.http().withPush(push.withServices(push.hosts(), contact)));
+    }
+    return result;
+  }
+
+  private static Path file(Settings settings, String name) {
+    return settings.text(name, "").isEmpty() ? null : settings.path(name, null);
+  }
+
+  private static URI acmeUrl(Settings settings, URI otherwise) {
+    try {
+      URI url = new URI(settings.text("https.acme_url", otherwise.toString()));
+      if ("https".equals(url.getScheme()) && url.getHost() != null) {
+        return url;
+      }
+    } catch (URISyntaxException e) {
+      // Reported below.
+    }
+    throw settings.wrong("https.acme_url", "must be an address that begins with https://");
+  }
+}
