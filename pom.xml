@@ -35,7 +35,8 @@
     <skipUnitTests>${skipTests}</skipUnitTests>
 
     <vertx.version>5.2.3</vertx.version>
-    <secp256k1.version>0.23.0</secp256k1.version>
+    <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
+    <secp256k1.version>0.22.0</secp256k1.version>
     <jline.version>3.29.0</jline.version>
     <commonmark.version>0.27.0</commonmark.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -79,6 +80,7 @@
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jvm</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-linux</artifactId><version>${secp256k1.version}</version></dependency>
+    <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-darwin</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>fr.acinq.secp256k1</groupId><artifactId>secp256k1-kmp-jni-jvm-mingw</artifactId><version>${secp256k1.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
@@ -356,6 +358,8 @@
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- Java would create Bouncy Castle's providers, which takes long, only to compare their names. -->
+                    <exclude>META-INF/services/java.security.Provider</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -16,13 +16,14 @@ public final class NativeSecp256k1 implements Secp256k1 {
   @Override
   public byte[] sign(byte[] hash, byte[] privateKey) {
     requireKey(privateKey);
-    return library.sign(hash, privateKey, null);
+    return library.sign(hash, privateKey);
   }
 
   @Override
   public boolean verify(byte[] publicKey, byte[] hash, byte[] signature) {
     try {
-      return library.verify(signature, hash, publicKey);
+      // The library would read a longer signature as DER.
+      return signature.length == SIGNATURE_LENGTH && library.verify(signature, hash, publicKey);
     } catch (Secp256k1Exception notAPoint) {
       return false;
     }
