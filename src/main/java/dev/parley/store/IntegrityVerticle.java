@@ -7,12 +7,14 @@ import dev.parley.bus.NetworkState;
 import dev.parley.protocol.Domain;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.TableFile;
+import dev.parley.store.db.Upgrade;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.rocksdb.RocksDBException;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks a database in the background, on its own worker thread: it verifies the checksums of all
  * tables once a day and on request, and clears the warning about missing records when a peer has
- * the same records.
+ * the same records. Each round also deletes old databases that an upgrade has kept.
  */
 public final class IntegrityVerticle extends VerticleBase {
 
@@ -99,6 +101,7 @@ public final class IntegrityVerticle extends VerticleBase {
   }
 
   private void begin() {
+    Upgrade.deleteOldDatabases(database.directory(), Instant.now());
     tables.addAll(database.tables().keySet());
     roundTables = tables.size();
     roundStartedMs = System.currentTimeMillis();

@@ -3,7 +3,6 @@ package dev.parley.store.db;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.HighWaterMark.Mark;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,10 +99,15 @@ public final class Database implements AutoCloseable {
     tableDamage = new TableDamage(this);
   }
 
-  /** Opens or creates a database. A damaged one is refused, before RocksDB deletes files. */
+  /**
+   * Opens or creates a database, and upgrades one of an older format. A damaged one is refused,
+   * before RocksDB deletes files.
+   */
   public static Database open(StoreOptions options, DatabaseLayout layout) {
     RocksLibrary.load(options.directory());
     Path directory = options.directory();
+    Upgrade upgrade = new Upgrade(options, layout);
+    upgrade.finishInterrupted();
     if (Files.isSymbolicLink(directory) && !Files.exists(directory)) {
       throw new StoreException(
           directory + " is a link to a place that is not there: is its disk mounted?");
@@ -121,6 +125,9 @@ public final class Database implements AutoCloseable {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     check.refuseForeign();
     LogRecovery recovery = LogRecovery.prepare(directory);
+    if (upgrade.runIfNeeded()) {
+      recovery = LogRecovery.prepare(directory);
+    }
     if (HighWaterMark.exists(directory)) {
       check.requireAllTables(recovery.acknowledged().sequence());
     }
@@ -184,8 +191,7 @@ public final class Database implements AutoCloseable {
   }
 
   private void writeFormat() throws RocksDBException {
-    byte[] format = ByteBuffer.allocate(4).putInt(layout.format()).array();
-    withRetries(() -> rocks.put(write, FORMAT_KEY, format));
+    withRetries(() -> rocks.put(write, FORMAT_KEY, layout.formatBytes()));
   }
 
   public Path directory() {

@@ -1,9 +1,13 @@
 package dev.parley.store.db;
 
+import dev.parley.store.db.DatabaseLayout.Family;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +49,7 @@ final class DatabaseCheck {
           RocksIterator rows = rocks.newIterator()) {
         rows.seekToFirst();
         if (rows.isValid() && rocks.get(Database.FORMAT_KEY) == null) {
-          throw otherFormat("none");
+          throw otherFormat(null);
         }
       }
     } catch (RocksDBException e) {
@@ -79,16 +83,16 @@ final class DatabaseCheck {
 
   void requireFormat(byte[] found) {
     if (found == null || !isOwnFormat(found)) {
-      throw otherFormat(found == null ? "none" : new BigInteger(1, found).toString());
+      throw otherFormat(found);
     }
   }
 
   private boolean isOwnFormat(byte[] format) {
-    return format.length == 4 && ByteBuffer.wrap(format).getInt() == layout.format();
+    return Arrays.equals(format, layout.formatBytes());
   }
 
   /** The format that the database names; null if it names none or cannot be read. */
-  private byte[] storedFormat() {
+  byte[] storedFormat() {
     try (Options plain = new Options();
         RocksDB rocks = RocksDB.openReadOnly(plain, directory.toString())) {
       return rocks.get(Database.FORMAT_KEY);
@@ -97,10 +101,40 @@ final class DatabaseCheck {
     }
   }
 
-  private StoreException otherFormat(String found) {
+  /** The layout of a database of an older format, as far as its manifest tells it. */
+  DatabaseLayout storedLayout(int format) {
+    record Stored(String name, int ordinal, int prefixLength) implements Family {}
+    List<Stored> families = new ArrayList<>();
+    try (Options plain = new Options()) {
+      for (byte[] name : RocksDB.listColumnFamilies(plain, directory.toString())) {
+        if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY)) {
+          families.add(new Stored(new String(name, StandardCharsets.US_ASCII), families.size(), 0));
+        }
+      }
+    } catch (RocksDBException e) {
+      throw explain(e);
+    }
+    return new DatabaseLayout(format, families);
+  }
+
+  private StoreException otherFormat(byte[] found) {
+    String has = found == null ? "none" : new BigInteger(1, found).toString();
     return new StoreException(
-        "the database in %s has format %s; this version reads and writes format %d only"
-            .formatted(directory, found, layout.format()));
+        "the database in %s has format %s, and this version uses format %d. %s"
+            .formatted(directory, has, layout.format(), advice(found)));
+  }
+
+  private String advice(byte[] found) {
+    if (found == null) {
+      return "It belongs to another program";
+    }
+    if (!layout.migrationsFrom(found).isEmpty()) {
+      return "Start the node with this version first: it upgrades the database";
+    }
+    return Arrays.compareUnsigned(found, layout.formatBytes()) > 0
+        ? "A newer version wrote it: install that again, or see \"Going back\" in the"
+            + " documentation's page on upgrades"
+        : "It is too old to be upgraded: see the documentation's page on upgrades";
   }
 
   private StoreException damaged(String defect) {
@@ -115,15 +149,18 @@ final class DatabaseCheck {
           "the data directory " + directory + " is in use by another process", e);
     }
     if (message.contains("Column families not opened")) {
-      return new StoreException(
-          "the database in " + directory + " was created by another version: " + message, e);
+      byte[] format = storedFormat();
+      return format == null || isOwnFormat(format)
+          ? new StoreException(
+              "the database in " + directory + " was created by another version: " + message, e)
+          : otherFormat(format);
     }
     if (message.contains("Column family not found")) {
       // A database of an older format has fewer column families.
       byte[] format = storedFormat();
       return format == null || isOwnFormat(format)
           ? damaged("its manifest is truncated")
-          : otherFormat(new BigInteger(1, format).toString());
+          : otherFormat(format);
     }
     Matcher table = TABLE.matcher(message);
     if (table.find()) {

@@ -58,7 +58,7 @@ final class DatabaseFiles {
 
   /** Refuses a directory whose tables RocksDB would not find. */
   static void requireWhole(Path directory) {
-    if (Files.exists(RepairPaths.of(directory).repaired())) {
+    if (Files.exists(Replacement.byRepair(directory).finished())) {
       throw new StoreException(
           "a repair of the database in %s was interrupted: run %s again"
               .formatted(directory, Repair.command(directory)));

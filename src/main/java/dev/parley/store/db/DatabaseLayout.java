@@ -1,5 +1,6 @@
 package dev.parley.store.db;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -7,9 +8,24 @@ import java.util.Locale;
 /**
  * The layout of one kind of database.
  *
- * @param format the version of keys and values; a database with another one is refused
+ * @param format the version of keys and values
+ * @param migrations one for each older format that can be upgraded, oldest first
  */
-public record DatabaseLayout(int format, List<? extends Family> families) {
+public record DatabaseLayout(
+    int format, List<? extends Family> families, List<Migration> migrations) {
+
+  public DatabaseLayout {
+    for (int i = 0; i < migrations.size(); i++) {
+      if (migrations.get(i).from() != format - migrations.size() + i) {
+        throw new IllegalArgumentException("the migrations must lead step by step to " + format);
+      }
+    }
+  }
+
+  /** A layout that can upgrade no older one. */
+  public DatabaseLayout(int format, List<? extends Family> families) {
+    this(format, families, List.of());
+  }
 
   /** A column family. Each database has an enum of them. */
   public interface Family {
@@ -32,6 +48,19 @@ public record DatabaseLayout(int format, List<? extends Family> families) {
     default byte[] nameBytes() {
       return columnName().getBytes(StandardCharsets.US_ASCII);
     }
+  }
+
+  /** The format as the database stores it. */
+  byte[] formatBytes() {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(format).array();
+  }
+
+  /** The migrations that a stored format needs; none if it is the newest, or cannot be upgraded. */
+  List<Migration> migrationsFrom(byte[] stored) {
+    boolean isNumber = stored != null && stored.length == Integer.BYTES;
+    return migrations.stream()
+        .dropWhile(one -> !isNumber || one.from() != ByteBuffer.wrap(stored).getInt())
+        .toList();
   }
 
   /** The column family with this name, or null. */

@@ -115,7 +115,7 @@ final class DatabaseSettings implements AutoCloseable {
     return columns;
   }
 
-  private ColumnFamilyOptions column(int prefixLength) {
+  ColumnFamilyOptions column(int prefixLength) {
     BlockBasedTableConfig table =
         new BlockBasedTableConfig()
             .setBlockCache(cache)

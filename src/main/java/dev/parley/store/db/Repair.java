@@ -4,14 +4,14 @@ import dev.parley.base.DiskSpace;
 import dev.parley.store.db.DatabaseLayout.Family;
 import dev.parley.store.db.HighWaterMark.Mark;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rocksdb.RocksDBException;
@@ -34,7 +34,7 @@ public final class Repair {
   private final Function<Database, Rescue> rescueInto;
   private final Consumer<String> out;
   private final Path directory;
-  private final RepairPaths paths;
+  private final Replacement paths;
 
   /**
    * Column families by their number in the log. Tables give the numbers; the default is enum order.
@@ -53,7 +53,7 @@ public final class Repair {
     this.layout = layout;
     this.rescueInto = rescueInto;
     this.out = out;
-    this.paths = RepairPaths.of(options.directory());
+    this.paths = Replacement.byRepair(options.directory());
     this.directory = paths.database();
     layout.families().forEach(family -> families.put(family.ordinal() + 1, family));
   }
@@ -83,12 +83,14 @@ public final class Repair {
 
   /** Whether there is a database, or remains of one. */
   public static boolean isPossible(Path database) {
-    return DatabaseFiles.exist(database) || Files.exists(RepairPaths.of(database).repaired());
+    return DatabaseFiles.exist(database)
+        || Files.exists(Replacement.byRepair(database).finished())
+        || Replacement.byUpgrade(database).isHalfSwapped();
   }
 
   /** Removes the warning that records are missing. */
   public static void acceptLoss(Path database) {
-    Lock lock = Lock.of(database);
+    DatabaseLock lock = DatabaseLock.of(database);
     try {
       Damage.load(database, false).setComplete();
     } finally {
@@ -98,21 +100,23 @@ public final class Repair {
 
   private boolean run(boolean always) {
     RocksLibrary.load(directory);
-    if (Files.exists(paths.repaired())) {
+    if (Files.exists(paths.finished())) {
       out.accept("an interrupted repair was finished");
       swap();
       return true;
     }
+    new Upgrade(options, layout).finishInterrupted();
     if (!DatabaseFiles.exist(directory)) {
       throw new StoreException("there is no database in " + directory);
     }
-    Lock lock = Lock.of(directory);
+    DatabaseLock lock = DatabaseLock.of(directory);
     try {
       boolean damaged = inspect();
       if (!damaged && !always) {
         out.accept("no damage was found in " + directory + ": it stays as it is");
         return false;
       }
+      requireOwnFormat();
       paths.requireSwap();
       requireSpace();
       build();
@@ -148,6 +152,31 @@ public final class Repair {
     return damaged;
   }
 
+  /** Rows of another format would be misread. Only the tables tell it if the manifest is lost. */
+  private void requireOwnFormat() {
+    SortedSet<Integer> formats = new TreeSet<>();
+    for (Path file : DatabaseFiles.of(directory, DatabaseFiles.TABLE)) {
+      try (TableFile table = TableFile.open(file)) {
+        if (table.columnNumber() == 0) {
+          table.each(
+              (key, value) -> {
+                if (Arrays.equals(key, Database.FORMAT_KEY)) {
+                  formats.add(new BigInteger(1, value).intValue());
+                }
+              });
+        }
+      } catch (RocksDBException unreadable) {
+        // It is reported when the tables are rescued.
+      }
+    }
+    if (!formats.isEmpty() && formats.last() != layout.format()) {
+      throw new StoreException(
+          ("the database in %s has format %d, and this version repairs only format %d: repair it"
+                  + " with the version that wrote it, or restore a backup")
+              .formatted(directory, formats.last(), layout.format()));
+    }
+  }
+
   private void requireSpace() {
     long size =
         DatabaseFiles.size(DatabaseFiles.of(directory, DatabaseFiles.TABLE))
@@ -162,13 +191,13 @@ public final class Repair {
   }
 
   private void build() {
-    paths.clearUnfinished();
+    paths.clear();
     try {
       fill();
       paths.finish();
     } catch (RuntimeException e) {
       // Free the space: the disk may be full.
-      paths.clearUnfinished();
+      paths.clear();
       throw e;
     }
   }
@@ -226,42 +255,5 @@ public final class Repair {
 
   private void swap() {
     out.accept("the damaged database is kept in " + paths.swap());
-  }
-
-  /** The lock file of RocksDB, which excludes other processes. */
-  private record Lock(FileChannel channel) {
-
-    static Lock of(Path directory) {
-      Path file = directory.resolve("LOCK");
-      try {
-        FileChannel channel =
-            FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = tryLock(channel);
-        if (lock == null) {
-          channel.close();
-          throw new StoreException(
-              "another process uses the database in " + directory + ": stop it first");
-        }
-        return new Lock(channel);
-      } catch (IOException e) {
-        throw new StoreException("cannot lock " + file + ": " + e, e);
-      }
-    }
-
-    private static FileLock tryLock(FileChannel channel) throws IOException {
-      try {
-        return channel.tryLock();
-      } catch (OverlappingFileLockException e) {
-        return null;
-      }
-    }
-
-    void close() {
-      try {
-        channel.close();
-      } catch (IOException e) {
-        throw new StoreException("cannot unlock the database: " + e, e);
-      }
-    }
   }
 }

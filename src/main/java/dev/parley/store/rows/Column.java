@@ -39,8 +39,8 @@ public enum Column implements Family {
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
-  /** The database of the network's records. */
-  public static final DatabaseLayout LAYOUT = new DatabaseLayout(8, List.of(values()));
+  /** The database of the network's records. A new format needs a migration in the last list. */
+  public static final DatabaseLayout LAYOUT = new DatabaseLayout(8, List.of(values()), List.of());
 
   private final int prefixLength;
 

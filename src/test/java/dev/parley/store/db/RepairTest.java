@@ -162,7 +162,7 @@ class RepairTest {
 
   @Test
   void a_mount_point_cannot_be_replaced() {
-    assertThatThrownBy(() -> RepairPaths.of(Path.of("/dev")).requireSwap())
+    assertThatThrownBy(() -> Replacement.byRepair(Path.of("/dev")).requireSwap())
         .hasMessageContaining("is a mount point");
   }
 

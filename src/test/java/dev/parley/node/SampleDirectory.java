@@ -1,0 +1,108 @@
+package dev.parley.node;
+
+import static dev.parley.node.PrivateNetwork.await;
+
+import dev.parley.client.Draft;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.Purge;
+import dev.parley.crypto.SigningKey;
+import dev.parley.demos.mail.SampleMail;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import dev.parley.store.db.DirectoryDump;
+import dev.parley.store.rows.Column;
+import io.vertx.core.Vertx;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Makes the data directory of a small club in the present format, and saves it as text for {@link
+ * OldDirectoriesTest}. Run it once for each new format.
+ */
+final class SampleDirectory {
+
+  static final Path SAMPLES = Path.of("src/test/resources/formats");
+  static final SigningKey ADA = key(1);
+  static final SigningKey BEN = key(2);
+
+  /** Was removed from the network. */
+  static final SigningKey CEM = key(3);
+
+  static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
+  static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000, true);
+
+  private SampleDirectory() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Path directory = Files.createTempDirectory("sample");
+    Vertx vertx = Vertx.vertx();
+    List<String> lines = new ArrayList<>();
+    lines.add("# A test's data directory, made by SampleDirectory. Never change it.");
+    lines.add("# Its keys are throwaway keys.");
+    try {
+      try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+        fill(network);
+        lines.add("time " + System.currentTimeMillis());
+        lines.add("node " + network.first().peerId());
+      }
+      SampleMail.write(vertx, directory.resolve("first"));
+    } finally {
+      await(vertx.close());
+    }
+    lines.addAll(DirectoryDump.of(directory.resolve("first")));
+    Path sample = SAMPLES.resolve(Column.LAYOUT.format() + ".txt");
+    Files.write(sample, lines, StandardOpenOption.CREATE_NEW);
+    System.out.println("wrote " + sample);
+  }
+
+  private static void fill(PrivateNetwork network) {
+    network.byRoot(OpType.ADD, ADA.address(), Role.ADMIN, Terms.NONE);
+    network.byRoot(OpType.ADD, BEN.address(), Role.MEMBER, Terms.NONE);
+    network.byRoot(OpType.ADD, CEM.address(), Role.MEMBER, Terms.NONE);
+    network.join(network.first(), network.link(Terms.NONE.with(Term.USES, 5)));
+    ParleyClient ada = network.client(network.first(), ADA);
+    ParleyClient ben = network.client(network.first(), BEN);
+    await(ben.putIdentity(BENS_IDENTITY));
+
+    Receipt first = send(ada, new Recipient.Peer(BEN.address()), "read");
+    await(ben.markRead(new Recipient.Peer(ADA.address()), first.hlc()));
+    send(ada, new Recipient.Peer(BEN.address()), "unread");
+
+    Hash crew =
+        await(ada.groups().create(ChatKind.GROUP, "Crew", Map.of(BEN.address(), Role.MEMBER)))
+            .chat();
+    send(ben, new Recipient.Group(crew), "Grüße 👋");
+    Receipt spam = send(ben, new Recipient.Group(crew), "purged");
+
+    NetworkClient admin = NetworkClient.of(ada);
+    await(admin.rename("Riverside"));
+    await(admin.configure(SETTINGS));
+    await(admin.remove(CEM.address()));
+    await(admin.purge(new Purge(List.of(spam.key()), List.of(), List.of(), false)));
+  }
+
+  private static Receipt send(ParleyClient client, Recipient to, String text) {
+    return await(client.send(to, Draft.text(text), WriteConcern.COMMITTED));
+  }
+
+  private static SigningKey key(int number) {
+    byte[] secret = new byte[32];
+    Arrays.fill(secret, (byte) number);
+    return SigningKey.of(secret);
+  }
+}
