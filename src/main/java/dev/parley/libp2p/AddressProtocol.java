@@ -1,6 +1,7 @@
 package dev.parley.libp2p;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.PercentEncoding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ public enum AddressProtocol {
   WS("ws", 477, 0),
   WSS("wss", 478, 0),
   HTTP("http", 480, 0),
+  HTTP_PATH("http-path", 481, -1),
   WEBRTC_DIRECT("webrtc-direct", 280, 0),
   WEBRTC("webrtc", 281, 0);
 
@@ -102,6 +104,7 @@ public enum AddressProtocol {
       case IPCIDR -> new byte[] {(byte) number(value, MAX_PREFIX_LENGTH)};
       case P2P -> PeerId.parse(value).bytes();
       case CERTHASH -> hash(value);
+      case HTTP_PATH -> path(PercentEncoding.decode(value));
       default -> name(value);
     };
   }
@@ -116,6 +119,7 @@ public enum AddressProtocol {
       case P2P -> PeerId.of(value).toString();
       case CERTHASH ->
           "u" + Base64.getUrlEncoder().withoutPadding().encodeToString(multihash(value));
+      case HTTP_PATH -> PercentEncoding.encode(path(value));
       default -> text(value);
     };
   }
@@ -156,6 +160,13 @@ public enum AddressProtocol {
   private static byte[] multihash(byte[] value) {
     if (value.length < 2) {
       throw new Malformed("a certificate hash is a multihash");
+    }
+    return value;
+  }
+
+  private static byte[] path(byte[] value) {
+    if (value.length == 0 || value.length > MAX_NAME) {
+      throw new Malformed("a path has 1 to " + MAX_NAME + " bytes");
     }
     return value;
   }

@@ -1,6 +1,7 @@
 package dev.parley.libp2p;
 
 import dev.parley.libp2p.host.PeerHost;
+import dev.parley.libp2p.net.SocketTransports;
 import dev.parley.libp2p.net.TcpTransport;
 import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.noise.Noise;
@@ -17,8 +18,9 @@ public final class Libp2p {
   private Libp2p() {}
 
   /**
-   * Starts a host on TCP, secured by Noise. Called in an event-loop verticle, it lives on the
-   * verticle's own loop and ends with it; elsewhere it gets a loop of its own and ends with Vert.x.
+   * Starts a host on TCP and WebSocket, secured by Noise. Called in an event-loop verticle, it
+   * lives on the verticle's own loop and ends with it; elsewhere it gets a loop of its own and ends
+   * with Vert.x.
    */
   public static Future<Host> host(Vertx vertx, HostOptions options) {
     return host(vertx, options, host -> {});
@@ -32,7 +34,7 @@ public final class Libp2p {
     VertxLoop loop = VertxLoop.of(vertx);
     return vertx
         .executeBlocking(Libp2p::load, false)
-        .compose(loaded -> onTcp(loop, options, prepare));
+        .compose(loaded -> onSockets(loop, options, prepare));
   }
 
   /** Loads native libraries, which blocks on the disk. */
@@ -41,8 +43,9 @@ public final class Libp2p {
     return null;
   }
 
-  private static Future<Host> onTcp(VertxLoop loop, HostOptions options, Consumer<Host> prepare) {
-    Transport transport = new TcpTransport(loop, options.limits());
+  private static Future<Host> onSockets(
+      VertxLoop loop, HostOptions options, Consumer<Host> prepare) {
+    Transport transport = new SocketTransports(loop, options.limits());
     Security security = new Noise(options.key(), List.of(YamuxSession.PROTOCOL), loop);
     HostOptions listening = options.withListen(TcpTransport.withoutDoubles(options.listen()));
     return start(loop, transport, security, listening, prepare)

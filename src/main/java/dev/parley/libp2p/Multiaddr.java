@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * A multiaddress, such as {@code /ip4/127.0.0.1/tcp/4001/p2p/16Uiu2…}. All common protocols are
- * parsed and printed; only TCP is dialled.
+ * parsed and printed; TCP and WebSocket are dialled.
  */
 public final class Multiaddr {
 
@@ -55,7 +56,7 @@ public final class Multiaddr {
 
   /** Reads the written form. */
   public static Multiaddr parse(String text) {
-    if (text.length() > 2 * MAX_LENGTH || !text.startsWith("/")) {
+    if (text.length() > 3 * MAX_LENGTH || !text.startsWith("/")) {
       throw new Malformed("an address looks like /ip4/127.0.0.1/tcp/4001");
     }
     String[] words = text.substring(1).split("/", 2 * MAX_PARTS + 2);
@@ -126,6 +127,16 @@ public final class Multiaddr {
     return parse("/" + family + "/" + bare + "/tcp/" + port);
   }
 
+  /**
+   * The WebSocket address of a URL: {@code https://example.org} is {@code
+   * /dns/example.org/tcp/443/tls/ws}.
+   *
+   * @throws Malformed if it is not a URL of HTTP or WebSocket
+   */
+  public static Multiaddr ofUrl(URI url) {
+    return WebSocketAddress.of(url).multiaddr();
+  }
+
   /** The binary form. */
   public byte[] encoded() {
     return encoded.clone();
@@ -188,6 +199,11 @@ public final class Multiaddr {
     return bare.size() == 2
         && bare.get(0).protocol().isHost()
         && bare.get(1).protocol() == AddressProtocol.TCP;
+  }
+
+  /** Whether the address is one of WebSocket, with or without TLS, and at most a peer id. */
+  public boolean isWebSocket() {
+    return WebSocketAddress.of(this) != null;
   }
 
   /** The IP address or DNS name at the beginning; null if there is none. */

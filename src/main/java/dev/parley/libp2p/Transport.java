@@ -4,7 +4,10 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The transport layer of a host: TCP, or a simulated network. Only for the loop's thread. */
+/**
+ * The transport layer of a host: TCP, WebSocket, or a simulated network. Only for the loop's
+ * thread.
+ */
 public interface Transport {
 
   /** Whether this transport can dial an address. */

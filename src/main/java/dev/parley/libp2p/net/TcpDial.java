@@ -2,8 +2,8 @@ package dev.parley.libp2p.net;
 
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
+import io.netty.channel.Channel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.net.InetSocketAddress;
@@ -16,7 +16,7 @@ final class TcpDial {
   private final TcpTransport.Connect connect;
   private final long deadline;
   private final Loop.Timer timeout;
-  private final Promise<Link> promise = Promise.promise();
+  private final Promise<Channel> promise = Promise.promise();
   private List<InetSocketAddress> sockets;
   private int next;
 
@@ -29,7 +29,7 @@ final class TcpDial {
             timeoutMillis, () -> fail(new Libp2pException(Reason.TIMEOUT, "nothing answered")));
   }
 
-  Future<Link> link() {
+  Future<Channel> channel() {
     return promise.future();
   }
 
@@ -53,10 +53,10 @@ final class TcpDial {
     connect.to(sockets.get(next++), share).onSuccess(this::connected).onFailure(this::failed);
   }
 
-  private void connected(Link link) {
+  private void connected(Channel channel) {
     timeout.cancel();
-    if (!promise.tryComplete(link)) {
-      link.close(null);
+    if (!promise.tryComplete(channel)) {
+      channel.close();
     }
   }
 

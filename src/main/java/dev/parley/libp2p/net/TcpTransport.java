@@ -19,7 +19,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.SocketProtocolFamily;
@@ -39,12 +38,6 @@ public final class TcpTransport implements Transport {
 
   /** The kernel's queue of connections that were not accepted yet. */
   private static final int BACKLOG = 256;
-
-  /**
-   * Above it, backpressure stops the writer. Small, since no budget counts it; the kernel buffers
-   * more.
-   */
-  private static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
 
   private final VertxLoop loop;
   private final NettyContext context;
@@ -79,17 +72,22 @@ public final class TcpTransport implements Transport {
     if (!reaches(address)) {
       return Future.failedFuture(unsupported(address));
     }
+    return open(address, timeoutMillis).map(this::link);
+  }
+
+  /** Connects to the host and port of an address. The channel reads nothing yet. */
+  Future<Channel> open(Multiaddr address, long timeoutMillis) {
     TcpDial dial = new TcpDial(loop, this::connect, timeoutMillis);
     SocketNames.sockets(address, context).onSuccess(dial::start).onFailure(dial::fail);
-    return dial.link();
+    return dial.channel();
   }
 
   private static Libp2pException unsupported(Multiaddr address) {
     return new Libp2pException(Reason.UNSUPPORTED, "not an address of TCP: " + address);
   }
 
-  private Future<Link> connect(InetSocketAddress socket, long timeoutMillis) {
-    Promise<Link> promise = Promise.promise();
+  private Future<Channel> connect(InetSocketAddress socket, long timeoutMillis) {
+    Promise<Channel> promise = Promise.promise();
     new Bootstrap()
         .group(context.eventLoop())
         .channelFactory(sockets.channelFactory(false))
@@ -98,33 +96,32 @@ public final class TcpTransport implements Transport {
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .option(ChannelOption.AUTO_READ, false)
-        .option(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
+        .option(ChannelOption.WRITE_BUFFER_WATER_MARK, ChannelLink.UNSENT)
         .handler(new ChannelInboundHandlerAdapter())
         .connect(socket)
         .addListener((ChannelFuture done) -> context.execute(() -> connected(done, promise)));
     return promise.future();
   }
 
-  private void connected(ChannelFuture done, Promise<Link> promise) {
+  private void connected(ChannelFuture done, Promise<Channel> promise) {
     if (!done.isSuccess()) {
       promise.fail(
           new Libp2pException(Reason.UNREACHABLE, done.cause().getMessage(), done.cause()));
       return;
     }
-    TcpLink link = link(done.channel());
-    if (link == null) {
-      promise.fail(new Libp2pException(Reason.UNREACHABLE, "the connection broke at once"));
+    if (isOpen(done.channel())) {
+      promise.complete(done.channel());
     } else {
-      promise.complete(link);
+      done.channel().close();
+      promise.fail(new Libp2pException(Reason.UNREACHABLE, "the connection broke at once"));
     }
   }
 
-  /** Creates the link of a channel; null if the channel has closed already. */
-  private TcpLink link(Channel channel) {
-    if (!channel.isActive() || channel.remoteAddress() == null || channel.localAddress() == null) {
-      channel.close();
-      return null;
-    }
+  private static boolean isOpen(Channel channel) {
+    return channel.isActive() && channel.remoteAddress() != null && channel.localAddress() != null;
+  }
+
+  private Link link(Channel channel) {
     TcpLink link = new TcpLink((DuplexChannel) channel, context, maxUnsent);
     channel.pipeline().addLast(link);
     return link;
@@ -157,7 +154,7 @@ public final class TcpTransport implements Transport {
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.AUTO_READ, false)
-        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT)
+        .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ChannelLink.UNSENT)
         .childHandler(new Accepting(channel -> accept(channel, accepted)))
         .bind(socket)
         .addListener(
@@ -196,9 +193,10 @@ public final class TcpTransport implements Transport {
   }
 
   private void accept(Channel channel, Consumer<Link> accepted) {
-    TcpLink link = link(channel);
-    if (link != null) {
-      context.dispatch(link, accepted::accept);
+    if (isOpen(channel)) {
+      context.dispatch(link(channel), accepted::accept);
+    } else {
+      channel.close();
     }
   }
 
@@ -222,6 +220,6 @@ public final class TcpTransport implements Transport {
   /** Connects to a socket address. */
   @FunctionalInterface
   interface Connect {
-    Future<Link> to(InetSocketAddress socket, long timeoutMillis);
+    Future<Channel> to(InetSocketAddress socket, long timeoutMillis);
   }
 }

@@ -1,2 +1,2 @@
-/** The TCP transport, on an event loop of Vert.x. */
+/** The transports, TCP and WebSocket, on an event loop of Vert.x. */
 package dev.parley.libp2p.net;

@@ -9,15 +9,15 @@ import java.util.Locale;
 
 /** The scope of an address: from where it can be dialled. */
 public enum Reach {
-  /** Not dialable: not TCP, no port, or not a single machine. */
+  /** Not dialable: neither TCP nor WebSocket, no port, or not a single machine. */
   NOWHERE,
   SAME_MACHINE,
   SAME_NETWORK,
   ANYWHERE;
 
-  /** The scope for this host, which dials TCP only. */
+  /** The scope for this host, which dials TCP and WebSocket. */
   public static Reach of(Multiaddr address) {
-    return address.isTcp() ? ofAnyTransport(address) : NOWHERE;
+    return address.isTcp() || address.isWebSocket() ? ofAnyTransport(address) : NOWHERE;
   }
 
   /** The scope for a peer that speaks the transport of the address, such as QUIC. */

@@ -41,7 +41,7 @@ class ReachTest {
     "/dns/printer.local/tcp/4001, SAME_NETWORK",
     "/dns/intranet/tcp/4001, SAME_NETWORK",
     "/ip4/8.8.8.8/udp/4001/quic-v1, NOWHERE",
-    "/ip4/8.8.8.8/tcp/4001/ws, NOWHERE",
+    "/ip4/8.8.8.8/tcp/4001/ws, ANYWHERE",
     "/p2p-circuit, NOWHERE"
   })
   void each_kind_of_address_has_its_scope(String address, Reach reach) {

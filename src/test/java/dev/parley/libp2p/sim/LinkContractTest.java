@@ -6,6 +6,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Transport;
+import dev.parley.libp2p.net.WebSocketServerTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -28,6 +29,7 @@ class LinkContractTest {
     SimOptions slow = SimOptions.DEFAULT.withLatency(Latency.fixed(50));
     return Stream.of(
         Named.of("tcp", TcpWiring::new),
+        Named.of("websocket", () -> new TcpWiring(WebSocketServerTransport::new)),
         Named.of("simulated", () -> Wiring.simulated(slow)),
         Named.of("lossy", () -> Wiring.simulated(slow.withLoss(0.05).withShredded(true))),
         Named.of("instant", () -> Wiring.simulated(slow.withLatency(Latency.fixed(0)))),

@@ -10,6 +10,7 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Real sockets on this machine. */
@@ -21,7 +22,15 @@ final class TcpWiring implements Wiring {
 
   private final Vertx vertx = Vertx.vertx();
   private final VertxLoop loop = VertxLoop.of(vertx);
-  private final Transport transport = new TcpTransport(loop, ConnectionLimits.DEFAULT);
+  private final Transport transport;
+
+  TcpWiring() {
+    this(loop -> new TcpTransport(loop, ConnectionLimits.DEFAULT));
+  }
+
+  TcpWiring(Function<VertxLoop, Transport> transport) {
+    this.transport = transport.apply(loop);
+  }
 
   @Override
   public Loop loop() {

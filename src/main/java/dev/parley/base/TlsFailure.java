@@ -1,0 +1,45 @@
+package dev.parley.base;
+
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.Optional;
+
+/** Says in plain words why a client has refused the certificate of a server. */
+public final class TlsFailure {
+
+  private TlsFailure() {}
+
+  /** The explanation; empty if the failure is not about the certificate. */
+  public static Optional<String> explain(Throwable failure) {
+    if (cause(failure, CertificateExpiredException.class) != null) {
+      return Optional.of("the server's certificate has expired, by the clock of this machine");
+    }
+    if (cause(failure, CertificateNotYetValidException.class) != null) {
+      return Optional.of("the server's certificate is not valid yet, by the clock of this machine");
+    }
+    if (cause(failure, CertPathBuilderException.class) != null) {
+      return Optional.of(
+          "the server's certificate is not from an authority that this machine trusts");
+    }
+    Throwable refusal = cause(failure, CertPathValidatorException.class);
+    refusal = refusal == null ? cause(failure, CertificateException.class) : refusal;
+    return Optional.ofNullable(refusal)
+        .map(found -> "the server's certificate was refused: " + printable(found.getMessage()));
+  }
+
+  private static Throwable cause(Throwable failure, Class<?> kind) {
+    Throwable cause = failure;
+    while (cause != null && !kind.isInstance(cause)) {
+      cause = cause.getCause();
+    }
+    return cause;
+  }
+
+  /** The text may quote the certificate. */
+  private static String printable(String text) {
+    return String.format("%.200s", text).replaceAll("\\P{Print}", "?").replaceFirst("\\.$", "");
+  }
+}

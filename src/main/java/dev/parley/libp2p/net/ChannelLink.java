@@ -1,0 +1,350 @@
+package dev.parley.libp2p.net;
+
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.netty.NettyContext;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A channel of Netty as a link. The channel runs on the event loop of the host. */
+abstract class ChannelLink extends ChannelInboundHandlerAdapter implements Link {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ChannelLink.class);
+
+  /** The upper layers read at most one Noise message (64 KiB and 2 bytes) at once. */
+  private static final int MAX_UNREAD = 256 << 10;
+
+  /** How long a close waits until the last bytes are sent. */
+  private static final long LINGER_MILLIS = 3_000;
+
+  /** Unread bytes are copied if their buffer is more than this many times larger. */
+  private static final int MAX_WASTE = 4;
+
+  /**
+   * Above it, backpressure stops the writer. Small, since no budget counts it; the kernel buffers
+   * more.
+   */
+  static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(32 << 10, 64 << 10);
+
+  private final Channel channel;
+  private final NettyContext context;
+  private final int maxUnsent;
+  private final Multiaddr localAddress;
+  private final Multiaddr remoteAddress;
+  private Consumer<ByteBuf> reader;
+  private Runnable endHandler;
+  private Runnable drainHandler = () -> {};
+  private Consumer<Throwable> closeHandler = cause -> {};
+  private ByteBuf unread = Unpooled.EMPTY_BUFFER;
+  private boolean paused;
+  private boolean offering;
+  private boolean offerAgain;
+  private boolean flushing;
+  private boolean full;
+  private boolean inputEnded;
+  private boolean endTold;
+  private boolean outputEnded;
+  private boolean closing;
+  private boolean closed;
+  private Throwable cause;
+
+  ChannelLink(
+      Channel channel,
+      NettyContext context,
+      int maxUnsent,
+      Multiaddr localAddress,
+      Multiaddr remoteAddress) {
+    this.channel = channel;
+    this.context = context;
+    this.maxUnsent = maxUnsent;
+    this.localAddress = localAddress;
+    this.remoteAddress = remoteAddress;
+  }
+
+  /** Writes bytes to the channel, without a flush. */
+  abstract void send(ByteBuf bytes);
+
+  /** Sends what was written, and then tells the peer that no more follows. */
+  abstract ChannelFuture sendEnd();
+
+  @Override
+  public Multiaddr localAddress() {
+    return localAddress;
+  }
+
+  @Override
+  public Multiaddr remoteAddress() {
+    return remoteAddress;
+  }
+
+  @Override
+  public void reader(Consumer<ByteBuf> reader) {
+    this.reader = reader;
+    offer();
+  }
+
+  @Override
+  public void pause() {
+    paused = true;
+    resumeReading();
+  }
+
+  @Override
+  public void resume() {
+    paused = false;
+    offer();
+  }
+
+  @Override
+  public void endHandler(Runnable handler) {
+    endHandler = handler;
+    if (inputEnded) {
+      later(this::offer);
+    }
+  }
+
+  @Override
+  public void closeHandler(Consumer<Throwable> handler) {
+    closeHandler = handler;
+    if (closed) {
+      later(this::notifyClosed);
+    }
+  }
+
+  @Override
+  public void drainHandler(Runnable handler) {
+    drainHandler = handler;
+  }
+
+  @Override
+  public boolean isFull() {
+    full |= !closing && !channel.isWritable();
+    return full;
+  }
+
+  @Override
+  public void write(ByteBuf bytes) {
+    if (closing || outputEnded) {
+      bytes.release();
+      return;
+    }
+    send(bytes);
+    if (!channel.isWritable() && unsent() > maxUnsent) {
+      abort(new Libp2pException(Reason.LIMIT, "the peer reads too slowly"));
+      return;
+    }
+    if (!flushing) {
+      flushing = true;
+      channel.eventLoop().execute(this::flush);
+    }
+  }
+
+  private long unsent() {
+    ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
+    return waiting == null ? 0 : waiting.totalPendingWriteBytes();
+  }
+
+  private void flush() {
+    flushing = false;
+    channel.flush();
+  }
+
+  @Override
+  public void end() {
+    if (outputEnded || closing) {
+      return;
+    }
+    outputEnded = true;
+    sendEnd().addListener(sent -> closeIfBothEnded());
+  }
+
+  @Override
+  public void close(Throwable cause) {
+    if (closing) {
+      return;
+    }
+    closing = true;
+    this.cause = cause;
+    dropUnread();
+    var linger =
+        channel.eventLoop().schedule(() -> channel.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
+    channel.closeFuture().addListener(done -> linger.cancel(false));
+    ChannelFuture last =
+        cause == null && !outputEnded ? sendEnd() : channel.writeAndFlush(Unpooled.EMPTY_BUFFER);
+    last.addListener(sent -> cut());
+  }
+
+  /** Closes the socket, by a TCP reset after a failure. */
+  private void cut() {
+    if (cause != null) {
+      try {
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      } catch (ChannelException gone) {
+        LOG.debug("{} closed the connection first", remoteAddress);
+      }
+    }
+    channel.close();
+  }
+
+  /** Closes without sending the rest. */
+  final void abort(Throwable cause) {
+    if (!closing) {
+      closing = true;
+      this.cause = cause;
+    }
+    dropUnread();
+    cut();
+  }
+
+  /** Takes bytes from the peer, and the ownership of their buffer. */
+  final void received(ByteBuf arrived) {
+    if (closing) {
+      arrived.release();
+      return;
+    }
+    unread = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(channel.alloc(), unread, arrived);
+    context.dispatch(this::offer);
+  }
+
+  /** Offers unread bytes to the reader, again if a new reader was set or reading was resumed. */
+  private void offer() {
+    if (offering) {
+      offerAgain = true;
+      return;
+    }
+    offering = true;
+    try {
+      boolean again = true;
+      while (again && !closing && !paused && reader != null && unread.isReadable()) {
+        offerAgain = false;
+        Consumer<ByteBuf> offeredTo = reader;
+        int before = unread.readableBytes();
+        offeredTo.accept(unread);
+        again = reader != offeredTo || offerAgain && unread.readableBytes() < before;
+      }
+    } catch (RuntimeException failure) {
+      LOG.debug("what {} sent cannot be read: {}", remoteAddress, failure.toString());
+      abort(failure);
+    }
+    offering = false;
+    settle();
+  }
+
+  private void settle() {
+    if (closing) {
+      dropUnread();
+      return;
+    }
+    if (!unread.isReadable()) {
+      dropUnread();
+    } else if (unread.readableBytes() > MAX_UNREAD && !paused && reader != null) {
+      abort(new Libp2pException(Reason.VIOLATION, "the peer sent more than the reader can take"));
+      return;
+    } else if (unread.capacity() > MAX_WASTE * unread.readableBytes()) {
+      ByteBuf rest = channel.alloc().buffer(unread.readableBytes()).writeBytes(unread);
+      dropUnread();
+      unread = rest;
+    }
+    resumeReading();
+    if (inputEnded && !paused && endHandler != null) {
+      notifyEnd();
+    }
+  }
+
+  /** Reads from the socket only while the reader takes bytes (backpressure). */
+  private void resumeReading() {
+    if (!closed) {
+      channel.config().setAutoRead(!paused && reader != null);
+    }
+  }
+
+  private void dropUnread() {
+    if (!offering) {
+      unread.release();
+      unread = Unpooled.EMPTY_BUFFER;
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext netty, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      receivedEnd();
+    }
+  }
+
+  /** The peer has said that it sends no more. */
+  final void receivedEnd() {
+    if (!inputEnded) {
+      inputEnded = true;
+      context.dispatch(this::offer);
+    }
+  }
+
+  private void notifyEnd() {
+    if (endTold || closing) {
+      return;
+    }
+    endTold = true;
+    endHandler.run();
+    closeIfBothEnded();
+  }
+
+  private void closeIfBothEnded() {
+    if (endTold && outputEnded) {
+      close(null);
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext netty) {
+    if (full && channel.isWritable()) {
+      full = false;
+      context.dispatch(drainHandler);
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext netty) {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    if (!closing) {
+      closing = true;
+      cause = new Libp2pException(Reason.UNREACHABLE, "the connection broke");
+    }
+    dropUnread();
+    context.dispatch(this::notifyClosed);
+  }
+
+  private void notifyClosed() {
+    Consumer<Throwable> told = closeHandler;
+    closeHandler = again -> {};
+    told.accept(cause);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext netty, Throwable failure) {
+    abort(new Libp2pException(Reason.UNREACHABLE, "the connection broke", failure));
+  }
+
+  private void later(Runnable task) {
+    context.runOnContext(ignored -> task.run());
+  }
+}

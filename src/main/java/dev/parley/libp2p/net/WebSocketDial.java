@@ -1,0 +1,201 @@
+package dev.parley.libp2p.net;
+
+import dev.parley.base.HttpsProxy;
+import dev.parley.base.TlsFailure;
+import dev.parley.libp2p.ConnectionLimits;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Loop;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.WebSocketAddress;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.net.InetSocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Dials one WebSocket address within one timeout: TCP, the tunnel of a proxy, TLS, the upgrade. A
+ * failure names its step. Until the link takes over, this is the last handler of the channel.
+ */
+final class WebSocketDial extends ChannelInboundHandlerAdapter {
+
+  private final VertxLoop loop;
+  private final ConnectionLimits limits;
+  private final WebSocketAddress address;
+  private final HttpsProxy proxy;
+  private final SSLContext tls;
+  private final Promise<Link> promise = Promise.promise();
+  private Loop.Timer timeout;
+  private Channel channel;
+  private String step;
+
+  /**
+   * Creates a dial.
+   *
+   * @param proxy null to connect directly
+   * @param tls null for an address without TLS
+   */
+  WebSocketDial(
+      VertxLoop loop,
+      ConnectionLimits limits,
+      WebSocketAddress address,
+      HttpsProxy proxy,
+      SSLContext tls) {
+    this.loop = loop;
+    this.limits = limits;
+    this.address = address;
+    this.proxy = proxy;
+    this.tls = tls;
+  }
+
+  Future<Link> start(TcpTransport tcp, long timeoutMillis) {
+    step = proxy == null ? "cannot connect" : "cannot use the proxy " + proxy + " (HTTPS_PROXY)";
+    Multiaddr first = proxy == null ? address.socket() : Multiaddr.tcp(proxy.host(), proxy.port());
+    timeout =
+        loop.schedule(
+            timeoutMillis, () -> fail(new Libp2pException(Reason.TIMEOUT, "no answer in time")));
+    tcp.open(first, timeoutMillis).onComplete(this::connected, this::fail);
+    return promise.future();
+  }
+
+  private void connected(Channel opened) {
+    channel = opened;
+    if (promise.future().isComplete()) {
+      channel.close();
+      return;
+    }
+    channel.pipeline().addLast(this);
+    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+    channel.config().setAutoRead(true);
+    if (proxy == null) {
+      secure();
+      return;
+    }
+    ProxyTunnel tunnel = new ProxyTunnel(proxy, address.socket());
+    ask(
+        tunnel.request(),
+        answer -> {
+          tunnel.check(answer);
+          secure();
+        });
+  }
+
+  private void secure() {
+    if (!address.tls()) {
+      upgrade();
+      return;
+    }
+    step = "TLS failed";
+    SslHandler handler;
+    try {
+      handler = ClientTls.handler(tls, address);
+    } catch (IllegalArgumentException invalidName) {
+      fail(invalidName);
+      return;
+    }
+    add(handler);
+    handler
+        .handshakeFuture()
+        .addListener(
+            done -> {
+              if (done.isSuccess()) {
+                upgrade();
+              } else {
+                fail(done.cause());
+              }
+            });
+  }
+
+  private void upgrade() {
+    step = "the WebSocket upgrade failed";
+    WebSocketUpgrade upgrade = new WebSocketUpgrade(address, loop.random());
+    ask(
+        upgrade.request(),
+        answer -> {
+          upgrade.check(answer);
+          finish();
+        });
+  }
+
+  private void ask(String request, Consumer<ResponseHead> handler) {
+    add(new ResponseHead.Reader(handler));
+    channel.writeAndFlush(ByteBufUtil.writeAscii(channel.alloc(), request), channel.voidPromise());
+  }
+
+  private void add(ChannelHandler handler) {
+    channel.pipeline().addBefore(channel.pipeline().context(this).name(), null, handler);
+  }
+
+  /** Behind a proxy the server's IP address is not known, and the link has the dialled address. */
+  private void finish() {
+    if (promise.future().isComplete()) {
+      return;
+    }
+    timeout.cancel();
+    channel.pipeline().remove(this);
+    Multiaddr local = SocketNames.address((InetSocketAddress) channel.localAddress());
+    WebSocketAddress remote =
+        proxy == null
+            ? address.at(SocketNames.address((InetSocketAddress) channel.remoteAddress()))
+            : address;
+    Multiaddr near = Multiaddr.parse(local + (address.tls() ? "/tls/ws" : "/ws"));
+    Link link = WebSocketLink.dialled(channel, loop, limits, near, remote.multiaddr());
+    loop.context().dispatch(link, promise::complete);
+  }
+
+  private void fail(Throwable failure) {
+    if (promise.future().isComplete()) {
+      return;
+    }
+    timeout.cancel();
+    Throwable cause =
+        failure instanceof DecoderException && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    Reason reason = cause instanceof Libp2pException known ? known.reason() : Reason.UNREACHABLE;
+    Throwable explained = new Libp2pException(reason, step + ": " + explain(cause), cause);
+    loop.context().dispatch(explained, promise::fail);
+    if (channel != null) {
+      channel.close();
+    }
+  }
+
+  private static String explain(Throwable cause) {
+    if (cause instanceof NotSslRecordException) {
+      return "the server does not speak TLS on this port";
+    }
+    if (cause instanceof ClosedChannelException) {
+      return "the other side closed the connection";
+    }
+    return TlsFailure.explain(cause).orElse(cause.getMessage());
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext netty, Object message) {
+    // Only the rest of a refused answer gets here.
+    ReferenceCountUtil.release(message);
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext netty) {
+    fail(new ClosedChannelException());
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext netty, Throwable failure) {
+    fail(failure);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.parley.libp2p.net;
+
+import dev.parley.libp2p.ConnectionLimits;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Multiaddr;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
+import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+
+/**
+ * A WebSocket as a link, on the side of the client or of the server. The bytes travel in binary
+ * frames, whose borders mean nothing. A Close frame ends one direction.
+ */
+public final class WebSocketLink extends ChannelLink {
+
+  /** Room for a few Noise messages, which some implementations send in one frame. */
+  private static final int MAX_FRAME = 256 << 10;
+
+  /** Longer writes are split. It is one Noise message with its length. */
+  private static final int SENT_FRAME = 0xffff + 2;
+
+  private final Channel channel;
+  private boolean closeSent;
+
+  private WebSocketLink(
+      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
+    super(channel, loop.context(), limits.connectionMemory(), local, remote);
+    this.channel = channel;
+  }
+
+  /**
+   * Makes a link of a channel on which a server has answered with status 101. Call it on the host's
+   * loop. The channel must be registered with that event loop, and its pipeline must pass bytes: it
+   * may hold TLS, but no longer HTTP.
+   */
+  public static Link accepted(
+      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
+    return new WebSocketLink(channel, loop, limits, local, remote).install(false);
+  }
+
+  /** Makes a link of a channel on which this host has received status 101. */
+  static Link dialled(
+      Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
+    return new WebSocketLink(channel, loop, limits, local, remote).install(true);
+  }
+
+  private Link install(boolean isClient) {
+    channel.config().setAutoRead(false).setWriteBufferWaterMark(UNSENT);
+    channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+    WebSocketDecoderConfig frames =
+        WebSocketDecoderConfig.newBuilder()
+            .expectMaskedFrames(!isClient)
+            .maxFramePayloadLength(MAX_FRAME)
+            .closeOnProtocolViolation(false)
+            .build();
+    channel
+        .pipeline()
+        .addLast(new WebSocket13FrameEncoder(isClient), new WebSocket13FrameDecoder(frames), this);
+    return this;
+  }
+
+  @Override
+  void send(ByteBuf bytes) {
+    while (bytes.readableBytes() > SENT_FRAME) {
+      ByteBuf part = bytes.readRetainedSlice(SENT_FRAME);
+      channel.write(new BinaryWebSocketFrame(part), channel.voidPromise());
+    }
+    channel.write(new BinaryWebSocketFrame(bytes), channel.voidPromise());
+  }
+
+  @Override
+  ChannelFuture sendEnd() {
+    closeSent = true;
+    return channel.writeAndFlush(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext netty, Object message) {
+    WebSocketFrame frame = (WebSocketFrame) message;
+    try {
+      if (frame instanceof BinaryWebSocketFrame || frame instanceof ContinuationWebSocketFrame) {
+        received(frame.content().retain());
+      } else if (frame instanceof PingWebSocketFrame) {
+        answerPing(frame.content());
+      } else if (frame instanceof CloseWebSocketFrame) {
+        receivedEnd();
+      } else if (frame instanceof TextWebSocketFrame) {
+        abort(new Libp2pException(Reason.VIOLATION, "the peer sent a text frame"));
+      }
+    } finally {
+      frame.release();
+    }
+  }
+
+  /** A peer that does not read gets no answer, so its pings cannot fill the memory. */
+  private void answerPing(ByteBuf payload) {
+    if (!closeSent && channel.isWritable()) {
+      channel.writeAndFlush(new PongWebSocketFrame(payload.retain()), channel.voidPromise());
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext netty, Throwable failure) {
+    if (failure instanceof CorruptedWebSocketFrameException) {
+      String message = "the peer sent an invalid WebSocket frame: " + failure.getMessage();
+      abort(new Libp2pException(Reason.VIOLATION, message));
+    } else {
+      super.exceptionCaught(netty, failure);
+    }
+  }
+}
