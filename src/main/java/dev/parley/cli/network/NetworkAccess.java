@@ -10,6 +10,7 @@ import dev.parley.node.network.RootKeyFile;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +21,6 @@ import java.nio.file.Path;
 final class NetworkAccess {
 
   private static final URI DEFAULT_NODE = URI.create("http://127.0.0.1:3000");
-  private static final Path DEFAULT_DATA = Path.of("data");
 
   private final Command command;
   private final Argument<URI> node;
@@ -39,8 +39,7 @@ final class NetworkAccess {
                 URI.class,
                 "The node (default: the one of the data directory, or else " + DEFAULT_NODE + ").")
             .inherited();
-    data =
-        path("--data", "DIR", "The node's data directory (default: ./data). Its root.key signs.");
+    data = path("--data", "DIR", DataDirectory.HELP + " Its root.key signs.");
     rootKey =
         path("--root-key", "FILE", "The root key, if you have moved it out of the data directory.");
     key = path("--key", "FILE", "Your own key file, to sign with in place of the root key.");
@@ -74,7 +73,7 @@ final class NetworkAccess {
   }
 
   private Path directory() {
-    return data.get() == null ? DEFAULT_DATA : data.get();
+    return data.get() == null ? DataDirectory.byDefault() : data.get();
   }
 
   private SigningKey root() {
@@ -98,7 +97,7 @@ final class NetworkAccess {
       return node.get();
     }
     if (data.get() == null) {
-      return UrlFile.read(DEFAULT_DATA).orElse(DEFAULT_NODE);
+      return UrlFile.read(DataDirectory.byDefault()).orElse(DEFAULT_NODE);
     }
     return UrlFile.read(data.get())
         .orElseThrow(

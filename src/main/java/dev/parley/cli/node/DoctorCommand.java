@@ -7,6 +7,7 @@ import dev.parley.node.UrlFile;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -55,7 +56,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
     if (operator.data() == null && operator.hasUserKey()) {
       return DEFAULT_NODE;
     }
-    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    Path data = operator.data() == null ? DataDirectory.byDefault() : operator.data();
     return UrlFile.read(data)
         .orElseThrow(
             () ->

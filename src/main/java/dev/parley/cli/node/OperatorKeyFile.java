@@ -8,6 +8,7 @@ import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.OperatorKey;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.net.URI;
@@ -28,10 +29,7 @@ final class OperatorKeyFile {
     this.command = command;
     data =
         command.option(
-            "--data",
-            "DIR",
-            Path.class,
-            "The node's data directory (default: ./data). Its key gives operator access.");
+            "--data", "DIR", Path.class, DataDirectory.HELP + " Its key gives operator access.");
     nodeKey =
         command.option(
             "--node-key",
@@ -86,7 +84,7 @@ final class OperatorKeyFile {
     if (key.get() != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
     }
-    Path directory = data.get() == null ? Path.of("data") : data.get();
+    Path directory = data.get() == null ? DataDirectory.byDefault() : data.get();
     Path file = nodeKey.get() == null ? directory.resolve("node.key") : nodeKey.get();
     if (!Files.isReadable(file)) {
       if (data.get() == null && nodeKey.get() == null) {

@@ -4,6 +4,7 @@ import dev.parley.node.ExtensionProvider;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.store.Store;
 import dev.parley.store.db.Repair;
 import java.nio.file.Path;
@@ -15,8 +16,8 @@ import java.util.function.Consumer;
 public final class RepairCommand extends Command implements Callable<Integer> {
 
   private final Argument<Path> data =
-      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
-          .byDefault("data");
+      option("--data", "DIR", Path.class, DataDirectory.HELP)
+          .byDefault(DataDirectory.byDefault().toString());
   private final Argument<Boolean> rebuild =
       flag("--rebuild", "Rebuild even if no file is damaged, to create all indexes again.");
   private final Argument<Boolean> acceptLoss =

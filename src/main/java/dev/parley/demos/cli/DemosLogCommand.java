@@ -12,6 +12,7 @@ import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.protocol.Bytes;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
@@ -32,8 +33,8 @@ final class DemosLogCommand extends Command implements Callable<Integer> {
   private static final int CHANGED = 1;
 
   private final Argument<Path> data =
-      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
-          .byDefault("data");
+      option("--data", "DIR", Path.class, DataDirectory.HELP)
+          .byDefault(DataDirectory.byDefault().toString());
   private final Argument<Boolean> verify =
       flag("--verify", "Verify the whole log instead of printing entries.");
   private final Argument<List<String>> signers =

@@ -1,16 +1,22 @@
 package dev.parley.node.network;
 
+import dev.parley.base.SecretFile;
 import dev.parley.bus.Invitation;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.crypto.JoinLink;
+import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +33,9 @@ import org.slf4j.LoggerFactory;
 final class FirstLink {
 
   private static final Logger LOG = LoggerFactory.getLogger(FirstLink.class);
+
+  /** Holds the link until it is used, for an operator who has missed it in the log. */
+  private static final String FILE = "first-link";
 
   private static final Duration LIFETIME = Duration.ofDays(7);
 
@@ -134,18 +143,40 @@ final class FirstLink {
         .executeBlocking(() -> created.key().address())
         .compose(address -> save(file.withFirstLink(address)))
         .compose(saved -> root.add(file.firstLink(), Role.INVITATION, terms))
-        .onSuccess(added -> link = created);
+        .compose(added -> publish(created));
   }
 
   private Future<Void> appoint(RootOps root, Address newcomer) {
     return root.add(newcomer, Role.ADMIN, Terms.NONE)
         .compose(added -> appointOperator.apply(newcomer))
         .compose(appointed -> save(file.done()))
+        .compose(saved -> publish(null))
         .onSuccess(
-            saved -> {
-              link = null;
-              LOG.info("{} has used the first link, and is the network's first admin", newcomer);
+            gone ->
+                LOG.info("{} has used the first link, and is the network's first admin", newcomer));
+  }
+
+  private Future<Void> publish(JoinLink current) {
+    link = current;
+    return node.vertx()
+        .executeBlocking(
+            () -> {
+              writeOrDelete(node.data().resolve(FILE), current);
+              return null;
             });
+  }
+
+  /** A failure is only logged, because the node also prints the link. */
+  private static void writeOrDelete(Path path, JoinLink current) {
+    try {
+      if (current == null) {
+        Files.deleteIfExists(path);
+      } else {
+        SecretFile.replace(path, (current.url() + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+    } catch (IOException e) {
+      LOG.warn("cannot update {}: {}", path, FailureText.of(e));
+    }
   }
 
   private Future<Void> save(NetworkFile changed) {

@@ -86,12 +86,14 @@ class FoundingTest {
     assertThat(admins()).containsExactlyInAnyOrder(network.root().address(), ada.address());
     assertThat(await(client.overview()).getString("state")).isNotNull();
     assertThat(network.first().firstLink()).isNull();
+    assertThat(data.resolve("first-link")).doesNotExist();
   }
 
   private void assertCanBeFinished() {
     Parley node = network.first();
     assertThat(node.networkId()).isEqualTo(network.id());
     assertThat(await(reader().roster()).node(Signatures.addressOf(node.peerId()))).isNotNull();
+    assertThat(data.resolve("first-link")).hasContent(node.firstLink().url().toString());
     assertIsFirstAdmin(network.join(node, node.firstLink()));
   }
 
