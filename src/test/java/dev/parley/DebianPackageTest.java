@@ -1,0 +1,206 @@
+package dev.parley;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.parley.node.NodeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The real dpkg and debconf install the package into a directory. The program is a dummy, and so
+ * are the commands that need root. {@code src/test/debian/run} tests the real ones.
+ */
+class DebianPackageTest {
+
+  private static final String LINK = "https://chat.example.org/#join=A7xk-_9";
+  private static final List<String> NEED_ROOT =
+      List.of("useradd", "chown", "systemctl", "deb-systemd-helper", "deb-systemd-invoke");
+
+  /** Logs its call with the version of the installed program. */
+  private static final String DUMMY =
+      """
+      #!/bin/sh
+      echo "${0##*/} $* [$(cat "$DPKG_ROOT/usr/lib/parley/parley" 2>&-)]" >>"$DPKG_ROOT/calls"
+      [ "$1" != show ] || echo inactive
+      """;
+
+  private static final String DPKG =
+      "dpkg --root=$DPKG_ROOT --log=/dev/null --force-not-root,script-chrootless,depends,bad-path ";
+
+  @TempDir static Path built;
+  @TempDir Path root;
+
+  private Path settings;
+
+  @BeforeAll
+  static void build() throws Exception {
+    Programs.assumeInstalled("dpkg", "dpkg-deb", "debconf-set-selections");
+    assumeTrue(
+        Files.readString(Path.of("/usr/share/debconf/frontend")).contains("DPKG_ROOT"),
+        "this debconf is too old to work in another directory");
+    for (String command : NEED_ROOT) {
+      write(built.resolve("bin").resolve(command), DUMMY).toFile().setExecutable(true);
+    }
+    pack("1.0-rc1", "old.deb");
+    pack("1.0", "new.deb");
+  }
+
+  @BeforeEach
+  void emptySystem() throws IOException {
+    settings = root.resolve("etc/parley/node.toml");
+    write(root.resolve("etc/debconf.conf"), Files.readString(Path.of("/etc/debconf.conf")));
+    write(root.resolve("var/lib/dpkg/status"), "");
+    Files.createDirectories(root.resolve("var/cache/debconf"));
+    Files.createDirectories(root.resolve("run/systemd/system"));
+  }
+
+  @Test
+  void the_same_input_gives_the_same_package() throws Exception {
+    pack("1.0", "again.deb");
+
+    assertThat(built.resolve("again.deb")).hasSameBinaryContentAs(built.resolve("new.deb"));
+    assertThat(run("dpkg-deb --field old.deb", ""))
+        .contains("Version: 1.0~rc1", "libc6 (>= 2.17)")
+        .doesNotContain("jre", "jdk");
+    assertThat(run("dpkg-deb --contents new.deb", "").lines())
+        .allMatch(line -> line.matches("(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--) root/root .*"));
+  }
+
+  @Test
+  void it_asks_until_the_answers_are_valid_and_starts_the_node() throws Exception {
+    String typed = "a\"b.org\n https://Chat.Example.org/ \nnonsense\n" + LINK + "\n";
+
+    assertThat(run(DPKG + "-i new.deb", typed))
+        .contains("This is not a domain", "This is not a link");
+
+    assertThat(activeSettings())
+        .contains("domain = \"chat.example.org\"", "join = \"" + LINK + "\"");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(settings)))
+        .isEqualTo("rw-r-----");
+    assertThat(root.resolve("var/cache/debconf/config.dat")).content().doesNotContain(LINK);
+    assertThat(calls()).contains("deb-systemd-invoke restart parley.service [1.0]");
+  }
+
+  @Test
+  void without_answers_and_without_systemd_it_installs_valid_settings() throws Exception {
+    Files.delete(root.resolve("run/systemd/system"));
+
+    assertThat(unattended(DPKG + "-i new.deb")).contains("systemd is not running");
+
+    assertThat(activeSettings()).allMatch("directory = \"/var/backups/parley\""::equals);
+    NodeConfig.load(settings, Map.of(), Map.of());
+    assertThat(calls()).noneMatch(call -> call.matches("(systemctl|deb-systemd-invoke) .*"));
+  }
+
+  @Test
+  void an_invalid_preseeded_domain_stops_the_installation_until_it_is_corrected() throws Exception {
+    preseed("domain string chat.example.org:8443");
+    assertThatThrownBy(() -> unattended(DPKG + "-i new.deb"))
+        .hasMessageContaining("is not a domain or an IP address");
+
+    preseed("domain string 2001:db8::7");
+    unattended(DPKG + "--configure parley");
+
+    assertThat(activeSettings()).contains("domain = \"2001:db8::7\"");
+  }
+
+  @Test
+  void an_upgrade_stops_the_old_program_starts_the_new_one_and_keeps_edits() throws Exception {
+    run(DPKG + "-i old.deb", "chat.example.org\n\n");
+    write(settings, "# No domain any more.\n");
+
+    assertThat(run(DPKG + "-i new.deb", "other.example.org\n")).doesNotContain("Domain");
+
+    assertThat(settings).hasContent("# No domain any more.");
+    assertThat(calls())
+        .filteredOn(call -> call.startsWith("deb-systemd-invoke"))
+        .endsWith(
+            "deb-systemd-invoke stop parley.service [1.0-rc1]",
+            "deb-systemd-invoke restart parley.service [1.0]");
+  }
+
+  @Test
+  void settings_from_before_are_kept_and_reconfiguring_changes_one_line() throws Exception {
+    String mine = "# Mine.\n%s\n[other]\ndomain = \"stays\"\n";
+    write(settings, mine.formatted("  domain='old.example.org' # since May"));
+    write(root.resolve("var/lib/parley/network.json"), "{}");
+    preseed("domain string preseeded.example.org");
+
+    run(DPKG + "-i new.deb", "");
+    assertThat(settings).hasContent(mine.formatted("  domain='old.example.org' # since May"));
+
+    // As dpkg-reconfigure does it, which works only for root.
+    String reconfigure =
+        "echo FSET parley/domain seen false | debconf-communicate && DEBCONF_RECONFIGURE=1"
+            + " $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0";
+    assertThat(run(reconfigure, "203.0.113.7\n")).doesNotContain("Link for a node");
+    assertThat(settings).hasContent(mine.formatted("domain = \"203.0.113.7\""));
+  }
+
+  @Test
+  void data_is_deleted_only_by_a_purge_and_only_if_the_admin_agrees() throws Exception {
+    unattended(DPKG + "-i new.deb");
+    Path key = write(root.resolve("var/lib/parley/root.key"), "secret");
+    Path backup = write(root.resolve("var/backups/parley/1/root.key"), "secret");
+
+    unattended(DPKG + "--remove parley");
+    assertThat(calls()).contains("deb-systemd-invoke stop parley.service [1.0]");
+    assertThat(settings).exists();
+
+    assertThat(unattended(DPKG + "--purge parley")).contains("still in /var/lib/parley");
+    assertThat(settings).doesNotExist();
+    assertThat(List.of(key, backup)).allMatch(Files::exists);
+
+    unattended(DPKG + "-i new.deb");
+    run(DPKG + "--purge parley", "yes\n");
+    assertThat(List.of(key.getParent(), backup.getParent())).allMatch(Files::notExists);
+  }
+
+  private static void pack(String version, String file) throws Exception {
+    Path tree = built.resolve("tree-" + file);
+    write(tree.resolve("parley"), version);
+    write(tree.resolve("runtime/lib/libjava.so"), "GLIBC_2.17 GLIBC_2.9");
+    String out = built.resolve(file).toString();
+    Programs.run(new ProcessBuilder(".ci/make-deb", tree.toString(), version, "all", out));
+  }
+
+  private static Path write(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    return Files.writeString(file, text);
+  }
+
+  private void preseed(String answer) throws Exception {
+    run("debconf-set-selections", "parley parley/" + answer + "\n");
+  }
+
+  private String unattended(String command) throws Exception {
+    return run("DEBIAN_FRONTEND=noninteractive " + command, "");
+  }
+
+  private String run(String command, String typed) throws Exception {
+    ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).directory(built.toFile());
+    shell.environment().clear();
+    shell.environment().put("PATH", built.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin");
+    shell.environment().put("DPKG_ROOT", root.toString());
+    shell.environment().put("DEBIAN_FRONTEND", "teletype");
+    return Programs.run(shell.redirectInput(write(root.resolve("typed"), typed).toFile()));
+  }
+
+  private List<String> activeSettings() throws IOException {
+    return Files.readAllLines(settings).stream().filter(line -> line.matches("[a-z].*")).toList();
+  }
+
+  private List<String> calls() throws IOException {
+    return Files.readAllLines(root.resolve("calls"));
+  }
+}
