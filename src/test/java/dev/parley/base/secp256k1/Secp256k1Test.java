@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.TestSize;
+import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.bouncycastle.crypto.signers.StandardDSAEncoding;
 import org.bouncycastle.util.BigIntegers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,20 @@ class Secp256k1Test {
     }
     // Half of all numbers are the x of a point.
     assertThat(nobody).isBetween(CORRUPTED * 45 / 100, CORRUPTED * 55 / 100);
+  }
+
+  @Test
+  void a_signature_in_der_is_refused() throws IOException {
+    byte[] key = number(new Random(3));
+    byte[] hash = new byte[32];
+    byte[] signature = fast.sign(hash, key);
+    byte[] der =
+        StandardDSAEncoding.INSTANCE.encode(
+            ORDER, new BigInteger(1, signature, 0, 32), new BigInteger(1, signature, 32, 32));
+
+    assertThat(fast.verify(fast.publicKey(key), hash, signature)).isTrue();
+    assertThat(fast.verify(fast.publicKey(key), hash, der)).isFalse();
+    assertThat(portable.verify(fast.publicKey(key), hash, der)).isFalse();
   }
 
   static Stream<Arguments> impossible_signatures() {
