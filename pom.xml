@@ -248,6 +248,18 @@
         <executions><execution><phase>prepare-package</phase><goals><goal>add-third-party</goal></goals></execution></executions>
       </plugin>
       <plugin>
+        <!-- `mvn cyclonedx:makeBom` lists the Java libraries for the SBOM of a release. -->
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <configuration>
+          <projectType>application</projectType>
+          <outputFormat>json</outputFormat>
+          <!-- It would be the same for the different SBOMs of two CPUs. -->
+          <includeBomSerialNumber>false</includeBomSerialNumber>
+        </configuration>
+      </plugin>
+      <plugin>
         <!-- `mvn versions:display-dependency-updates versions:display-plugin-updates` lists newer releases. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>versions-maven-plugin</artifactId>
