@@ -1,6 +1,11 @@
-# A node with monitoring: docker compose -f conf/compose.yaml up --build
-# Node http://localhost:3000, Prometheus http://localhost:9090, Grafana http://localhost:3001 (admin / admin).
-# The node founds a private network. `docker compose -f conf/compose.yaml logs node` shows the link for its first admin.
+# One node with HTTPS. In this directory:
+#   echo PARLEY_DOMAIN=chat.example.org > .env
+#   docker compose up --build -d
+#   docker compose logs node       # shows the link for the first admin
+# `docker compose --profile monitoring up -d` adds Prometheus (http://localhost:9090) and Grafana
+# (http://localhost:3001, admin / admin).
+
+name: parley
 
 services:
   node:
@@ -8,22 +13,26 @@ services:
       context: ..
       dockerfile: conf/Dockerfile
     ports:
-      - "127.0.0.1:3000:3000"
-      # For other nodes, together with the settings below:
-      # - "4001:4001"
+      - "80:80"
+      - "443:443"
+    # Any other setting can go there too, such as PARLEY_JOIN=LINK to join a network instead of founding one.
+    env_file:
+      - path: .env
+        required: false
     environment:
+      PARLEY_DOMAIN: ${PARLEY_DOMAIN:?write PARLEY_DOMAIN=chat.example.org, with your own name, into conf/.env}
+      PARLEY_BACKUP_DIRECTORY: /backups
       # Reachable for Prometheus inside this network; the port is not published.
       PARLEY_HTTP_METRICS_LISTEN: "0.0.0.0:9464"
-      # Where people reach the node; links begin with it.
-      PARLEY_HTTP_URL: "http://localhost:3000"
-      # To join a private network instead of founding one: see src/main/resources/docs/run/private.md.
-      # PARLEY_JOIN: "https://other.example.org/#join=…"
-      # To let the network's other nodes connect:
-      # PARLEY_P2P_LISTEN: "/ip4/0.0.0.0/tcp/4001"
-      # In a container the node does not know its public address:
-      # PARLEY_P2P_ANNOUNCE: "/dns4/node.example.org/tcp/4001"
     volumes:
       - node-data:/data
+      - node-backups:/backups
+      - node-cache:/var/cache/parley
+    # The node is not root. Docker allows it ports 80 and 443 by default, other engines do not.
+    sysctls:
+      net.ipv4.ip_unprivileged_port_start: 0
+    ulimits:
+      nofile: 65536
     read_only: true
     tmpfs:
       # Without exec, native libraries are unpacked in the data directory.
@@ -34,6 +43,7 @@ services:
     restart: unless-stopped
 
   prometheus:
+    profiles: [monitoring]
     image: prom/prometheus:v3.5.0
     ports:
       - "127.0.0.1:9090:9090"
@@ -44,6 +54,7 @@ services:
     restart: unless-stopped
 
   grafana:
+    profiles: [monitoring]
     image: grafana/grafana:12.1.0
     ports:
       - "127.0.0.1:3001:3000"
@@ -80,5 +91,7 @@ configs:
 
 volumes:
   node-data:
+  node-backups:
+  node-cache:
   prometheus-data:
   grafana-data:

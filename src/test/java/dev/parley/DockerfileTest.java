@@ -18,6 +18,9 @@ class DockerfileTest {
       Pattern.compile(
           "<resource>\\s*<directory>([^<]+)</directory>(?:<includes><include>([^<*]+)</include>)?");
 
+  private static final Pattern SOURCE = Pattern.compile("\\b(src|conf)/(?!security)[\\w./-]+");
+  private static final Path MAKE_TREE = Path.of(".ci/make-tree");
+
   @Test
   void the_build_stage_has_every_resource_of_the_jar() throws IOException {
     List<Path> copied = copiedBeforeMaven();
@@ -34,6 +37,17 @@ class DockerfileTest {
     assertThat(copiedBeforeMaven())
         .allMatch(Files::exists)
         .allMatch(path -> ignore.contains("!" + path));
+  }
+
+  @Test
+  void the_build_stage_has_every_file_that_the_build_names() throws IOException {
+    List<Path> copied = copiedBeforeMaven();
+    String build = Files.readString(Path.of("pom.xml")) + Files.readString(MAKE_TREE);
+
+    assertThat(copied).contains(MAKE_TREE);
+    assertThat(SOURCE.matcher(build).results().map(file -> Path.of(file.group())))
+        .contains(Path.of("src/main/sh/parley"), Path.of("src/main/web"))
+        .allMatch(file -> copied.stream().anyMatch(file::startsWith));
   }
 
   @Test
