@@ -66,6 +66,7 @@ import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.WriteLimit;
 import dev.parley.http.tls.Certificates;
+import dev.parley.http.tls.TlsPort;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -115,6 +116,9 @@ final class ApiFactory {
   private final GuestMailboxes guests;
   private final WriteLimit writeLimit;
 
+  /** Null without HTTPS. */
+  private final TlsPort tls;
+
   /** Null at a private node. */
   private final BlockedUsers blocked;
 
@@ -155,11 +159,19 @@ final class ApiFactory {
     guests = new GuestMailboxes(vertx, addresses.guests(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
     writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
+    tls =
+        options.https().isOn()
+            ? new TlsPort(certificates, options.limits(), options.perIp(), metrics)
+            : null;
     blocked = isPrivate ? null : BlockedUsers.load(operatorOptions.blockedFile());
   }
 
   HttpMetrics metrics() {
     return metrics;
+  }
+
+  TlsPort tls() {
+    return tls;
   }
 
   Certificates certificates() {

@@ -101,7 +101,12 @@ public record HttpOptions(
 
   /** Whether the server serves only programs on this machine, without a proxy. */
   public boolean isLocal() {
-    return LocalMachine.isHost(host) && !trustForwardedFor;
+    return LocalMachine.isHost(host) && !trustForwardedFor && !https.isOn();
+  }
+
+  /** Whether there is any port for the API, with or without TLS. */
+  boolean hasPort() {
+    return listens || https.isOn();
   }
 
   /** Whether the metrics have a listener that other machines can reach. */

@@ -16,6 +16,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.ext.web.Router;
 import java.time.InstantSource;
@@ -35,7 +36,9 @@ public final class HttpService {
   private final MountedApi mounted;
   private final JvmGcMetrics garbageCollections = new JvmGcMetrics();
   private final List<HttpVerticle> verticles = new CopyOnWriteArrayList<>();
-  private int listenOn;
+  private final List<Integer> reserved = new CopyOnWriteArrayList<>();
+  private Integer listenOn;
+  private Integer secureOn;
   private MonitoringVerticle operations;
   private final List<String> deployments = new CopyOnWriteArrayList<>();
 
@@ -90,7 +93,7 @@ public final class HttpService {
 
   /** The port with TLS; -1 if there is none. */
   public int httpsPort() {
-    return -1;
+    return verticles.isEmpty() ? -1 : verticles.get(0).httpsPort();
   }
 
   /** What the port with TLS shows to its clients. */
@@ -130,12 +133,8 @@ public final class HttpService {
   }
 
   private Future<HttpService> open() {
-    if (options.listens() && !reserve()) {
-      garbageCollections.close();
-      return Future.failedFuture(
-          "port " + options.port() + " is taken by another node of this process");
-    }
-    return listen()
+    return Future.succeededFuture()
+        .compose(begun -> listen())
         .compose(
             deployed ->
                 Future.join(factory.backgroundVerticles().stream().map(this::deploy).toList()))
@@ -145,15 +144,18 @@ public final class HttpService {
   }
 
   private Future<Void> listen() {
-    if (!options.listens()) {
+    if (!options.hasPort()) {
       return Future.succeededFuture();
     }
+    listenOn = options.listens() ? reserve(options.port()) : null;
+    secureOn = options.https().isOn() ? reserve(options.https().port()) : null;
     DeploymentOptions instances = new DeploymentOptions().setInstances(options.instances());
     return vertx.deployVerticle(this::verticle, instances).onSuccess(deployments::add).mapEmpty();
   }
 
   private HttpVerticle verticle() {
-    HttpVerticle verticle = new HttpVerticle(factory, options, meters, verticles.size(), listenOn);
+    HttpVerticle verticle =
+        new HttpVerticle(factory, options, meters, verticles.size(), listenOn, secureOn);
     verticles.add(verticle);
     return verticle;
   }
@@ -171,24 +173,25 @@ public final class HttpService {
   }
 
   /**
-   * Reserves the port for this node. In Vert.x, all servers with the same port share its requests,
-   * so two nodes would get each other's. A negative number means a free port that all servers with
+   * Reserves a port for this node. In Vert.x, all servers with the same port share its requests, so
+   * two nodes would get each other's. A negative number means a free port that all servers with
    * this number share, so each node needs a number of its own.
    */
-  private boolean reserve() {
-    int port = options.port();
-    listenOn = port == 0 ? -1 : port;
-    while (ports().putIfAbsent(listenOn, nodeId) != null) {
+  private int reserve(int port) {
+    int number = port == 0 ? -1 : port;
+    while (ports().putIfAbsent(number, nodeId) != null) {
       if (port != 0) {
-        return false;
+        throw new VertxException(
+            "port " + port + " is taken by another node of this process", true);
       }
-      listenOn--;
+      number--;
     }
-    return true;
+    reserved.add(number);
+    return number;
   }
 
   private void release() {
-    ports().removeIfPresent(listenOn, nodeId);
+    reserved.forEach(number -> ports().removeIfPresent(number, nodeId));
   }
 
   private LocalMap<Integer, String> ports() {

@@ -3,18 +3,24 @@ package dev.parley.http;
 import dev.parley.http.events.EventStreams;
 import dev.parley.http.monitor.LoopDelay;
 import dev.parley.http.server.ClientIp;
+import dev.parley.http.server.ConnectionActivity;
 import dev.parley.http.server.ConnectionSettings;
 import dev.parley.http.server.EndpointRouter;
+import dev.parley.http.server.Http2Limits;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.OpenConnections;
+import dev.parley.http.server.OpenStreams;
 import dev.parley.http.server.RequestPipeline;
-import dev.parley.http.server.RequestTimeoutHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,25 +31,38 @@ final class HttpVerticle extends VerticleBase {
   /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
 
+  private static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
+  private static final CharSequence HALF_A_YEAR = HttpHeaders.createOptimized("max-age=15552000");
+
   private final ApiFactory factory;
   private final MeterRegistry meters;
   private final HttpOptions options;
   private final int instance;
-  private final int listenOn;
+  private final Integer listenOn;
+  private final Integer secureOn;
   private OpenConnections connections;
   private EventStreams streams;
+  private OpenStreams http2Streams;
   private HttpServer server;
+  private HttpServer secureServer;
 
   /**
    * @param listenOn the port, or a negative number: all instances with that number share a free
-   *     port
+   *     port; null for none
+   * @param secureOn the same for HTTPS
    */
   HttpVerticle(
-      ApiFactory factory, HttpOptions options, MeterRegistry meters, int instance, int listenOn) {
+      ApiFactory factory,
+      HttpOptions options,
+      MeterRegistry meters,
+      int instance,
+      Integer listenOn,
+      Integer secureOn) {
     this.factory = factory;
     this.meters = meters;
     this.instance = instance;
     this.listenOn = listenOn;
+    this.secureOn = secureOn;
     this.options = options;
   }
 
@@ -53,16 +72,48 @@ final class HttpVerticle extends VerticleBase {
     HttpLimits limits = options.limits().dividedBy(options.instances());
     int perIp = options.trustForwardedFor() ? limits.connections() : limits.connectionsPerIp();
     connections = new OpenConnections(limits.connections(), perIp, factory.metrics());
+    http2Streams = new OpenStreams(limits, factory.metrics());
     streams = factory.streams();
     RequestPipeline pipeline = factory.api(streams);
-    server =
-        vertx
-            .createHttpServer(serverOptions(options))
-            .connectionHandler(this::opened)
-            .invalidRequestHandler(pipeline::refuseInvalid)
-            .requestHandler(
-                EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle));
-    return streams.start().compose(listening -> server.listen(listenOn, options.host()));
+    Handler<HttpServerRequest> router =
+        EndpointRouter.forServer(vertx, pipeline.endpoints(), pipeline::handle);
+    return streams
+        .start()
+        .compose(started -> listen(pipeline, router))
+        .compose(listening -> listenWithTls(pipeline, router));
+  }
+
+  private Future<?> listen(RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    if (listenOn == null) {
+      return Future.succeededFuture();
+    }
+    server = create(serverOptions(options), pipeline, router);
+    return server.listen(listenOn, options.host());
+  }
+
+  private Future<?> listenWithTls(RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    if (secureOn == null) {
+      return Future.succeededFuture();
+    }
+    Handler<HttpServerRequest> strict =
+        request -> {
+          request.response().putHeader(HSTS, HALF_A_YEAR);
+          router.handle(request);
+        };
+    HttpServerOptions secure = factory.tls().secure(serverOptions(options));
+    secureServer = create(secure, pipeline, options.https().isStrict() ? strict : router);
+    return secureServer
+        .listen(secureOn, options.https().host())
+        .recover(failure -> Future.failedFuture(new HttpsPortUnavailable(failure)));
+  }
+
+  private HttpServer create(
+      HttpServerOptions with, RequestPipeline pipeline, Handler<HttpServerRequest> router) {
+    return vertx
+        .createHttpServer(with)
+        .connectionHandler(this::opened)
+        .invalidRequestHandler(pipeline::refuseInvalid)
+        .requestHandler(router);
   }
 
   @Override
@@ -72,13 +123,22 @@ final class HttpVerticle extends VerticleBase {
   }
 
   int port() {
-    return server.actualPort();
+    return server == null ? -1 : server.actualPort();
+  }
+
+  int httpsPort() {
+    return secureServer == null ? -1 : secureServer.actualPort();
   }
 
   private void opened(HttpConnection connection) {
-    RequestTimeoutHandler timeout =
-        ConnectionSettings.apply(connection, options.limits(), factory.metrics());
-    connections.opened(connection, ClientIp.of(connection.remoteAddress()), timeout);
+    if (connection.isSsl()) {
+      factory.tls().opened(connection);
+    }
+    ConnectionActivity activity =
+        connection.protocolVersion() == HttpVersion.HTTP_2
+            ? Http2Limits.watch(connection, options.limits(), http2Streams)
+            : ConnectionSettings.apply(connection, options.limits(), factory.metrics());
+    connections.opened(connection, ClientIp.of(connection.remoteAddress()), activity);
   }
 
   static HttpServerOptions serverOptions(HttpOptions options) {
@@ -88,7 +148,7 @@ final class HttpVerticle extends VerticleBase {
     server.setTcpUserTimeout(UNACKNOWLEDGED_MS);
     server.setIdleTimeout((int) limits.idle().toMillis()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
     server.setMaxHeaderSize(limits.headerBytes()).setMaxInitialLineLength(limits.uriBytes());
-    // Only HTTP/1.1: floods of reset streams are an attack on HTTP/2.
+    // HTTP/2 only with TLS: no browser uses it without.
     server.setHttp2ClearTextEnabled(false);
     // Otherwise each connection has a queue of 5 KiB for what other threads write.
     server.setStrictThreadMode(true);

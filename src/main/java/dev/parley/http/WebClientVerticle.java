@@ -68,8 +68,7 @@ public final class WebClientVerticle extends VerticleBase {
   public Future<?> start() {
     String pageCode = UUID.randomUUID().toString();
     foreignPages = new ForeignPages(request -> true, cors, pageCode);
-    responses =
-        new ResponseWriter(vertx, cors, options.limits().bodyBytes(), InstantSource.system());
+    responses = new ResponseWriter(vertx, cors, options.limits(), InstantSource.system());
     api = new ApiProxy(vertx, node, CONNECTIONS);
     OpenConnections connections = new OpenConnections(CONNECTIONS, CONNECTIONS, metrics);
     List<Endpoint> served =

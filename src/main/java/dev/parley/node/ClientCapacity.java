@@ -56,7 +56,9 @@ final class ClientCapacity {
     long needed = NODE_BYTES;
     if (options.roles().contains(NodeRole.HTTP)) {
       HttpLimits http = options.http().limits();
-      needed += http.memoryBytes() + (long) http.connections() * HttpLimits.CONNECTION_BYTES;
+      boolean hasTls = options.http().https().isOn();
+      long each = hasTls ? HttpLimits.TLS_CONNECTION_BYTES : HttpLimits.CONNECTION_BYTES;
+      needed += http.memoryBytes() + http.connections() * each;
     }
     needed += options.extensions().stream().mapToLong(Extension::heapBytes).sum();
     if (needed > heap) {
@@ -69,6 +71,9 @@ final class ClientCapacity {
 
   private static long wanted(ParleyOptions options) {
     long http = options.roles().contains(NodeRole.HTTP) ? options.http().limits().connections() : 0;
+    if (http > 0 && options.http().https().isOn()) {
+      http += options.http().limits().handshakes();
+    }
     return http + options.extensions().stream().mapToLong(Extension::connections).sum();
   }
 

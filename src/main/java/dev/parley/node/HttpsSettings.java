@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import dev.parley.http.HttpOptions;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.tls.HttpsOptions;
 import io.netty.util.NetUtil;
@@ -86,6 +87,7 @@ final class HttpsSettings {
     if (!https.isOn()) {
       return options;
     }
+    requireNoConflict(options.http());
     ParleyOptions result = options;
     // With port 0 the URL is known only when the node listens.
     if (options.membership().url() == null && https.port() != 0) {
@@ -97,6 +99,43 @@ final class HttpsSettings {
       result = result.withHttp(options.http().withPush(push.withServices(push.hosts(), contact)));
     }
     return result;
+  }
+
+  private static void requireNoConflict(HttpOptions http) {
+    if (http.trustForwardedFor()) {
+      throw new InvalidSetting(
+          "domain cannot be combined with http.trust_forwarded_for: clients reach the node"
+              + " directly, and could forge their address. Behind a proxy, set http.url and no"
+              + " domain; without one, turn http.trust_forwarded_for off");
+    }
+    int port = http.https().port();
+    boolean isMetrics = http.operations() != null && http.operations().port() == port;
+    if (port != 0 && (isMetrics || http.listens() && http.port() == port)) {
+      throw new InvalidSetting(
+          "https.port and %s are both %d: each needs a port of its own"
+              .formatted(isMetrics ? "http.metrics_listen" : "http.port", port));
+    }
+  }
+
+  /** Says why the port cannot be opened, and what to do. */
+  static CannotStart cannotListen(HttpsOptions https, Throwable failure) {
+    String reason = FailureText.of(failure);
+    if (reason.contains("Permission denied")) {
+      reason =
+          "this user may not open that port. Run the node as the service parley, which may; or"
+              + " allow it with `sudo sysctl net.ipv4.ip_unprivileged_port_start=80`; or set"
+              + " https.port = 8443 and forward port 443 to it";
+    } else if (String.valueOf(failure.getMessage()).contains("Address already in use")) {
+      reason =
+          ("another program uses the port; `sudo ss -ltnp sport = %d` names it. Stop that program."
+                  + " Or, if it is a web server that must stay, let it forward to this node, and"
+                  + " set http.url and http.trust_forwarded_for in place of domain")
+              .formatted(https.port());
+    }
+    return new CannotStart(
+        "cannot listen for HTTPS on %s:%d: %s"
+            .formatted(HostPort.inUrl(https.host()), https.port(), reason),
+        failure);
   }
 
   private static Path file(Settings settings, String name) {

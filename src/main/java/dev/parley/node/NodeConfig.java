@@ -9,6 +9,7 @@ import dev.parley.http.events.StreamLimits;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.RateLimit;
+import dev.parley.http.tls.HttpsOptions;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.Durability;
@@ -248,13 +249,14 @@ public record NodeConfig(
     }
     int port = settings.integer("http.port", defaults.port(), 0, 65_535);
     int instances = settings.integer("http.instances", 0, 0, 1_024);
+    HttpsOptions https = HttpsSettings.read(settings);
     return new HttpOptions(
         settings.flag("http.listen", defaults.listens()),
         defaults.access(),
         host,
         port,
         instances == 0 ? defaults.instances() : instances,
-        limits(settings, defaults.limits()),
+        limits(settings, https.isOn() ? defaults.limits().forTls() : defaults.limits()),
         streams(settings, defaults.streams()),
         rate(settings, "address", defaults.perAddress()),
         rate(settings, "ip", defaults.perIp()),
@@ -266,7 +268,7 @@ public record NodeConfig(
         settings.flag("http.show_peers", defaults.showPeers()),
         push(settings, defaults.push()),
         operations(settings, new HostPort(host, port)),
-        HttpsSettings.read(settings));
+        https);
   }
 
   private static PushOptions push(Settings settings, PushOptions defaults) {

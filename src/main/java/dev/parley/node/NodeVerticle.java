@@ -8,6 +8,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
+import dev.parley.http.HttpsPortUnavailable;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
@@ -96,6 +97,10 @@ final class NodeVerticle extends VerticleBase {
   int httpsPort() {
     HttpService service = http;
     return service == null || shutDown.get() != null ? -1 : service.httpsPort();
+  }
+
+  Future<Void> certified() {
+    return httpsPort() < 0 ? Future.succeededFuture() : http.certificates().first();
   }
 
   Router router() {
@@ -370,6 +375,9 @@ final class NodeVerticle extends VerticleBase {
   }
 
   private Throwable explain(Throwable failure) {
+    if (failure instanceof HttpsPortUnavailable) {
+      return HttpsSettings.cannotListen(options.http().https(), failure.getCause());
+    }
     if (!(failure instanceof IOException)) {
       return failure;
     }

@@ -85,6 +85,19 @@ public final class Parley {
     return node.httpPort();
   }
 
+  /** The node's HTTPS port; -1 if it has no domain, and after closing. */
+  public int httpsPort() {
+    return node.httpsPort();
+  }
+
+  /**
+   * Succeeds when the HTTPS port has its first certificate; at once if there is no such port. Until
+   * then nobody can open the node's links. The node keeps trying, so the future never fails.
+   */
+  public Future<Void> certified() {
+    return node.certified();
+  }
+
   /** Who may use the node. */
   public Access access() {
     return node.membership().access();

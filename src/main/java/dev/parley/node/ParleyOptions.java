@@ -131,6 +131,19 @@ public record ParleyOptions(
     return withMembership(membership.withUrl(url));
   }
 
+  /**
+   * Also serves HTTPS at this DNS name or IP address, with a certificate from Let's Encrypt. {@link
+   * #fromJson} takes the other settings of HTTPS.
+   */
+  public ParleyOptions withDomain(String domain) {
+    String name = HttpsSettings.domain(domain);
+    if (name == null) {
+      throw new InvalidSetting("the domain " + domain + " " + HttpsSettings.DOMAIN_RULE);
+    }
+    return withHttp(
+        http.withHttps(http.https().withDomain(name)).withLimits(http.limits().forTls()));
+  }
+
   @Internal
   public ParleyOptions withMembership(MembershipOptions membership) {
     return new ParleyOptions(

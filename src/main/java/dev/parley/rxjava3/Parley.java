@@ -89,6 +89,14 @@ public final class Parley {
     return delegate.httpPort();
   }
 
+  public int httpsPort() {
+    return delegate.httpsPort();
+  }
+
+  public Completable certified() {
+    return completable(delegate::certified);
+  }
+
   /** Who may use the node. */
   public Access access() {
     return delegate.access();

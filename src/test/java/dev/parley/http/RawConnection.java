@@ -15,11 +15,23 @@ public final class RawConnection implements AutoCloseable {
   private final InputStream input;
 
   public RawConnection(int port) {
+    this(connect(port));
+  }
+
+  public RawConnection(Socket socket) {
+    this.socket = socket;
     try {
-      socket = new Socket("127.0.0.1", port);
       socket.setSoTimeout(20_000);
       socket.setTcpNoDelay(true);
       input = new BufferedInputStream(socket.getInputStream());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Socket connect(int port) {
+    try {
+      return new Socket("127.0.0.1", port);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

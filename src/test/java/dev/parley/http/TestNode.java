@@ -14,6 +14,7 @@ import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.JoinListener;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.RateLimit;
+import dev.parley.http.tls.Certificates;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.BlockedLoops;
@@ -30,6 +31,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.ext.web.Router;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -68,6 +70,7 @@ public final class TestNode implements AutoCloseable {
   private Store store;
   private HttpService server;
   private String baseUrl;
+  private HttpClient client = TestUser.HTTP;
 
   private TestNode(OperatorOptions operators) {
     PrivateKey own = PrivateKey.generate(KeyType.SECP256K1, new SecureRandom());
@@ -154,6 +157,24 @@ public final class TestNode implements AutoCloseable {
   /** Lets users call the server of an application. */
   public void servedAt(String url) {
     baseUrl = url;
+  }
+
+  /** Lets users call with another client, such as one that trusts the node's certificate. */
+  public void servedAt(String url, HttpClient by) {
+    baseUrl = url;
+    client = by;
+  }
+
+  HttpClient client() {
+    return client;
+  }
+
+  public int httpsPort() {
+    return server.httpsPort();
+  }
+
+  public Certificates certificates() {
+    return server.certificates();
   }
 
   void closeServer() {

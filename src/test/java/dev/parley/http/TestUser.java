@@ -183,12 +183,16 @@ public final class TestUser {
       }
       request.method(method, HttpRequest.BodyPublishers.ofString(body));
     }
-    return exchange(request.build());
+    return exchange(node.client(), request.build());
   }
 
   public static Reply exchange(HttpRequest request) {
+    return exchange(HTTP, request);
+  }
+
+  private static Reply exchange(HttpClient client, HttpRequest request) {
     try {
-      HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
       DescribedAnswers.check(response);
       return new Reply(response.statusCode(), response.body(), response);
     } catch (java.io.IOException | InterruptedException e) {

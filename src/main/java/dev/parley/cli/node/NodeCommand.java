@@ -128,11 +128,22 @@ public final class NodeCommand extends Command implements Callable<Integer> {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, node), "parley-stop"));
     started = true;
     announce("ready" + addresses(settings, node));
+    if (!node.certified().isComplete()) {
+      announce(
+          "waiting for the certificate: %s does not work yet%s"
+              .formatted(
+                  page(settings.options(), node),
+                  node.firstLink() == null ? "" : "; the first link follows when it does"));
+    }
+    node.certified().onSuccess(certified -> invite(settings, node));
+    return RUNS_ON;
+  }
+
+  private void invite(NodeConfig settings, Parley node) {
     if (node.firstLink() != null) {
       announce("become the network's first admin: open " + node.firstLink().url());
     }
     inviteOperator(settings, node);
-    return RUNS_ON;
   }
 
   /** Not a field: the help creates this command too, and should not start the logging library. */
@@ -161,7 +172,7 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   }
 
   private static void inviteOperator(NodeConfig settings, Parley node) {
-    if (node.operatorCode() != null && node.httpPort() >= 0) {
+    if (node.operatorCode() != null && (node.httpPort() >= 0 || node.httpsPort() >= 0)) {
       log()
           .info(
               "become this node's operator: open {}/#operator and enter {}",
@@ -174,6 +185,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   private static String page(ParleyOptions options, Parley node) {
     if (options.membership().url() != null) {
       return options.membership().url().toString().replaceFirst("/$", "");
+    }
+    if (node.httpsPort() >= 0) {
+      return options.http().https().url(node.httpsPort()).toString();
     }
     return options.http().trustForwardedFor()
         ? "https://YOUR-DOMAIN"
@@ -236,6 +250,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
 
   private static String addresses(NodeConfig settings, Parley node) {
     String listening = node.httpPort() < 0 ? "" : " http=" + url(settings, node);
+    if (node.httpsPort() >= 0) {
+      listening += " https=" + settings.options().http().https().url(node.httpsPort());
+    }
     String met = node.peerAddresses().isEmpty() ? "" : " p2p=" + node.peerAddresses().get(0);
     StringBuilder others = new StringBuilder();
     node.listeners().forEach((role, at) -> others.append(" " + role + "=" + at.url()));

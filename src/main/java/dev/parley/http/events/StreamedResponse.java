@@ -52,8 +52,10 @@ final class StreamedResponse {
     }
     // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
     exchange.request().headers().clear();
-    socket = ConnectionSettings.onlyWrite(exchange.request().connection());
-    chunked = exchange.response().isChunked();
+    if (exchange.ownsConnection()) {
+      socket = ConnectionSettings.onlyWrite(exchange.request().connection());
+      chunked = exchange.response().isChunked();
+    }
   }
 
   /** Whether all written data has been sent to the client. */
@@ -74,11 +76,11 @@ final class StreamedResponse {
 
   /**
    * Writes straight to the socket, past Vert.x and the HTTP encoder. The head must have been sent,
-   * and {@link #isFlushed} must be true, or this would overtake earlier data. On the server of an
-   * application, which may use TLS or HTTP/2, it is a normal write.
+   * and {@link #isFlushed} must be true, or this would overtake earlier data. With HTTP/2, and on
+   * the server of an application, it is a normal write.
    */
   void write(SharedChunk chunk) {
-    if (exchange.isMounted()) {
+    if (socket == null) {
       write(chunk.text());
       return;
     }
@@ -117,8 +119,7 @@ final class StreamedResponse {
   }
 
   /**
-   * Ends the response. The node's own server also closes the connection, whose input it has
-   * dropped.
+   * Ends the response. Also closes the connection if its input was dropped.
    *
    * @param timeoutMs how long the client may take to receive the last data
    */
@@ -128,7 +129,7 @@ final class StreamedResponse {
       long timer = vertx.setTimer(timeoutMs, late -> exchange.abort());
       sent.onComplete(done -> vertx.cancelTimer(timer));
     }
-    if (!exchange.isMounted()) {
+    if (socket != null) {
       sent.onComplete(done -> exchange.request().connection().close());
     }
   }

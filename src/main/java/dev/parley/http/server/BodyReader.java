@@ -89,8 +89,8 @@ public final class BodyReader {
     request.handler(body::add);
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> exchange.abandon());
-    if (exchange.isMounted()) {
-      // The application's server has no RequestTimeoutHandler.
+    if (!exchange.ownsConnection()) {
+      // Such a connection has no RequestTimeoutHandler.
       long timer = vertx.setTimer(timeoutMs, late -> body.expire());
       exchange.onClose(() -> vertx.cancelTimer(timer));
     }

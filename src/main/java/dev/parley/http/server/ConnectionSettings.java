@@ -8,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundInvoker;
 import io.netty.channel.ChannelPipeline;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpConnection;
@@ -19,16 +20,23 @@ public final class ConnectionSettings {
 
   private ConnectionSettings() {}
 
-  /** Call this when a connection is opened. */
-  public static RequestTimeoutHandler apply(
-      HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
-    Channel channel = Channels.of(connection);
+  /** Call this as early as possible: with TLS, before the handshake. */
+  public static void accepted(Channel channel) {
     AcceptGate.install(channel);
     // By default Netty reads up to a megabyte from one connection before the next one has a turn.
     channel
         .config()
         .setRecvByteBufAllocator(
             new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES).maxMessagesPerRead(1));
+  }
+
+  /** Call this when a connection of HTTP/1 is opened. */
+  public static RequestTimeoutHandler apply(
+      HttpConnection connection, HttpLimits limits, HttpMetrics metrics) {
+    Channel channel = Channels.of(connection);
+    if (!connection.isSsl()) {
+      accepted(channel);
+    }
     Channels.addBeforeVertx(channel.pipeline(), new StrictHead());
     return RequestTimeoutHandler.watch(
         channel.pipeline(),
@@ -40,14 +48,25 @@ public final class ConnectionSettings {
    * Prepares for a long-lived response: removes the idle timeout and drops all further input from
    * the client. The connection must be closed afterwards.
    *
-   * @return writes bytes to the socket without passing any handler
+   * @return writes bytes to the socket without passing any handler but that of TLS
    */
   public static ChannelOutboundInvoker onlyWrite(HttpConnection connection) {
     ChannelPipeline pipeline = Channels.of(connection).pipeline();
     if (pipeline.get(IdleStateHandler.class) != null) {
       pipeline.remove(IdleStateHandler.class);
     }
-    return pipeline.addFirst(Dropping.INPUT).firstContext();
+    return addFirstPlain(pipeline, Dropping.INPUT);
+  }
+
+  /** Adds a handler as near to the socket as it can be and still see plain bytes. */
+  static ChannelHandlerContext addFirstPlain(ChannelPipeline pipeline, ChannelHandler handler) {
+    ChannelHandlerContext tls = pipeline.context(SslHandler.class);
+    if (tls == null) {
+      pipeline.addFirst(handler);
+    } else {
+      pipeline.addAfter(tls.name(), null, handler);
+    }
+    return pipeline.context(handler);
   }
 
   /** Drops everything that a client sends. */

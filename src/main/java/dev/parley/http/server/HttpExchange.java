@@ -75,6 +75,11 @@ public final class HttpExchange {
     return routed;
   }
 
+  /** See {@link RoutedRequest#ownsConnection}. */
+  public boolean ownsConnection() {
+    return routed == null || routed.ownsConnection();
+  }
+
   /** Whether the connection belongs to an application, so that the node must not change it. */
   public boolean isMounted() {
     return routed != null && routed.isMounted();

@@ -34,6 +34,9 @@ public record HttpLimits(
   /** Heap that an idle connection takes, also one with an event stream. */
   public static final int CONNECTION_BYTES = 6 * 1024;
 
+  /** The same with TLS and HTTP/2. */
+  public static final int TLS_CONNECTION_BYTES = 24 * 1024;
+
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   public HttpLimits {
@@ -131,6 +134,17 @@ public record HttpLimits(
         backlog,
         idle,
         request);
+  }
+
+  /** These limits, with no more connections than fit into a fifth of the heap if they use TLS. */
+  public HttpLimits forTls() {
+    int fitting = (int) Math.min(connections, HEAP / 5 / TLS_CONNECTION_BYTES);
+    return withConnections(fitting, connectionsPerIp);
+  }
+
+  /** How many connections may be in their TLS handshake, besides the open ones. */
+  public int handshakes() {
+    return Math.max(16, connections / 8);
   }
 
   /** The limits of one of several event loops: its share of memory, requests and connections. */

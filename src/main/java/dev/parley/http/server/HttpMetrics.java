@@ -128,7 +128,7 @@ public final class HttpMetrics {
   }
 
   /** Counts a new connection that was closed, because no other was idle. */
-  void connectionRefused() {
+  public void connectionRefused() {
     refusedConnections.increment();
   }
 

@@ -21,7 +21,7 @@ public final class OpenConnections {
   private final Set<Client> all = new LinkedHashSet<>();
   private final Map<Object, Set<Client>> byIp = new HashMap<>();
 
-  private record Client(HttpConnection connection, Object ip, RequestTimeoutHandler activity) {
+  private record Client(HttpConnection connection, Object ip, ConnectionActivity activity) {
 
     @Override
     public boolean equals(Object other) {
@@ -41,7 +41,7 @@ public final class OpenConnections {
   }
 
   /** Adds a new connection. At a limit this closes an idle one, or the new one if none is idle. */
-  public void opened(HttpConnection connection, Object ip, RequestTimeoutHandler activity) {
+  public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
     Set<Client> same = byIp.computeIfAbsent(ip, first -> new LinkedHashSet<>());
     Client replaced = client;

@@ -59,7 +59,7 @@ public final class RateLimiter {
    *
    * @return 0 if there were enough, otherwise the nanoseconds until there are
    */
-  long take(Object key, int tokens) {
+  public long take(Object key, int tokens) {
     if (off) {
       return 0;
     }

@@ -47,7 +47,12 @@ public final class RequestPipeline {
   private final NodeId node;
   private final InstantSource clock;
   private final int maxInFlight;
+  private final HttpLimits limits;
   private int inFlight;
+
+  /** What clients may have sent of the long bodies that wait for memory on HTTP/2. */
+  private long unreadBytes;
+
   private boolean stopped;
 
   /**
@@ -69,10 +74,11 @@ public final class RequestPipeline {
       Map<Endpoint, Consumer<HttpCall>> actions) {
     this.context = vertx.getOrCreateContext();
     this.actions = actions;
+    this.limits = limits;
     this.foreignPages = foreignPages;
     this.entrance = entrance;
     this.metrics = metrics;
-    this.responses = new ResponseWriter(vertx, cors, limits.bodyBytes(), clock);
+    this.responses = new ResponseWriter(vertx, cors, limits, clock);
     this.bodies = new BodyReader(vertx, limits);
     this.maxInFlight = limits.inFlight();
     this.memory =
@@ -149,6 +155,9 @@ public final class RequestPipeline {
     if (routed.isMounted() && routed.prefix().equals(request.path())) {
       addSlash(exchange);
       return;
+    }
+    if (!routed.isMounted() && !routed.ownsConnection()) {
+      StrictHead.checkHttp2(request, limits);
     }
     if (routed.error() != null) {
       throw routed.error();
@@ -251,6 +260,11 @@ public final class RequestPipeline {
       next.run();
       return;
     }
+    long unread = body ? unreadBytes(exchange.request()) : 0;
+    if (unread > 0 && unreadBytes >= limits.memoryBytes() / 4) {
+      throw noMemory();
+    }
+    unreadBytes += unread;
     pause(exchange.routed());
     exchange.memory(
         memory.queue(
@@ -259,12 +273,27 @@ public final class RequestPipeline {
             bytes,
             body,
             // Run it in a new event loop turn: its response may free memory for many others.
-            () -> context.runOnContext(turn -> granted(exchange, next)),
             () -> {
+              unreadBytes -= unread;
+              context.runOnContext(turn -> granted(exchange, next));
+            },
+            () -> {
+              unreadBytes -= unread;
               resume(exchange.routed());
-              exchange.fail(
-                  HttpError.because(ErrorCode.OVERLOADED, "no memory is free: try again"));
+              exchange.fail(noMemory());
             }));
+  }
+
+  /** HTTP/2 cannot stop reading one request: its client may fill the window of the stream. */
+  private long unreadBytes(HttpServerRequest request) {
+    long length = bodies.expectedLength(request);
+    return BodyReader.isHttp1(request) || length <= MemoryBudget.MIN_BYTES
+        ? 0
+        : Math.min(length, Http2Limits.STREAM_WINDOW_BYTES);
+  }
+
+  private static HttpError noMemory() {
+    return HttpError.because(ErrorCode.OVERLOADED, "no memory is free: try again");
   }
 
   private static void granted(HttpExchange exchange, Runnable next) {
@@ -278,7 +307,7 @@ public final class RequestPipeline {
 
   private static void pause(RoutedRequest routed) {
     HttpServerRequest request = routed.request();
-    if (!routed.isMounted()) {
+    if (routed.ownsConnection()) {
       request.pause();
       ConnectionSettings.read(request.connection(), false);
     } else if (!request.isEnded()) {
@@ -288,7 +317,7 @@ public final class RequestPipeline {
 
   private static void resume(RoutedRequest routed) {
     HttpServerRequest request = routed.request();
-    if (!routed.isMounted()) {
+    if (routed.ownsConnection()) {
       ConnectionSettings.read(request.connection(), true);
       request.resume();
     } else if (!request.isEnded()) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * timeout does not stop a client that sends one byte a second (Slowloris), and Vert.x reports a
  * request only when its head is complete. So this class watches the bytes themselves.
  */
-public final class RequestTimeoutHandler {
+public final class RequestTimeoutHandler implements ConnectionActivity {
 
   private final long limitNanos;
   private final Runnable onTimeout;
@@ -39,18 +39,18 @@ public final class RequestTimeoutHandler {
   static RequestTimeoutHandler watch(
       ChannelPipeline pipeline, long limitNanos, Runnable onTimeout) {
     RequestTimeoutHandler watch = new RequestTimeoutHandler(limitNanos, onTimeout);
-    pipeline.addFirst(watch.new Bytes());
+    ConnectionSettings.addFirstPlain(pipeline, watch.new Bytes());
     Channels.addBeforeVertx(pipeline, watch.new Messages());
     return watch;
   }
 
-  /** Whether no request is arriving or waits for its response. */
-  boolean isIdle() {
+  @Override
+  public boolean isIdle() {
     return !receiving && unanswered == 0;
   }
 
-  /** When the last request began, or the connection was opened: {@link System#nanoTime}. */
-  long lastStart() {
+  @Override
+  public long lastStart() {
     return lastStart;
   }
 
@@ -99,7 +99,7 @@ public final class RequestTimeoutHandler {
         .getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** The handler before the decoder; it sees raw bytes. */
+  /** The handler before the decoder; it sees plain bytes. */
   private final class Bytes extends ChannelInboundHandlerAdapter {
 
     @Override

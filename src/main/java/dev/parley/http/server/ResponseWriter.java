@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.netty.Channels;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -9,6 +10,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -44,23 +46,20 @@ public final class ResponseWriter {
 
   private static final int LINGER_BYTES = 1024 * 1024;
 
-  /** The error code of HTTP/2 for a stream that is no longer needed. */
-  private static final long CANCEL = 8;
-
   private final Vertx vertx;
   private final Cors cors;
   private final int drainBytes;
+  private final long idleMs;
   private final InstantSource clock;
   private long dateSecond = -1;
   private CharSequence date;
 
-  /**
-   * @param drainBytes the longest unread body for which a connection is kept
-   */
-  public ResponseWriter(Vertx vertx, Cors cors, int drainBytes, InstantSource clock) {
+  public ResponseWriter(Vertx vertx, Cors cors, HttpLimits limits, InstantSource clock) {
     this.vertx = vertx;
     this.cors = cors;
-    this.drainBytes = drainBytes;
+    // The longest unread body for which a connection is kept.
+    this.drainBytes = limits.bodyBytes();
+    this.idleMs = limits.idle().toMillis();
     this.clock = clock;
   }
 
@@ -84,6 +83,14 @@ public final class ResponseWriter {
       return;
     }
     send(request, content, memory);
+    if (isOwnHttp2(request)) {
+      // A client that takes no response could make each of its streams keep 12 KiB.
+      request.headers().clear();
+    }
+  }
+
+  private static boolean isOwnHttp2(HttpServerRequest request) {
+    return request.version() == HttpVersion.HTTP_2 && Http2Limits.of(request) != null;
   }
 
   /** Prepares a response of unknown length. Its first write sends the head. */
@@ -102,7 +109,7 @@ public final class ResponseWriter {
     cors.allow(request, response);
   }
 
-  private static void send(HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
+  private void send(HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
     HttpServerResponse response = request.response();
     Future<Void> sent;
     if (content == null) {
@@ -122,15 +129,41 @@ public final class ResponseWriter {
       }
       sent = end(request, content);
     }
+    finish(request, sent, memory);
+  }
+
+  private void finish(HttpServerRequest request, Future<Void> sent, MemoryBudget.Lease memory) {
     if (memory != null) {
       sent.onComplete(taken -> memory.release());
+    }
+    if (isOwnHttp2(request)) {
+      inTime(request, sent).onSuccess(taken -> endUnfinished(request));
+    }
+  }
+
+  /** Resets a stream whose client takes nothing. With HTTP/1, the idle timeout does that. */
+  private Future<Void> inTime(HttpServerRequest request, Future<Void> sent) {
+    if (!sent.isComplete() && isOwnHttp2(request)) {
+      long timer = vertx.setTimer(idleMs, late -> abort(request));
+      sent.onComplete(taken -> vertx.cancelTimer(timer));
+    }
+    return sent;
+  }
+
+  /** Tells a client that has its response to stop sending its request (RFC 9113, section 8.1). */
+  private void endUnfinished(HttpServerRequest request) {
+    if (!request.isEnded() && !request.response().closed()) {
+      Http2Limits connection = Http2Limits.of(request);
+      long timer =
+          vertx.setTimer(LINGER_MS, late -> connection.reset(request, Http2Error.NO_ERROR));
+      request.endHandler(end -> vertx.cancelTimer(timer));
     }
   }
 
   /** Ends a response in such a way that {@link #abort} works until all of it is sent. */
   static Future<Void> end(HttpServerRequest request, Buffer last) {
     HttpServerResponse response = request.response();
-    if (BodyReader.isHttp1(request)) {
+    if (BodyReader.isHttp1(request) || isOwnHttp2(request)) {
       return response.end(last);
     }
     if (!response.headWritten()) {
@@ -144,21 +177,21 @@ public final class ResponseWriter {
   static void abort(HttpServerRequest request) {
     if (BodyReader.isHttp1(request)) {
       Channels.abort(request.connection());
+    } else if (isOwnHttp2(request)) {
+      Http2Limits.of(request).reset(request, Http2Error.CANCEL);
     } else {
-      request.response().reset(CANCEL);
+      request.response().reset(Http2Error.CANCEL.code());
     }
   }
 
-  private static void sendFrom(
+  private void sendFrom(
       int start, HttpServerRequest request, Buffer content, MemoryBudget.Lease memory) {
     int end = start + PIECE_BYTES;
     if (end >= content.length()) {
-      end(request, content.slice(start, content.length())).onComplete(taken -> release(memory));
+      finish(request, end(request, content.slice(start, content.length())), memory);
       return;
     }
-    request
-        .response()
-        .write(content.slice(start, end))
+    inTime(request, request.response().write(content.slice(start, end)))
         .onComplete(
             taken -> {
               if (taken.failed()) {

@@ -26,6 +26,13 @@ public record RoutedRequest(
     return routing.request();
   }
 
+  /**
+   * Whether the connection serves nothing else meanwhile, so that the node may pause or close it.
+   */
+  boolean ownsConnection() {
+    return !isMounted && BodyReader.isHttp1(request());
+  }
+
   /** The path at which an application has mounted the API, without a final slash. May be empty. */
   String prefix() {
     return prefixOf(routing);

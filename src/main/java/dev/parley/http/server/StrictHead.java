@@ -6,7 +6,9 @@ import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.Iterator;
+import java.util.Map;
 
 /**
  * Refuses requests that Vert.x would accept: versions other than HTTP/1.0 and 1.1, and HTTP/1.1
@@ -27,6 +29,26 @@ final class StrictHead extends ChannelInboundHandlerAdapter {
       }
     }
     context.fireChannelRead(message);
+  }
+
+  /** Throws for a head that the decoder of HTTP/1 would refuse, but that of HTTP/2 accepts. */
+  static void checkHttp2(HttpServerRequest request, HttpLimits limits) {
+    String target = request.uri() == null ? "" : request.uri();
+    if (target.length() > limits.uriBytes()) {
+      throw HttpError.because(ErrorCode.URI_TOO_LONG, "the request cannot be read");
+    }
+    for (int i = 0; i < target.length(); i++) {
+      if (target.charAt(i) <= ' ') {
+        throw HttpError.invalid("path", "must have no blanks and no control characters");
+      }
+    }
+    int bytes = 0;
+    for (Map.Entry<String, String> header : request.headers()) {
+      bytes += header.getKey().length() + header.getValue().length();
+    }
+    if (bytes > limits.headerBytes()) {
+      throw HttpError.because(ErrorCode.HEADERS_TOO_LARGE, "the request cannot be read");
+    }
   }
 
   private static void refuse(HttpRequest request, String part) {

@@ -56,6 +56,14 @@ public record HttpsOptions(
     return NetUtil.isValidIpV4Address(domain) || NetUtil.isValidIpV6Address(domain);
   }
 
+  /**
+   * Whether browsers are told to use only HTTPS for the name (HSTS). They apply that to all ports
+   * of the name, so a node on another port leaves it to the server on the standard one.
+   */
+  public boolean isStrict() {
+    return port == STANDARD_PORT && !isIpAddress() && !domain.equals("localhost");
+  }
+
   /** Where people reach the node if it listens on this port. */
   public URI url(int actualPort) {
     String name = domain.contains(":") ? "[" + domain + "]" : domain;
