@@ -62,6 +62,7 @@ import dev.parley.http.server.ForeignPages;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.server.PeerUpgrades;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.WriteLimit;
@@ -252,6 +253,7 @@ final class ApiFactory {
     new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
     new StorageApi(authenticator, operators, reader, network).addTo(actions);
     new PagesApi(vertx, pages, redirectsLocalhost).addTo(actions);
+    new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
     Cors cors = new Cors(options.corsOrigins(), request -> isLocal);

@@ -4,6 +4,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A node of a libp2p network. Its handlers run on its loop, and its methods are for that thread;
@@ -72,6 +74,14 @@ public interface Host {
 
   /** Makes each later connection a {@link Guest} at first. Call it before the host listens. */
   void reception(Reception reception);
+
+  /**
+   * Also accepts the links of a listener that the transport did not open, with the same limits. The
+   * host announces its addresses, and closes it.
+   *
+   * @param open creates the listener, given the handler of its links
+   */
+  <T extends Transport.Listener> T listen(Function<Consumer<Link>, T> open);
 
   /** Current numbers and counters. */
   HostStats stats();

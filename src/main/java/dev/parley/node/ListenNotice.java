@@ -1,9 +1,8 @@
 package dev.parley.node;
 
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.protocol.Access;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
@@ -18,21 +17,37 @@ record ListenNotice(Level level, String text) {
           + " List the peer ids of your nodes in p2p.allow_peers, or start with --private; see"
           + " /docs/run/network#what-a-stranger-can-do";
 
-  static ListenNotice of(NetworkOptions options, Access access) {
-    List<Multiaddr> outside = options.listenBeyondLoopback();
-    if (outside.isEmpty()) {
-      return access == Access.OPEN && options.dialsStrangers()
-          ? ofDialling(options)
-          : ofLoopback(options);
+  private static final ListenNotice WITHHELD =
+      new ListenNotice(
+          Level.INFO,
+          "other nodes cannot connect to this open node through its HTTP port. To let yours in,"
+              + " list their peer ids in p2p.allow_peers; to let in any node, set p2p.websocket to"
+              + " \"on\". See /docs/run/network#through-the-http-port");
+
+  static ListenNotice of(NetworkOptions options, Access access, WebSocketAccess webSocket) {
+    List<String> outside = new ArrayList<>();
+    if (webSocket == WebSocketAccess.EXPOSED) {
+      outside.add("the HTTP port");
     }
-    String where = outside.stream().map(Multiaddr::toString).collect(Collectors.joining(", "));
-    if (access == Access.OPEN && options.isOpenToStrangers()) {
+    options.listenBeyondLoopback().forEach(address -> outside.add(address.toString()));
+    if (outside.isEmpty()) {
+      if (access == Access.OPEN && options.dialsStrangers()) {
+        return ofDialling(options);
+      }
+      ListenNotice notice = ofLoopback(options);
+      return webSocket == WebSocketAccess.WITHHELD && notice.level == Level.INFO
+          ? WITHHELD
+          : notice;
+    }
+    String where = String.join(", ", outside);
+    if (access == Access.OPEN && options.rules().allowedPeers().isEmpty()) {
       return new ListenNotice(
           Level.WARN, "any node that reaches " + where + " can join. It " + RISK);
     }
     String who = access == Access.OPEN ? "in p2p.allow_peers" : "of the network";
     return new ListenNotice(
-        Level.INFO, "other machines can reach " + where + "; only the nodes " + who + " get in");
+        Level.INFO,
+        "other nodes can connect through " + where + "; only the nodes " + who + " get in");
   }
 
   private static ListenNotice ofDialling(NetworkOptions options) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param listen addresses to listen on, by default loopback; port 0 for a free one; empty to dial
  *     only
  * @param announce addresses to advertise to peers; empty to use {@code listen}
+ * @param webSocket whether peers may connect through the HTTP port
  * @param bootstrap the first peers to dial, each with its {@code /p2p/…}
  * @param kademlia whether to find more peers by Kademlia
  * @param mdns whether to find peers on the local network, which also makes this node visible there
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 public record NetworkOptions(
     List<Multiaddr> listen,
     List<Multiaddr> announce,
+    WebSocketMode webSocket,
     List<Multiaddr> bootstrap,
     boolean kademlia,
     boolean mdns,
@@ -47,6 +49,14 @@ public record NetworkOptions(
     List<IpNetwork> sharedNetworks,
     Duration syncInterval,
     int peerKibPerSecond) {
+
+  /** The values of the setting {@code p2p.websocket}. */
+  public enum WebSocketMode {
+    /** On, unless that would let strangers copy the records of an open node. */
+    AUTO,
+    ON,
+    OFF
+  }
 
   /** A gibibyte a second, which is as good as no limit. */
   static final int HIGHEST_KIB_PER_SECOND = 1 << 20;
@@ -80,6 +90,7 @@ public record NetworkOptions(
       new NetworkOptions(
           List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001")),
           List.of(),
+          WebSocketMode.AUTO,
           List.of(),
           true,
           false,
@@ -203,6 +214,10 @@ public record NetworkOptions(
     return with(copy -> copy.announce = announce);
   }
 
+  public NetworkOptions withWebSocket(WebSocketMode webSocket) {
+    return with(copy -> copy.webSocket = webSocket);
+  }
+
   public NetworkOptions withBootstrap(List<Multiaddr> bootstrap) {
     return with(copy -> copy.bootstrap = bootstrap);
   }
@@ -249,6 +264,7 @@ public record NetworkOptions(
   private final class Copy {
     List<Multiaddr> listen = listen();
     List<Multiaddr> announce = announce();
+    WebSocketMode webSocket = webSocket();
     List<Multiaddr> bootstrap = bootstrap();
     boolean kademlia = kademlia();
     boolean mdns = mdns();
@@ -264,6 +280,7 @@ public record NetworkOptions(
       return new NetworkOptions(
           listen,
           announce,
+          webSocket,
           bootstrap,
           kademlia,
           mdns,

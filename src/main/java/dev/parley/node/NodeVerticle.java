@@ -12,6 +12,7 @@ import dev.parley.http.HttpsPortUnavailable;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.server.PeerAcceptor;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.network.MembershipClient;
@@ -152,7 +153,8 @@ final class NodeVerticle extends VerticleBase {
   Future<Void> shutDown() {
     Promise<Void> done = Promise.promise();
     if (shutDown.compareAndSet(null, done.future())) {
-      stopHttp()
+      (p2p == null ? Future.<Void>succeededFuture() : p2p.webSocketPeers().close())
+          .compose(closed -> stopHttp())
           .eventually(this::stopExtensions)
           .eventually(() -> undeploy(p2pDeployment))
           .eventually(() -> undeploy(founderDeployment))
@@ -338,7 +340,10 @@ final class NodeVerticle extends VerticleBase {
             new NodeDescription(
                 peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
             awaitsAdmin ? operators.withoutCode() : operators,
-            new EntranceOptions(ownKey, new MembershipClient(node)::joined),
+            new EntranceOptions(
+                ownKey,
+                new MembershipClient(node)::joined,
+                p2p == null ? PeerAcceptor.NONE : p2p.webSocketPeers()),
             options.clock(),
             meters)
         .onSuccess(service -> http = service)

@@ -22,14 +22,7 @@ final class Outside {
 
   static Exposure exposure(ParleyOptions options) {
     boolean hasPeers = options.roles().contains(NodeRole.P2P);
-    String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
-    if (options.http().https().isOn()) {
-      reason = "domain is " + options.http().https().domain();
-    }
-    URI url = options.membership().url();
-    if (reason == null && url != null && !LocalMachine.isHost(url.getHost())) {
-      reason = "http.url is " + url;
-    }
+    String reason = byHttpPort(options);
     if (reason == null && hasPeers) {
       reason = byPeers(options.network());
     }
@@ -39,6 +32,21 @@ final class Outside {
             .findFirst()
             .orElse(null);
     return new Exposure(reason, bootstrap);
+  }
+
+  /**
+   * The first setting that lets other machines reach the HTTP port, in words; null if none does.
+   */
+  static String byHttpPort(ParleyOptions options) {
+    String reason = options.roles().contains(NodeRole.HTTP) ? byHttp(options) : null;
+    if (options.http().https().isOn()) {
+      reason = "domain is " + options.http().https().domain();
+    }
+    URI url = options.membership().url();
+    if (reason == null && url != null && !LocalMachine.isHost(url.getHost())) {
+      reason = "http.url is " + url;
+    }
+    return reason;
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.IpNetwork;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.node.NetworkOptions.WebSocketMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -28,6 +29,7 @@ final class P2pSettings {
     return new NetworkOptions(
         table.addresses("listen", defaults.listen(), NetworkOptions::listening),
         table.addresses("announce", defaults.announce(), NetworkOptions::announced),
+        settings.choice("p2p.websocket", defaults.webSocket(), WebSocketMode.class),
         table.addresses("bootstrap", defaults.bootstrap(), NetworkOptions::bootstrapPeer),
         settings.flag("p2p.kademlia", defaults.kademlia()),
         settings.flag("p2p.mdns", defaults.mdns()),

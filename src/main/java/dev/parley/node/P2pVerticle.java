@@ -14,6 +14,8 @@ import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.libp2p.net.VertxLoop;
+import dev.parley.libp2p.net.WebSocketListener;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.node.network.NodeMembership;
 import dev.parley.protocol.Access;
@@ -48,6 +50,8 @@ final class P2pVerticle extends VerticleBase {
   private final Addresses addresses;
   private final NodeMembership membership;
   private final Future<URI> url;
+  private final WebSocketAccess webSocket;
+  private volatile WebSocketPeers webSocketPeers;
   private NodeWorkerPool workers;
   private OperatorPeers operatorPeers;
   private Host host;
@@ -78,6 +82,7 @@ final class P2pVerticle extends VerticleBase {
     this.options = options;
     this.key = key;
     this.addresses = addresses;
+    this.webSocket = WebSocketAccess.of(options, membership.access());
   }
 
   @Override
@@ -107,6 +112,7 @@ final class P2pVerticle extends VerticleBase {
   }
 
   private void prepare(Host starting) {
+    acceptWebSockets(starting);
     starting.addListener(
         new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
     BusStore store = new BusStore(vertx, addresses, options.clock(), membership.isPrivate());
@@ -131,6 +137,19 @@ final class P2pVerticle extends VerticleBase {
     }
   }
 
+  private void acceptWebSockets(Host starting) {
+    VertxLoop loop = (VertxLoop) starting.loop();
+    Multiaddr address = webSocket.address(options.membership().url());
+    WebSocketListener listener =
+        starting.listen(
+            accepted -> new WebSocketListener(loop, options.network().limits(), address, accepted));
+    webSocketPeers = new WebSocketPeers(starting, listener, webSocket);
+  }
+
+  WebSocketPeers webSocketPeers() {
+    return webSocketPeers;
+  }
+
   private RosterOptions rosterOptions() {
     NetworkOptions network = options.network();
     return new RosterOptions(
@@ -153,7 +172,7 @@ final class P2pVerticle extends VerticleBase {
   private Future<?> started(Host listening) {
     host = listening;
     reachable = peers.reachable();
-    ListenNotice.of(options.network(), membership.access()).writeTo(LOG);
+    ListenNotice.of(options.network(), membership.access(), webSocket).writeTo(LOG);
     return Future.all(
             followRoster(),
             vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
@@ -211,7 +230,8 @@ final class P2pVerticle extends VerticleBase {
       return false;
     }
     return network.isOpenToStrangers()
-        || network.rules().allowedPeers().isEmpty() && discovery.hasUnnamedPeer();
+        || network.rules().allowedPeers().isEmpty()
+            && (webSocket == WebSocketAccess.EXPOSED || discovery.hasUnnamedPeer());
   }
 
   List<Multiaddr> reachable() {

@@ -10,9 +10,9 @@ import java.util.List;
 
 /**
  * Decides whether a node is a Kademlia server or client. A server must be reachable: its settings
- * announce an address, its network is private, a peer has connected from outside, or peers have
- * dialled it on request (AutoNAT). Until AutoNAT has a result, a public address of the machine is
- * enough.
+ * name an address or a URL, its network is private, a peer has connected from outside, or peers
+ * have dialled it on request (AutoNAT). Until AutoNAT has a result, a public address of the machine
+ * is enough.
  */
 final class Reachability {
 
@@ -44,7 +44,9 @@ final class Reachability {
 
   /** Chooses the mode, given the result of AutoNAT. */
   KademliaMode mode(AutoNat.Reachability found) {
-    boolean listens = !options.listen().isEmpty() || !options.announce().isEmpty();
+    boolean announces =
+        !options.announce().isEmpty() || host.addresses().stream().anyMatch(Multiaddr::isWebSocket);
+    boolean listens = !options.listen().isEmpty() || announces;
     if (isOnLoopbackWithRemotePeers()) {
       return KademliaMode.CLIENT;
     }
@@ -54,7 +56,7 @@ final class Reachability {
           case UNREACHABLE -> wasReached;
           case UNKNOWN -> wasReached || hasPublicAddress;
         };
-    boolean serves = !options.announce().isEmpty() || isReachable || isInPrivateNetwork();
+    boolean serves = announces || isReachable || isInPrivateNetwork();
     return listens && serves ? KademliaMode.SERVER : KademliaMode.CLIENT;
   }
 

@@ -22,9 +22,10 @@ record OwnAddresses(Host host, RosterOptions options) {
     List<Multiaddr> own = new ArrayList<>(host.addresses());
     own.removeIf(address -> Reach.of(address) == Reach.NOWHERE);
     Reach scope = shared(widest(own.stream()));
-    if (!options.announced() && widest(own.stream()) != Reach.SAME_MACHINE && !own.isEmpty()) {
+    List<Multiaddr> tcp = own.stream().filter(Multiaddr::isTcp).toList();
+    if (!options.announced() && widest(tcp.stream()) != Reach.SAME_MACHINE && !tcp.isEmpty()) {
       // Behind a router, the host of the URL is on no interface of this machine.
-      atUrl(own.get(0).port())
+      atUrl(tcp.get(0).port())
           .filter(address -> Reach.of(address) == Reach.ANYWHERE)
           .ifPresent(address -> own.add(0, address));
     }

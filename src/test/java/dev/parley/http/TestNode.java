@@ -13,6 +13,7 @@ import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.JoinListener;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.server.PeerAcceptor;
 import dev.parley.http.server.RateLimit;
 import dev.parley.http.tls.Certificates;
 import dev.parley.libp2p.KeyType;
@@ -242,7 +243,8 @@ public final class TestNode implements AutoCloseable {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> Instant.now().plus(later.get());
     EntranceOptions entrance =
-        new EntranceOptions(key, (link, newcomer) -> joins.joined(link, newcomer));
+        new EntranceOptions(
+            key, (link, newcomer) -> joins.joined(link, newcomer), PeerAcceptor.NONE);
     return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
   }
 

@@ -23,13 +23,13 @@ class ListenNoticeTest {
   }
 
   private static ListenNotice ofOpen(NetworkOptions options) {
-    return ListenNotice.of(options, Access.OPEN);
+    return ListenNotice.of(options, Access.OPEN, WebSocketAccess.THIS_MACHINE);
   }
 
   @Test
   void a_private_node_gets_no_warning_about_strangers() {
     NetworkOptions options = options(Map.of("p2p.listen", "/ip4/0.0.0.0/tcp/4001"));
-    ListenNotice notice = ListenNotice.of(options, Access.PRIVATE);
+    ListenNotice notice = ListenNotice.of(options, Access.PRIVATE, WebSocketAccess.LOOPBACK);
 
     assertThat(notice.level()).isEqualTo(Level.INFO);
     assertThat(notice.text()).contains("only the nodes of the network");

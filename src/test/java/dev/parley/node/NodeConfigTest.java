@@ -139,6 +139,7 @@ class NodeConfigTest {
             [p2p]
             listen = ["/ip4/10.0.0.1/tcp/20", "/ip6/::/tcp/0"]
             announce = ["/dns4/a.example/tcp/21"]
+            websocket = "off"
             bootstrap = ["/dns4/b.example/tcp/22/p2p/%1$s"]
             kademlia = false
             mdns = true
@@ -220,6 +221,7 @@ class NodeConfigTest {
     return new NetworkOptions(
         List.of(Multiaddr.parse("/ip4/10.0.0.1/tcp/20"), Multiaddr.parse("/ip6/::/tcp/0")),
         List.of(Multiaddr.parse("/dns4/a.example/tcp/21")),
+        NetworkOptions.WebSocketMode.OFF,
         List.of(Multiaddr.parse("/dns4/b.example/tcp/22").withPeer(peer)),
         false,
         true,

@@ -1,14 +1,17 @@
 package dev.parley.http.network;
 
 import dev.parley.crypto.SigningKey;
+import dev.parley.http.server.PeerAcceptor;
 
 /**
- * What the HTTP server of a private node needs from the rest of the node.
+ * What the HTTP server needs from the rest of the node.
  *
  * @param key the node's own key, which signs the invitations that members ask for
+ * @param peers takes the WebSockets of other nodes
  */
-public record EntranceOptions(SigningKey key, JoinListener joins) {
+public record EntranceOptions(SigningKey key, JoinListener joins, PeerAcceptor peers) {
 
-  /** For a node that is not private. */
-  public static final EntranceOptions NONE = new EntranceOptions(null, JoinListener.NONE);
+  /** For a node that is not private, and has no peers. */
+  public static final EntranceOptions NONE =
+      new EntranceOptions(null, JoinListener.NONE, PeerAcceptor.NONE);
 }

@@ -99,6 +99,10 @@ public final class EndpointRouter {
       handler.handle(new RoutedRequest(routing, isMounted, List.of(Endpoint.DOCS), null, null));
       return;
     }
+    if (isMounted && isUpgradeAtPrefix(routing)) {
+      handler.handle(new RoutedRequest(routing, true, List.of(Endpoint.HOME), null, null));
+      return;
+    }
     try {
       requirePlainTarget(routing);
     } catch (HttpError error) {
@@ -106,6 +110,12 @@ public final class EndpointRouter {
       return;
     }
     routing.next();
+  }
+
+  /** A peer may leave out the slash after the prefix, and follows no redirect. */
+  private static boolean isUpgradeAtPrefix(RoutingContext routing) {
+    return PeerUpgrades.isUpgrade(routing.request())
+        && RoutedRequest.prefixOf(routing).equals(routing.request().path());
   }
 
   /** People type this path, so its endpoint gets the request and redirects it. */

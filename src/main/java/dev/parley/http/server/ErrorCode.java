@@ -22,6 +22,7 @@ public enum ErrorCode {
   NOT_OPERATOR(403, "Only the node's operators may do this"),
   WRONG_CODE(403, "The code is wrong"),
   FOREIGN_PAGE(403, "The node answers pages and programs of its own machine only"),
+  PEERS_REFUSED(403, "The node does not accept this peer on its HTTP port"),
   USER_MISMATCH(403, "The chat id belongs to another creator"),
   NOT_FOUND(404, "Not found"),
   METHOD_NOT_ALLOWED(405, "The method is not allowed here"),

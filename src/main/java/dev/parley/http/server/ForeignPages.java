@@ -83,6 +83,11 @@ public final class ForeignPages {
         || isOwnSandbox(request, origin, endpoint);
   }
 
+  /** Whether a program on this machine has sent the request, without a proxy. */
+  static boolean isDirect(HttpServerRequest request) {
+    return isForThisMachine(request) && !isFromOutside(request);
+  }
+
   private static boolean isFromOutside(HttpServerRequest request) {
     for (CharSequence header : FORWARDING) {
       if (request.headers().contains(header)) {

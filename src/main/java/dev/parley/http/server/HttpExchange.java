@@ -238,6 +238,13 @@ public final class HttpExchange {
     writer.begin(request, status);
   }
 
+  /** Ends an exchange whose connection switches to another protocol, which sends the response. */
+  void switchProtocols() {
+    response().setStatusCode(101);
+    settle(101);
+    memory.release();
+  }
+
   private void settle(int status) {
     ended = true;
     response().putHeader(RequestId.HEADER, id == null ? RequestId.of(request) : id);

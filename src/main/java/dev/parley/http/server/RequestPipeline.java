@@ -152,7 +152,7 @@ public final class RequestPipeline {
     if (endpoint == null || isSigned || !endpoint.isOperations()) {
       perIp.charge(ip, 1, "IP address", exchange.response());
     }
-    if (routed.isMounted() && routed.prefix().equals(request.path())) {
+    if (routed.isMounted() && endpoint != Endpoint.HOME && routed.prefix().equals(request.path())) {
       addSlash(exchange);
       return;
     }

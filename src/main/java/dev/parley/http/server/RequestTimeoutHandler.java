@@ -116,11 +116,10 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
+    public void handlerRemoved(ChannelHandlerContext context) {
       if (check != null) {
         check.cancel(false);
       }
-      context.fireChannelInactive();
     }
   }
 

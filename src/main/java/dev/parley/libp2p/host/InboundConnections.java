@@ -17,6 +17,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,6 +77,12 @@ final class InboundConnections {
             all -> promise.complete(),
             failure -> close().onComplete(done -> promise.fail(failure)));
     return promise.future();
+  }
+
+  <T extends Listener> T add(Function<Consumer<Link>, T> open) {
+    T listener = open.apply(this::accept);
+    listeners.add(listener);
+    return listener;
   }
 
   /** The addresses that others can dial. */

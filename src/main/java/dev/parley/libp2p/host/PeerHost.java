@@ -8,6 +8,7 @@ import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.HostStats;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
+import dev.parley.libp2p.Link;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
@@ -34,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -309,6 +311,13 @@ public final class PeerHost implements Host, Connections.Watcher {
   @Override
   public void reception(Reception reception) {
     guests.reception(reception);
+  }
+
+  @Override
+  public <T extends Transport.Listener> T listen(Function<Consumer<Link>, T> open) {
+    T listener = inbound.add(open);
+    findAddresses();
+    return listener;
   }
 
   @Override

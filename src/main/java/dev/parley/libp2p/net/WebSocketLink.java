@@ -1,5 +1,6 @@
 package dev.parley.libp2p.net;
 
+import dev.parley.base.TokenBucket;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
@@ -35,13 +36,22 @@ public final class WebSocketLink extends ChannelLink {
   /** Longer writes are split. It is one Noise message with its length. */
   private static final int SENT_FRAME = 0xffff + 2;
 
+  /** For pings and pongs together. The same as for the pings of Yamux. */
+  private static final int PINGS_PER_SECOND = 100;
+
+  private static final int PINGS_AT_ONCE = 1_000;
+
   private final Channel channel;
+  private final VertxLoop loop;
+  private final TokenBucket pings;
   private boolean closeSent;
 
   private WebSocketLink(
       Channel channel, VertxLoop loop, ConnectionLimits limits, Multiaddr local, Multiaddr remote) {
     super(channel, loop.context(), limits.connectionMemory(), local, remote);
     this.channel = channel;
+    this.loop = loop;
+    this.pings = new TokenBucket(PINGS_PER_SECOND, PINGS_AT_ONCE, loop.now());
   }
 
   /**
@@ -96,12 +106,14 @@ public final class WebSocketLink extends ChannelLink {
     try {
       if (frame instanceof BinaryWebSocketFrame || frame instanceof ContinuationWebSocketFrame) {
         received(frame.content().retain());
-      } else if (frame instanceof PingWebSocketFrame) {
-        answerPing(frame.content());
       } else if (frame instanceof CloseWebSocketFrame) {
         receivedEnd();
       } else if (frame instanceof TextWebSocketFrame) {
         abort(new Libp2pException(Reason.VIOLATION, "the peer sent a text frame"));
+      } else if (!pings.tryTake(loop.now())) {
+        abort(new Libp2pException(Reason.VIOLATION, "the peer sent too many pings"));
+      } else if (frame instanceof PingWebSocketFrame) {
+        answerPing(frame.content());
       }
     } finally {
       frame.release();

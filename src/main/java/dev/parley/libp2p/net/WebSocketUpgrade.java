@@ -44,7 +44,7 @@ final class WebSocketUpgrade {
       throw new Libp2pException(Reason.UNREACHABLE, message);
     }
     if (!answer.header("upgrade").equalsIgnoreCase("websocket")
-        || !answer.header("sec-websocket-accept").equals(expectedAccept())
+        || !answer.header("sec-websocket-accept").equals(accept(key))
         || !answer.header("sec-websocket-extensions").isEmpty()) {
       throw new Libp2pException(
           Reason.VIOLATION, "the server's answer breaks the rules of WebSocket");
@@ -59,7 +59,10 @@ final class WebSocketUpgrade {
               + " passes the headers Upgrade and Connection";
       case 301, 302, 303, 307, 308 ->
           ", a redirect" + (location.matches("\\p{Graph}{1,200}") ? " to " + location : "");
-      case 401, 403 -> " (access denied)";
+      case 401 -> " (access denied)";
+      case 403 ->
+          " (access denied). Ask its operator whether the node accepts peers on its HTTP port"
+              + " (p2p.websocket)";
       case 404 -> " (not found). Check the path of the URL";
       case 429 -> " (too many requests)";
       case 502, 504 -> ": a reverse proxy there gets no answer from the node";
@@ -68,7 +71,8 @@ final class WebSocketUpgrade {
     };
   }
 
-  private String expectedAccept() {
+  /** The value of Sec-WebSocket-Accept with which a server answers a key. */
+  static String accept(String key) {
     try {
       byte[] text = (key + ACCEPT_SUFFIX).getBytes(StandardCharsets.US_ASCII);
       return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-1").digest(text));

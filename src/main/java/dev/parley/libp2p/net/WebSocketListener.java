@@ -1,0 +1,146 @@
+package dev.parley.libp2p.net;
+
+import dev.parley.libp2p.ConnectionLimits;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.Transport;
+import dev.parley.netty.NettyContext;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.vertx.core.Future;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/**
+ * Makes links of the connections on which an HTTP server has read a WebSocket upgrade. Each channel
+ * moves to the host's event loop, so that its bytes cross no threads.
+ */
+public final class WebSocketListener implements Transport.Listener {
+
+  /** How many upgrades may wait for the host, as TCP connections do in the kernel's queue. */
+  private static final int MAX_WAITING = 256;
+
+  private final NettyContext context;
+  private final VertxLoop loop;
+  private final ConnectionLimits limits;
+  private final Multiaddr address;
+  private final Consumer<Link> accepted;
+  private final Queue<Upgrade> waiting = new ArrayDeque<>();
+
+  /** Also counts the upgrades that are on their way from another event loop. */
+  private final AtomicInteger unanswered = new AtomicInteger();
+
+  private boolean paused;
+  private boolean closed;
+
+  private record Upgrade(Channel channel, InetSocketAddress remote, String key) {}
+
+  /**
+   * @param address where others reach the HTTP server; null if that is not known
+   */
+  public WebSocketListener(
+      VertxLoop loop, ConnectionLimits limits, Multiaddr address, Consumer<Link> accepted) {
+    this.context = loop.context();
+    this.loop = loop;
+    this.limits = limits;
+    this.address = address;
+    this.accepted = accepted;
+  }
+
+  /** Whether further upgrades should be refused. For any thread. */
+  public boolean isFull() {
+    return unanswered.get() >= MAX_WAITING;
+  }
+
+  /**
+   * Answers an upgrade as soon as the host has room for a handshake. For any thread.
+   *
+   * @param detached a channel that belongs to no event loop, and has no handler above TLS
+   * @param remote the peer's address, which is not the channel's behind a proxy
+   * @param key the request's Sec-WebSocket-Key
+   */
+  public void accept(Future<Channel> detached, InetSocketAddress remote, String key) {
+    unanswered.incrementAndGet();
+    detached.onComplete(
+        channel -> register(new Upgrade(channel, remote, key)),
+        gone -> unanswered.decrementAndGet());
+  }
+
+  private void register(Upgrade upgrade) {
+    context
+        .eventLoop()
+        .register(upgrade.channel())
+        .addListener(
+            registered -> {
+              if (registered.isSuccess()) {
+                waiting.add(upgrade);
+                context.dispatch(this::answerWaiting);
+              } else {
+                // Netty has closed the channel.
+                unanswered.decrementAndGet();
+              }
+            });
+  }
+
+  private void answerWaiting() {
+    while ((closed || !paused) && !waiting.isEmpty()) {
+      unanswered.decrementAndGet();
+      Upgrade next = waiting.remove();
+      if (closed || !next.channel().isActive()) {
+        next.channel().close();
+      } else {
+        accepted.accept(answer(next));
+      }
+    }
+  }
+
+  private Link answer(Upgrade upgrade) {
+    Channel channel = upgrade.channel();
+    String response =
+        "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+            + "Sec-WebSocket-Accept: "
+            + WebSocketUpgrade.accept(upgrade.key())
+            + "\r\n\r\n";
+    Multiaddr local = addressOf((InetSocketAddress) channel.localAddress());
+    channel.writeAndFlush(Unpooled.copiedBuffer(response, StandardCharsets.US_ASCII));
+    return WebSocketLink.accepted(channel, loop, limits, local, addressOf(upgrade.remote()));
+  }
+
+  private static Multiaddr addressOf(InetSocketAddress socket) {
+    return Multiaddr.parse(SocketNames.address(socket) + "/ws");
+  }
+
+  @Override
+  public Multiaddr address() {
+    return address;
+  }
+
+  @Override
+  public List<Multiaddr> reachable() {
+    return address == null ? List.of() : List.of(address);
+  }
+
+  @Override
+  public void pause() {
+    paused = true;
+  }
+
+  @Override
+  public void resume() {
+    paused = false;
+    // In a later turn: the host may be making room for another link just now.
+    context.runOnContext(turn -> answerWaiting());
+  }
+
+  @Override
+  public Future<Void> close() {
+    closed = true;
+    answerWaiting();
+    return Future.succeededFuture();
+  }
+}
