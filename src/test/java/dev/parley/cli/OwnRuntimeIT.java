@@ -57,7 +57,7 @@ class OwnRuntimeIT {
     ProcessBuilder starting = parley("node", "--http", "127.0.0.1:0", "--data", "data");
     starting.environment().put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/0");
     starting.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
-    starting.environment().put("JAVA_OPTS", "-Xshare:on -XX:TieredStopAtLevel=1");
+    starting.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
 
     try (JarNode node = new JarNode(starting)) {
       assertThat(node.metrics()).contains("jvm_memory_used_bytes");
