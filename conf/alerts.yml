@@ -34,6 +34,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The disk of {{ $labels.instance }} is full within a week."
+      - alert: ParleyBackupOld
+        expr: time() - (parley_backup_timestamp_seconds > 0) > 2 * 86400
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "The last backup of {{ $labels.instance }} is more than two days old."
       - alert: ParleyInternalErrors
         expr: increase(parley_http_refusals_total{code="internal"}[5m]) > 0
         labels: { severity: warning }

@@ -112,6 +112,22 @@ tests:
         exp_alerts: []
   - interval: 1m
     input_series:
+      - series: 'parley_backup_timestamp_seconds{instance="a"}'
+        values: '3600x3100'
+      - series: 'parley_backup_timestamp_seconds{instance="never"}'
+        values: '0x3100'
+    alert_rule_test:
+      - eval_time: 48h
+        alertname: ParleyBackupOld
+        exp_alerts: []
+      - eval_time: 50h
+        alertname: ParleyBackupOld
+        exp_alerts:
+          - exp_labels: { instance: "a", severity: "warning" }
+            exp_annotations:
+              summary: "The last backup of a is more than two days old."
+  - interval: 1m
+    input_series:
       - series: 'parley_http_refusals_total{instance="a",code="internal"}'
         values: '0+1x10'
     alert_rule_test:

@@ -154,6 +154,8 @@ export interface Overview {
   /** In bytes: all records, and those of keys that were never in the network. */
   readonly stored: number;
   readonly storedByStrangers: number;
+  /** When the last backup of this node was made; null if there was none. */
+  readonly lastBackup: Time | null;
   /** The largest first, at most 100. */
   readonly outsiders: readonly Outsider[];
 }

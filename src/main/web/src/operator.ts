@@ -65,6 +65,8 @@ export interface NodeState {
     readonly purged: number | null;
     readonly full_in_ms: number | null;
   };
+  /** Null if there was none; missing while the store does not answer. */
+  readonly last_backup?: Time | null;
   readonly join: readonly string[];
   readonly check: StoreCheck | null;
 }

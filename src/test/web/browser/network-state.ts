@@ -103,6 +103,7 @@ function overviewOf(flooded: boolean): Overview {
     ],
     stored: (flooded ? 10_200 : 6100) * MB,
     storedByStrangers: flooded ? 4100 * MB : 0,
+    lastBackup: flooded ? null : Date.now() - 3 * HOUR,
     outsiders: [
       ...strangers.map((size, i) => ({
         person: { ...unnamed, address: addressOf(950 + i) },

@@ -56,6 +56,7 @@ export function well(now: number): NodeState {
     messages: { total: 1_203_344, per_minute: 1_204 },
     commit_ms: { median: 2.1, p99: 9.8 },
     disk: { used: 41e9, free: 380e9, purged: 12e6, full_in_ms: 210 * DAY },
+    last_backup: now - DAY / 8,
     join: [`/ip4/192.0.2.1/tcp/4001/p2p/${SELF}`, `/ip6/2001:db8::1/tcp/4001/p2p/${SELF}`],
     check: null,
   };
@@ -78,6 +79,7 @@ export function alone(now: number): NodeState {
     messages: { total: 0, per_minute: null },
     commit_ms: null,
     disk: { used: 2e5, free: 380e9, purged: 0, full_in_ms: null },
+    last_backup: null,
     join: [`/ip4/127.0.0.1/tcp/4001/p2p/${SELF}`],
   };
 }

@@ -28,6 +28,15 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await page.locator('h1:focus').waitFor();
   }));
 
+test('admins and operators see how old the last backup is, or that there is none', () =>
+  visit('#operator', {}, async page => {
+    await admin()(page);
+    await page.getByRole('link', { name: /Last backup.*3 hours ago/ }).waitFor();
+    await inNetwork()(page);
+    await node('alone')(page);
+    await page.getByRole('link', { name: /Last backup.*None yet/ }).waitFor();
+  }));
+
 test('admins, operators and those who are both get their own cards, and the nodes only once', () =>
   visit('#operator', {}, async page => {
     await admin()(page);

@@ -20,6 +20,8 @@ public record Warning(Code code, String detail) {
     RECORDS_MISSING,
     /** A part of the database cannot be read. */
     TABLE_DAMAGED,
+    /** The last scheduled backup could not be made. */
+    BACKUP_FAILED,
     /** A group has too many ops for a replay, and cannot be changed. */
     GROUP_FROZEN,
     /** No peer is connected, although some are expected. */

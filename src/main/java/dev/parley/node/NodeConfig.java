@@ -10,6 +10,7 @@ import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.RateLimit;
 import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.protocol.Address;
 import dev.parley.store.db.Durability;
@@ -209,6 +210,7 @@ public record NodeConfig(
         ownRoles(roles),
         http(settings),
         store(settings, data),
+        BackupOptions.read(settings),
         P2pSettings.read(settings),
         MembershipSettings.read(settings),
         providers.stream().flatMap(one -> one.read(settings, roles).stream()).toList(),

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.backup.Restore;
 import dev.parley.store.db.Repair;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,12 @@ public final class NodeFiles {
 
   /** Creates the data directory if it is missing. Only its owner may read the messages in it. */
   public static void requireDirectory(Path data) {
+    if (Restore.isUnfinished(data)) {
+      throw new CannotStart(
+          ("a restore into %s is not finished. If it was interrupted, empty the directory and run"
+                  + " `parley restore` again")
+              .formatted(data));
+    }
     try {
       if (Files.isDirectory(data)) {
         return;

@@ -15,6 +15,8 @@ import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.PeerAcceptor;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
+import dev.parley.node.backup.BackupSchedule;
+import dev.parley.node.backup.LastBackup;
 import dev.parley.node.network.MembershipClient;
 import dev.parley.node.network.MembershipSetup;
 import dev.parley.node.network.MembershipVerticle;
@@ -67,6 +69,7 @@ final class NodeVerticle extends VerticleBase {
   private volatile MembershipVerticle founder;
   private volatile String founderDeployment;
   private volatile Store store;
+  private volatile BackupSchedule backups;
   private volatile P2pVerticle p2p;
   private volatile String p2pDeployment;
   private volatile RunningExtensions extensions;
@@ -124,6 +127,7 @@ final class NodeVerticle extends VerticleBase {
         .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
         .compose(listening -> keepCertificates())
+        .onSuccess(started -> scheduleBackups())
         .compose(started -> announce())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
   }
@@ -158,6 +162,7 @@ final class NodeVerticle extends VerticleBase {
           .eventually(this::stopExtensions)
           .eventually(() -> undeploy(p2pDeployment))
           .eventually(() -> undeploy(founderDeployment))
+          .eventually(this::stopBackups)
           .eventually(this::stopStore)
           .onComplete(done);
     }
@@ -251,10 +256,22 @@ final class NodeVerticle extends VerticleBase {
       store.keepPurged(copies, new Signatures(Secp256k1.load())::verify);
     }
     setup.markDatabase(membership);
+    store.health().setLastBackup(() -> LastBackup.read(options.data()));
     if (hasLostRecords) {
       store.markRecordsMissing();
     }
     return store;
+  }
+
+  private void scheduleBackups() {
+    if (store != null && options.backup().directory() != null) {
+      backups = new BackupSchedule(options, store.health().warnings());
+      backups.start();
+    }
+  }
+
+  private Future<Void> stopBackups() {
+    return backups == null ? Future.succeededFuture() : vertx.executeBlocking(backups::stop);
   }
 
   /** Fails if another store has the same key: each would get only half of the records. */

@@ -5,6 +5,7 @@ import dev.parley.base.Stable;
 import dev.parley.crypto.JoinLink;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.operator.LogControl;
+import dev.parley.node.backup.BackupOptions;
 import dev.parley.node.network.MembershipOptions;
 import dev.parley.node.network.NetworkFile;
 import dev.parley.protocol.Access;
@@ -25,6 +26,7 @@ import java.util.Set;
  * @param roles the parts of the node that this process runs; may be empty if it has an extension
  * @param http options of the HTTP server
  * @param store options of the store
+ * @param backup the backups that the node makes by itself
  * @param network options of the peer-to-peer part
  * @param membership who may use the node, and what it is called
  * @param extensions optional servers that run with the node
@@ -40,6 +42,7 @@ public record ParleyOptions(
     @Internal Set<NodeRole> roles,
     @Internal HttpOptions http,
     @Internal StoreOptions store,
+    @Internal BackupOptions backup,
     @Internal NetworkOptions network,
     @Internal MembershipOptions membership,
     @Internal List<Extension> extensions,
@@ -62,6 +65,7 @@ public record ParleyOptions(
         NodeRole.DEFAULT,
         HttpOptions.defaults(),
         StoreOptions.at(database(data)),
+        BackupOptions.NONE,
         NetworkOptions.DEFAULT,
         MembershipOptions.DEFAULT,
         List.of(),
@@ -95,19 +99,69 @@ public record ParleyOptions(
   @Internal
   public ParleyOptions withHttp(HttpOptions http) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   @Internal
   public ParleyOptions withStore(StoreOptions store) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
+  }
+
+  @Internal
+  public ParleyOptions withBackup(BackupOptions backup) {
+    return new ParleyOptions(
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   @Internal
   public ParleyOptions withNetwork(NetworkOptions network) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   /**
@@ -147,39 +201,116 @@ public record ParleyOptions(
   @Internal
   public ParleyOptions withMembership(MembershipOptions membership) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   @Internal
   public ParleyOptions withExtensions(List<Extension> extensions) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   public ParleyOptions withOperators(List<Address> operators) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   @Internal
   public ParleyOptions withLog(LogControl log) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   public ParleyOptions withKeyFile(Path keyFile) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   @Internal
   public ParleyOptions withRoles(Set<NodeRole> roles) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 
   public ParleyOptions withClock(InstantSource clock) {
     return new ParleyOptions(
-        data, keyFile, roles, http, store, network, membership, extensions, operators, log, clock);
+        data,
+        keyFile,
+        roles,
+        http,
+        store,
+        backup,
+        network,
+        membership,
+        extensions,
+        operators,
+        log,
+        clock);
   }
 }

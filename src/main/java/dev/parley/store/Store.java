@@ -243,6 +243,10 @@ public final class Store implements AutoCloseable {
     database.damage().setMissing(0);
   }
 
+  public StoreHealth health() {
+    return health;
+  }
+
   public RosterTracker roster() {
     return roster;
   }

@@ -107,6 +107,7 @@ export class AdminActions implements Admin {
         nodes: nodes.map(node => nodeOf(node, former)),
         stored: former.total,
         storedByStrangers: former.strangers,
+        lastBackup: former.last_backup,
         outsiders: outsiders.map(({ address, standing, bytes }) => ({
           person: this.user.people.at(address).peek(),
           standing,

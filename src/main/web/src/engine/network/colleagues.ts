@@ -19,6 +19,7 @@ const MAX_REPORTED_TO = 10;
 const QUOTED_CHARS = 200;
 
 export interface WireStorage {
+  readonly last_backup: number | null;
   readonly total: number;
   readonly strangers: number;
   readonly authors: readonly { readonly address: Address; readonly bytes: number }[];

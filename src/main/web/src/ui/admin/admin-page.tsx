@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../network';
 import type { Operator } from '../../operator';
 import { Card, Row } from '../components/row';
+import { LastBackup } from '../operator/last-backup';
 import { Mesh } from '../operator/mesh';
 import { Problems } from '../operator/problems';
 import { t } from '../operator/texts';
@@ -57,6 +58,7 @@ function Board({ network, controls, admin, onClaim }: Props & { admin: Admin }):
       </div>
       <div class="stack">
         {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
+        {overview && <LastBackup time={overview.lastBackup} now={state?.node.now ?? Date.now()} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
         {state && <Mesh state={state} />}
         {state && <Tools controls={controls} state={state} />}

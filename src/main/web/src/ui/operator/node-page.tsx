@@ -4,6 +4,7 @@ import { useParley } from '../shared/context';
 import { LargestAuthors } from './authors';
 import type { NodeProps } from './board';
 import { Join } from './join';
+import { LastBackup } from './last-backup';
 import { Mesh } from './mesh';
 import { Nodes } from './nodes';
 import { Problems } from './problems';
@@ -25,6 +26,7 @@ export function NodePage({ controls, state, silentSince }: NodeProps & { silentS
       </div>
       <div class="stack">
         <Mesh state={state} />
+        {state.last_backup !== undefined && <LastBackup time={state.last_backup} now={state.node.now} />}
         <Tools controls={controls} state={state} />
       </div>
     </div>

@@ -6,6 +6,7 @@ import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -29,6 +30,7 @@ final class HealthFormat {
     HealthFormat format = new HealthFormat();
     try {
       format.wrapped("", seen.getString("summary"));
+      format.backup(seen);
       JsonArray problems = seen.getJsonArray("problems");
       for (int i = 0; i < problems.size(); i++) {
         format.problem(problems.getJsonObject(i), node);
@@ -37,6 +39,27 @@ final class HealthFormat {
     } catch (ClassCastException | NullPointerException e) {
       throw new Failure("the node's answer is incomplete: does it run another version?", e);
     }
+  }
+
+  /** A store that does not answer, or a node of an older version, says nothing about backups. */
+  private void backup(JsonObject seen) {
+    Long time = seen.getLong("last_backup");
+    if (time != null) {
+      long now = seen.getJsonObject("node").getLong("now");
+      String at = TIME.format(Instant.ofEpochMilli(time));
+      wrapped("", "Last backup: %s ago (%s).".formatted(age(Duration.ofMillis(now - time)), at));
+    } else if (seen.containsKey("last_backup")) {
+      wrapped("", "No backup yet: run `parley backup`, or set backup.directory.");
+    }
+  }
+
+  private static String age(Duration age) {
+    if (age.toMinutes() < 2) {
+      return "a moment";
+    } else if (age.toHours() < 2) {
+      return age.toMinutes() + " minutes";
+    }
+    return age.toDays() < 2 ? age.toHours() + " hours" : age.toDays() + " days";
   }
 
   private void problem(JsonObject problem, URI node) {

@@ -63,6 +63,11 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Stop the node soon, run `parley repair`, and start it again. Until then, expired messages may"
             + " stay and keep their space. Check the disk.",
         "run/problems#the-database-is-damaged"),
+    BACKUP_FAILED(
+        Level.WARNING,
+        "The scheduled backup has failed",
+        "Remove the cause. The node tries again within 15 minutes, and keeps the earlier backups.",
+        "run/data#when-a-backup-fails"),
     GROUP_FROZEN(
         Level.WARNING,
         "A group cannot be changed any more",

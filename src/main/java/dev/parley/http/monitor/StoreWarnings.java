@@ -9,9 +9,9 @@ import java.util.Set;
 /** Writes the warnings of a node as JSON. */
 public final class StoreWarnings {
 
-  /** Warnings whose details name a peer. */
-  private static final Set<Warning.Code> NAMING_PEERS =
-      Set.of(Warning.Code.WRONG_PEER, Warning.Code.SYNC_FAILING);
+  /** Warnings whose details name a peer, or a directory for backups. */
+  private static final Set<Warning.Code> PRIVATE =
+      Set.of(Warning.Code.WRONG_PEER, Warning.Code.SYNC_FAILING, Warning.Code.BACKUP_FAILED);
 
   private StoreWarnings() {}
 
@@ -23,13 +23,13 @@ public final class StoreWarnings {
   public static JsonWriter write(
       JsonWriter json, List<Warning> warnings, NetworkState state, boolean withPeers) {
     json.array();
-    warnings.forEach(warning -> write(json, warning, true));
+    warnings.forEach(warning -> write(json, warning, withPeers));
     state.discovery().warnings().forEach(warning -> write(json, warning, withPeers));
     return json.endArray();
   }
 
   private static void write(JsonWriter json, Warning warning, boolean withPeers) {
-    boolean named = withPeers || !NAMING_PEERS.contains(warning.code());
+    boolean named = withPeers || !PRIVATE.contains(warning.code());
     String title = Problem.Code.valueOf(warning.code().name()).title();
     json.object().field("code", warning.code().toString());
     json.field("detail", named ? warning.detail() : title).end();

@@ -126,7 +126,11 @@ final class OperatorJson {
     optional("free", condition.freeBytes() == 0 ? null : condition.freeBytes());
     optional("purged", seen.now().store() == null ? null : seen.now().store().purgedBytes());
     optional("full_in_ms", seen.diskFullInMs());
-    json.end().name("check");
+    json.end();
+    if (!condition.equals(StoreCondition.UNKNOWN)) {
+      time("last_backup", condition.lastBackupMs());
+    }
+    json.name("check");
     check(condition.check());
   }
 

@@ -74,7 +74,7 @@ public final class DiskGuard {
    * The free space below which large messages are refused: a tenth of the disk, but between two and
    * eight times the reserve. A tenth of a large disk is still plenty.
    */
-  static long lowFreeBytes(long diskBytes, long minFreeBytes) {
+  public static long lowFreeBytes(long diskBytes, long minFreeBytes) {
     long reserve = Math.min(minFreeBytes, Long.MAX_VALUE / 8);
     return Math.max(2 * reserve, Math.min(diskBytes / 10, 8 * reserve));
   }

@@ -20,6 +20,7 @@ public final class StoreHealth {
   private volatile long lowFreeBytes;
   private volatile long minFreeBytes;
   private volatile LongSupplier messageDays = () -> 0;
+  private volatile LongSupplier lastBackupMs = () -> 0;
   private volatile long purgedBytes;
   private volatile String failure;
   private volatile String fullDisk;
@@ -47,6 +48,11 @@ public final class StoreHealth {
   /** Sets where the condition gets the days that messages are kept. */
   public void setMessageDays(LongSupplier days) {
     messageDays = days;
+  }
+
+  /** Sets where the condition gets the time of the last backup. It may block on the disk. */
+  public void setLastBackup(LongSupplier timeMs) {
+    lastBackupMs = timeMs;
   }
 
   /** Whether the last write or sync failed. */
@@ -119,6 +125,7 @@ public final class StoreHealth {
         messages.get(),
         commitTimes.percentile(50),
         commitTimes.percentile(99),
+        lastBackupMs.getAsLong(),
         check);
   }
 

@@ -32,6 +32,15 @@ class HealthFormatTest {
   }
 
   @Test
+  void the_age_of_the_last_backup_follows_the_summary() {
+    JsonObject seen = seen("").put("node", new JsonObject().put("now", 4 * 3_600_000L));
+    assertThat(HealthFormat.of(seen.put("last_backup", 3_600_000L), NODE).get(1))
+        .startsWith("Last backup: 3 hours ago (");
+    assertThat(HealthFormat.of(seen.putNull("last_backup"), NODE).get(1))
+        .startsWith("No backup yet");
+  }
+
+  @Test
   void a_malformed_answer_gives_a_readable_error() {
     assertThatThrownBy(() -> HealthFormat.of(new JsonObject(), NODE)).isInstanceOf(Failure.class);
   }

@@ -260,7 +260,8 @@ class HealthMonitorTest {
         new Observation(
             now,
             new StoreStats(List.of(1L, 0L, 0L, 0L), GB, 0, 0, 0, refusal.isEmpty(), warnings),
-            new StoreCondition(refusal, free, 2 * GB, GB / 4, 30, messages, 0, 0, TableCheck.NONE),
+            new StoreCondition(
+                refusal, free, 2 * GB, GB / 4, 30, messages, 0, 0, 0, TableCheck.NONE),
             new NetworkState(
                 List.of(address),
                 catchingUp,

@@ -1,0 +1,96 @@
+package dev.parley.node.backup;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.backup.Manifest.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The folder of a finished backup, such as {@code 0012_2026-03-01T02-00-00Z}. It holds the {@link
+ * Manifest} and, in {@code data}, a complete data directory. Backups are ordered by their numbers,
+ * because the clock may be set back.
+ */
+public record Backup(Path folder, int number) {
+
+  private static final Pattern NAME =
+      Pattern.compile("(\\d{4,9})_\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ");
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
+
+  /** Empty if the folder has another kind of name. */
+  public static Optional<Backup> at(Path folder) {
+    Matcher name = NAME.matcher(String.valueOf(folder.getFileName()));
+    return name.matches()
+        ? Optional.of(new Backup(folder, Integer.parseInt(name.group(1))))
+        : Optional.empty();
+  }
+
+  static Backup in(Path directory, int number, Instant time) {
+    String digits = Integer.toString(number);
+    String name = "0".repeat(Math.max(0, 4 - digits.length())) + digits + "_" + TIME.format(time);
+    return new Backup(directory.resolve(name), number);
+  }
+
+  static Path data(Path folder) {
+    return folder.resolve("data");
+  }
+
+  public String name() {
+    return folder.getFileName().toString();
+  }
+
+  Path file(Entry entry) {
+    return data(folder).resolve(entry.path());
+  }
+
+  /** Throws {@link BackupException} if it is damaged or cannot be read. */
+  public Manifest manifest() {
+    try {
+      return Manifest.read(folder);
+    } catch (Malformed e) {
+      throw damaged(e.getMessage());
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  public Optional<Manifest> manifestIfSound() {
+    try {
+      return Optional.of(Manifest.read(folder));
+    } catch (IOException | Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Fails unless the content is what the manifest says. */
+  void require(Entry entry, Transfer.Content found) {
+    if (found.size() != entry.size()) {
+      throw damaged(
+          "data/%s has %s bytes instead of %s".formatted(entry.path(), found.size(), entry.size()));
+    }
+    if (!entry.matches(found)) {
+      throw damaged("data/" + entry.path() + " has a wrong checksum");
+    }
+  }
+
+  BackupException unreadable(IOException failure) {
+    if (!(failure instanceof NoSuchFileException missing)) {
+      return new BackupException("cannot read backup " + name(), failure);
+    }
+    return Files.exists(folder)
+        ? damaged(folder.relativize(Path.of(missing.getFile())) + " is missing")
+        : new BackupException("backup " + name() + " was deleted meanwhile");
+  }
+
+  private BackupException damaged(String defect) {
+    return new BackupException.Damaged("backup " + name() + " is damaged: " + defect);
+  }
+}

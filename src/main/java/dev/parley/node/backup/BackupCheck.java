@@ -1,0 +1,57 @@
+package dev.parley.node.backup;
+
+import dev.parley.node.backup.Manifest.Entry;
+import dev.parley.node.backup.Transfer.Content;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Compares the files of backups with their checksums. A file that they share is read once. */
+public final class BackupCheck {
+
+  private final Map<Object, Content> known = new HashMap<>();
+
+  /** What is wrong with a backup, one sentence for each file; empty if it is sound. */
+  public List<String> problems(Backup backup, Progress progress) {
+    Manifest manifest;
+    try {
+      manifest = backup.manifest();
+    } catch (BackupException e) {
+      return List.of(e.getMessage());
+    }
+    Transfer transfer = new Transfer(progress);
+    transfer.expect(manifest.bytes());
+    List<String> problems = new ArrayList<>();
+    for (Entry entry : manifest.files()) {
+      try {
+        backup.require(entry, content(backup.file(entry), transfer));
+      } catch (IOException e) {
+        problems.add(backup.unreadable(e).getMessage());
+      } catch (BackupException e) {
+        problems.add(e.getMessage());
+      }
+    }
+    return problems;
+  }
+
+  private Content content(Path file, Transfer transfer) throws IOException {
+    Object inode =
+        Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).fileKey();
+    Content content = known.get(inode);
+    if (content != null) {
+      transfer.advance(content.size());
+      return content;
+    }
+    content = transfer.read(file);
+    if (inode != null) {
+      known.put(inode, content);
+    }
+    return content;
+  }
+}

@@ -1,0 +1,201 @@
+package dev.parley.node.backup;
+
+import dev.parley.base.DiskSpace;
+import dev.parley.base.SecretFile;
+import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.store.db.DiskGuard;
+import dev.parley.store.db.PinnedFiles;
+import dev.parley.store.db.PinnedFiles.Version;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Makes backups of a data directory. A backup gets its name only when it is complete, verified and
+ * synced, and only then are older ones deleted.
+ *
+ * @param keyFile the node's key, which a backup always holds as {@code node.key}
+ * @param minFreeDiskBytes the node's setting; a backup on the node's disk stays well above it
+ */
+public record BackupJob(
+    Path data, Path keyFile, BackupDirectory target, long minFreeDiskBytes, InstantSource clock) {
+
+  /** Keeps as many backups as the previous run did, which may have been one of the schedule. */
+  public static final int KEEP_AS_BEFORE = 0;
+
+  /**
+   * A finished backup.
+   *
+   * @param newBytes what it does not share with the backup before it
+   * @param deleted the names of the old backups that were deleted
+   * @param notes what the operator should know
+   */
+  public record Result(
+      Backup backup, Manifest manifest, long newBytes, List<String> deleted, List<String> notes) {}
+
+  /** Creates the target if only its last part is missing. More may be a disk that is not there. */
+  public void createTarget() {
+    Path parent = target.path().toAbsolutePath().getParent();
+    try {
+      if (!Files.exists(target.path()) && Files.isDirectory(parent)) {
+        requireOutside(parent);
+        peerId();
+        Owner.THIS_PROCESS.createDirectory(target.path());
+      }
+    } catch (IOException e) {
+      throw new BackupException("cannot create the directory for backups", e);
+    }
+  }
+
+  /** Makes a backup. Blocks; an interrupt of the thread ends it with a failure. */
+  public Result run(int keep, Progress progress) {
+    try {
+      String node = peerId();
+      if (!Files.isDirectory(target.path())) {
+        throw new BackupException(
+            "there is no directory " + target.path() + ": create it, or mount its disk");
+      }
+      requireOutside(target.path());
+      // The node must be able to use and prune what root puts into the node's own backups.
+      Owner owner = Owner.of(data).owns(target.path()) ? Owner.of(data) : Owner.THIS_PROCESS;
+      try (FileChannel lock = Directories.tryLock(target.lock(), owner)) {
+        if (lock == null) {
+          throw new BackupException.Busy("another backup is being written to " + target.path());
+        }
+        return runLocked(node, owner, keep, progress);
+      }
+    } catch (IOException e) {
+      throw new BackupException("cannot back up to " + target.path(), e);
+    }
+  }
+
+  String peerId() {
+    if (!Files.isDirectory(data)) {
+      throw new BackupException("there is no data directory " + data);
+    }
+    try {
+      return HostKeyFile.load(keyFile).peerId().toString();
+    } catch (IOException e) {
+      throw new BackupException("cannot read the node's key", e);
+    }
+  }
+
+  private void requireOutside(Path directory) throws IOException {
+    if (Files.exists(data) && directory.toRealPath().startsWith(data.toRealPath())) {
+      throw new BackupException(
+          target.path() + " is inside of the data directory: choose a directory outside of it");
+    }
+  }
+
+  private Result runLocked(String node, Owner owner, int wanted, Progress progress)
+      throws IOException {
+    Backup previous = target.newestReadable().orElse(null);
+    Manifest before = previous == null ? null : previous.manifest();
+    if (before != null && !before.node().equals(node)) {
+      throw new BackupException(
+          "%s holds the backups of another node, %s; this node is %s. Choose another directory"
+              .formatted(target.path(), before.node(), node));
+    }
+    int usual = before == null ? BackupOptions.NONE.keep() : before.keep();
+    int keep = wanted == KEEP_AS_BEFORE ? usual : wanted;
+    Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    List<String> notes = new ArrayList<>();
+    Transfer transfer = new Transfer(progress);
+    Directories.delete(target.unfinished());
+    try {
+      Draft draft = new Draft(target, owner, transfer, reserveBytes(), previous, notes);
+      copyAll(draft, transfer, notes);
+      Manifest manifest =
+          new Manifest(node, time, Parley.version(), Owner.of(data).name(), keep, draft.files());
+      Backup backup = publish(manifest, owner, notes);
+      return new Result(backup, manifest, draft.newBytes(), prune(keep, notes), notes);
+    } catch (IOException | RuntimeException failure) {
+      try {
+        Directories.delete(target.unfinished());
+      } catch (IOException e) {
+        failure.addSuppressed(e);
+      }
+      throw failure;
+    }
+  }
+
+  /** Disks of exactly the same size are taken to be one, which also holds for subvolumes. */
+  private long reserveBytes() {
+    long disk = DiskSpace.total(ParleyOptions.database(data));
+    return disk == DiskSpace.total(target.path())
+        ? DiskGuard.lowFreeBytes(disk, minFreeDiskBytes)
+        : 0;
+  }
+
+  private void copyAll(Draft draft, Transfer transfer, List<String> notes) throws IOException {
+    Path records = ParleyOptions.database(data);
+    Map<String, Path> databases = new DataFiles(data, keyFile, new ArrayList<>()).databases();
+    if (!databases.containsKey(records.getFileName().toString())) {
+      PinnedFiles.requireWhole(records);
+      throw new BackupException(
+          PinnedFiles.isDatabase(records)
+              ? records + " is a link to a directory of another user: give it to the node's user"
+              : "there is no database in " + records);
+    }
+    for (Map.Entry<String, Path> database : databases.entrySet()) {
+      new DatabaseBackup(database.getKey(), database.getValue(), draft, transfer).run();
+    }
+    // Listed again, so that these files are not older than the databases.
+    for (Map.Entry<String, Path> file : new DataFiles(data, keyFile, notes).files().entrySet()) {
+      copyIfPresent(file.getKey(), file.getValue(), draft);
+    }
+  }
+
+  /** The node replaces these files by renaming, so an open one does not change. */
+  private static void copyIfPresent(String name, Path file, Draft draft) throws IOException {
+    FileChannel opened;
+    try {
+      opened = Transfer.open(file);
+    } catch (NoSuchFileException deletedMeanwhile) {
+      return;
+    }
+    try (FileChannel channel = opened) {
+      draft.copy(name, new Version(name, channel.size(), 0), channel);
+    }
+  }
+
+  private Backup publish(Manifest manifest, Owner owner, List<String> notes) throws IOException {
+    manifest.write(target.unfinished(), owner);
+    if (SecretFile.isOpenToOthers(Manifest.in(target.unfinished()))) {
+      notes.add(
+          "the file system of %s ignores permissions: other users may be able to read the keys"
+              .formatted(target.path()));
+    }
+    Directories.syncAll(target.unfinished());
+    int last = target.backups().stream().mapToInt(Backup::number).max().orElse(0);
+    Backup backup = Backup.in(target.path(), last + 1, manifest.time());
+    Files.move(target.unfinished(), backup.folder(), StandardCopyOption.ATOMIC_MOVE);
+    Directories.sync(target.path());
+    try {
+      LastBackup.write(data, manifest.time(), Owner.of(data));
+    } catch (IOException e) {
+      notes.add("the node cannot show the age of this backup: " + BackupException.describe(e));
+    }
+    return backup;
+  }
+
+  private List<String> prune(int keep, List<String> notes) {
+    try {
+      return target.prune(keep);
+    } catch (IOException e) {
+      notes.add("cannot delete an old backup: " + BackupException.describe(e));
+      return List.of();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.parley.node.backup;
+
+import dev.parley.store.db.PinnedFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Decides what of a data directory goes into a backup: everything that is not known to be needless,
+ * so that the files of new features are never forgotten.
+ */
+final class DataFiles {
+
+  private static final String KEY = "node.key";
+  private static final Pattern LEFT_OUT =
+      Pattern.compile(
+          String.join(
+              "|",
+              // Purged records must be gone when the node deletes its copies of them.
+              "purged",
+              "url|" + LastBackup.NAME,
+              "\\.?cache|lost\\+found|parley-native-.*",
+              "[^/]*\\.(damaged-\\d+|repairing|repaired|before-upgrade-\\d+|upgrading|upgraded)",
+              "(.*/)?\\.[^/]*\\.new",
+              // When a process closes a file, it loses its lock on that file.
+              "(.*[/.])?(?i:lock)"));
+
+  private final Map<String, Path> databases = new TreeMap<>();
+  private final Map<String, Path> files = new TreeMap<>();
+  private final Set<Path> visited = new HashSet<>();
+  private final Owner owner;
+  private final List<String> notes;
+
+  /**
+   * @param notes receives a sentence for each link that is not followed
+   */
+  DataFiles(Path data, Path keyFile, List<String> notes) throws IOException {
+    this.owner = Owner.of(data);
+    this.notes = notes;
+    walk(data.toRealPath(), "");
+    files.put(KEY, keyFile.toRealPath());
+  }
+
+  /** The directories of the databases, by their paths in the backup. */
+  Map<String, Path> databases() {
+    return databases;
+  }
+
+  /** All other files, by their paths in the backup. */
+  Map<String, Path> files() {
+    return files;
+  }
+
+  private void walk(Path directory, String prefix) throws IOException {
+    if (!visited.add(directory)) {
+      return;
+    }
+    for (Path entry : Directories.list(directory)) {
+      String name = prefix + entry.getFileName();
+      if (name.equals(KEY) || LEFT_OUT.matcher(name).matches()) {
+        continue;
+      }
+      if (!Files.isSymbolicLink(entry)) {
+        add(name, entry);
+      } else if (!Files.exists(entry)) {
+        notes.add("left out " + entry + ", a link to a place that is not there");
+      } else if (owner.owns(entry)) {
+        add(name, entry.toRealPath());
+      } else {
+        // Otherwise the node's user could make root copy any file of the machine.
+        notes.add("left out " + entry + ", a link to a file of another user");
+      }
+    }
+  }
+
+  private void add(String name, Path path) throws IOException {
+    if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+      files.put(name, path);
+    } else if (PinnedFiles.isDatabase(path)) {
+      databases.put(name, path);
+    } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      walk(path, name + "/");
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.parley.node.backup;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists, syncs, locks and deletes directories. No method follows a link inside of one. */
+final class Directories {
+
+  private Directories() {}
+
+  static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.sorted().toList();
+    }
+  }
+
+  /** Deletes a file, or a directory with all that is in it. */
+  static void delete(Path path) throws IOException {
+    // An empty directory of another user can be deleted, but not listed.
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path)) {
+      for (Path entry : list(path)) {
+        delete(entry);
+      }
+    }
+    Files.deleteIfExists(path);
+  }
+
+  /** Makes the names in a directory and in all below it survive a power failure. */
+  static void syncAll(Path directory) throws IOException {
+    for (Path entry : list(directory)) {
+      if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+        syncAll(entry);
+      }
+    }
+    sync(directory);
+  }
+
+  static void sync(Path directory) {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    } catch (IOException e) {
+      // Windows and some network file systems cannot sync a directory.
+    }
+  }
+
+  /** Takes a lock, which ends with the channel or the process. Null if somebody else has it. */
+  static FileChannel tryLock(Path file, Owner owner) throws IOException {
+    FileChannel channel = owner.open(file, StandardOpenOption.CREATE);
+    boolean isLocked = false;
+    try {
+      isLocked = channel.tryLock() != null;
+    } catch (OverlappingFileLockException byThisProcess) {
+      return null;
+    } finally {
+      if (!isLocked) {
+        channel.close();
+      }
+    }
+    return isLocked ? channel : null;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.parley.node.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.DateTimeException;
+import java.time.Instant;
+
+/** The file of a data directory from which the node learns when its last backup was made. */
+public final class LastBackup {
+
+  static final String NAME = "last-backup";
+
+  private LastBackup() {}
+
+  /** In milliseconds since 1970; 0 if there was none. Blocks on the disk. */
+  public static long read(Path data) {
+    try (InputStream in = Files.newInputStream(data.resolve(NAME))) {
+      String time = new String(in.readNBytes(64), StandardCharsets.ISO_8859_1);
+      return Instant.parse(time.strip()).toEpochMilli();
+    } catch (IOException | DateTimeException | ArithmeticException e) {
+      return 0;
+    }
+  }
+
+  static void write(Path data, Instant time, Owner owner) throws IOException {
+    Path temporary = data.resolve("." + NAME + ".new");
+    Files.deleteIfExists(temporary);
+    owner.write(temporary, (time + "\n").getBytes(StandardCharsets.US_ASCII));
+    Files.move(temporary, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+  }
+}

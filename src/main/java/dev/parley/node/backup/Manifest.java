@@ -1,0 +1,120 @@
+package dev.parley.node.backup;
+
+import dev.parley.base.Malformed;
+import dev.parley.node.backup.Transfer.Content;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The file {@code backup.json}, which lists the files of a backup. Its own checksum is in a file
+ * beside it, in the format of {@code sha256sum}.
+ *
+ * @param node the peer id of the node
+ * @param time the backup has everything that the node acknowledged before this time
+ * @param version the version of the program that made it
+ * @param owner the user and group of the data directory
+ * @param keep how many backups were to be kept
+ */
+public record Manifest(
+    String node, Instant time, String version, String owner, int keep, List<Entry> files) {
+
+  /**
+   * A file of the backup.
+   *
+   * @param path relative to the data directory, with slashes
+   * @param modifiedNanos when the original was last changed, to recognize it in the next backup
+   */
+  public record Entry(String path, long size, String sha256, long modifiedNanos) {
+
+    boolean matches(Content content) {
+      return content.size() == size && content.sha256().equals(sha256);
+    }
+  }
+
+  private static final String NAME = "backup.json";
+  private static final String CHECKSUM = NAME + ".sha256";
+  private static final int MAX_BACKUP_MANIFEST_BYTES = 32 << 20;
+
+  public Manifest {
+    files = List.copyOf(files);
+  }
+
+  /** The size of the restored data directory. */
+  public long bytes() {
+    return files.stream().mapToLong(Entry::size).sum();
+  }
+
+  static Path in(Path folder) {
+    return folder.resolve(NAME);
+  }
+
+  /** Throws {@link Malformed} if the manifest is damaged. */
+  static Manifest read(Path folder) throws IOException {
+    byte[] json = bytesOf(in(folder));
+    if (!Arrays.equals(checksum(json), bytesOf(folder.resolve(CHECKSUM)))) {
+      throw new Malformed(NAME + " does not match " + CHECKSUM);
+    }
+    try {
+      return fromJson(new JsonObject(new String(json, StandardCharsets.UTF_8)));
+    } catch (Malformed e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new Malformed(NAME + " is not the description of a backup");
+    }
+  }
+
+  private static byte[] bytesOf(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+      return in.readNBytes(MAX_BACKUP_MANIFEST_BYTES);
+    }
+  }
+
+  private static byte[] checksum(byte[] json) {
+    return (Transfer.sha256(json) + "  " + NAME + "\n").getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static Manifest fromJson(JsonObject json) {
+    return new Manifest(
+        Objects.requireNonNull(json.getString("node")),
+        Instant.parse(json.getString("time")),
+        Objects.requireNonNull(json.getString("version")),
+        Objects.requireNonNull(json.getString("owner")),
+        Math.max(1, json.getInteger("keep")),
+        json.getJsonArray("files").stream().map(file -> entry((JsonObject) file)).toList());
+  }
+
+  private static Entry entry(JsonObject json) {
+    String path = json.getString("path");
+    // Root restores backups that another user may have written.
+    for (String part : path.split("[/\\\\]", -1)) {
+      if (part.isEmpty() || part.equals("..") || Path.of(part).getRoot() != null) {
+        throw new Malformed(NAME + " names a file outside of the data directory");
+      }
+    }
+    return new Entry(
+        path, json.getLong("size"), json.getString("sha256"), json.getLong("modified_ns"));
+  }
+
+  void write(Path folder, Owner writer) throws IOException {
+    JsonArray entries = new JsonArray();
+    for (Entry file : files) {
+      JsonObject entry = new JsonObject().put("path", file.path()).put("size", file.size());
+      entries.add(entry.put("sha256", file.sha256()).put("modified_ns", file.modifiedNanos()));
+    }
+    JsonObject json = new JsonObject().put("node", node).put("time", time.toString());
+    json.put("version", version).put("owner", owner).put("keep", keep).put("files", entries);
+    byte[] bytes = (json.encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8);
+    writer.write(in(folder), bytes);
+    writer.write(folder.resolve(CHECKSUM), checksum(bytes));
+  }
+}

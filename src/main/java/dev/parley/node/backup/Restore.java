@@ -1,0 +1,124 @@
+package dev.parley.node.backup;
+
+import dev.parley.base.DiskSpace;
+import dev.parley.base.Sizes;
+import dev.parley.node.backup.Manifest.Entry;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * Restores a backup into a new or empty data directory. The files are collected in a folder inside
+ * of it, because a mount point cannot be replaced. No node starts while that folder exists.
+ */
+public final class Restore {
+
+  private static final String UNFINISHED = "restoring";
+  private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
+
+  private final Backup backup;
+  private final Manifest manifest;
+  private final Path data;
+  private final Path unfinished;
+
+  private Restore(Backup backup, Path data) {
+    this.backup = backup;
+    this.manifest = backup.manifest();
+    this.data = data;
+    this.unfinished = data.resolve(UNFINISHED);
+  }
+
+  /** Whether a restore into this data directory is running, or was interrupted. */
+  public static boolean isUnfinished(Path data) {
+    return Files.exists(data.resolve(UNFINISHED));
+  }
+
+  /** Verifies each file while it copies it. After a failure, the directory is empty again. */
+  public static Manifest run(Backup backup, Path data, Progress progress) {
+    Restore restore = new Restore(backup, data);
+    try {
+      restore.run(progress);
+      return restore.manifest;
+    } catch (IOException e) {
+      throw new BackupException("cannot restore to " + data, e);
+    }
+  }
+
+  private void run(Progress progress) throws IOException {
+    if (!Files.exists(data)) {
+      Path parent = data.toAbsolutePath().getParent();
+      if (!Files.isDirectory(parent)) {
+        throw new BackupException(
+            "there is no directory " + parent + ": create it, or mount its disk");
+      }
+      Owner.THIS_PROCESS.createDirectory(data);
+    }
+    requireEmpty();
+    if (Owner.of(data).name().startsWith("root:")) {
+      // Every new mount point belongs to root, but few nodes run as root.
+      Owner.named(manifest.owner(), data).give(data.toRealPath());
+    }
+    Owner owner = Owner.of(data);
+    owner.createDirectory(unfinished);
+    try (FileChannel lock = Directories.tryLock(unfinished.resolve("lock"), owner)) {
+      if (lock == null) {
+        throw new BackupException("another restore is being written to " + data);
+      }
+      Path files = Backup.data(unfinished);
+      try {
+        Directories.sync(data);
+        Directories.delete(files);
+        copy(files, owner, progress);
+        requireEmpty();
+      } catch (IOException | RuntimeException failure) {
+        Directories.delete(unfinished);
+        throw failure;
+      }
+      for (Path entry : Directories.list(files)) {
+        Files.move(entry, data.resolve(entry.getFileName()));
+      }
+      Directories.sync(data);
+    }
+    Directories.delete(unfinished);
+    Directories.sync(data);
+  }
+
+  private void requireEmpty() throws IOException {
+    for (Path entry : Directories.list(data)) {
+      if (!IGNORED.contains(entry.getFileName().toString())) {
+        throw new BackupException(
+            ("%s is not empty (it has %s), and a restore replaces nothing. Stop the node if it"
+                    + " runs, and move the directory or its contents away")
+                .formatted(data, entry.getFileName()));
+      }
+    }
+  }
+
+  private void copy(Path files, Owner owner, Progress progress) throws IOException {
+    if (DiskSpace.isBelow(data, manifest.bytes())) {
+      throw new BackupException(
+          "not enough space in %s: the backup has %s, and %s are free"
+              .formatted(
+                  data, Sizes.text(manifest.bytes()), Sizes.text(DiskSpace.free(data).orElse(0))));
+    }
+    Transfer transfer = new Transfer(progress);
+    transfer.expect(manifest.bytes());
+    for (Entry entry : manifest.files()) {
+      try (FileChannel from = open(entry)) {
+        backup.require(entry, transfer.copy(from, from.size(), files.resolve(entry.path()), owner));
+      }
+    }
+    LastBackup.write(files, manifest.time(), owner);
+    Directories.syncAll(files);
+  }
+
+  private FileChannel open(Entry entry) {
+    try {
+      return Transfer.open(backup.file(entry));
+    } catch (IOException e) {
+      throw backup.unreadable(e);
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.parley.node.backup;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/** Reads and copies files, computes their SHA-256, and counts the bytes for the progress. */
+final class Transfer {
+
+  /** The size and the SHA-256 of what was read. */
+  record Content(long size, String sha256) {}
+
+  private final ByteBuffer buffer = ByteBuffer.allocate(256 << 10);
+  private final Progress progress;
+  private long done;
+  private long total;
+
+  Transfer(Progress progress) {
+    this.progress = progress;
+  }
+
+  static FileChannel open(Path file) throws IOException {
+    return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  static String sha256(byte[] bytes) {
+    return HexFormat.of().formatHex(newDigest().digest(bytes));
+  }
+
+  /** Adds to the total of the progress. */
+  void expect(long bytes) {
+    total += bytes;
+  }
+
+  void advance(long bytes) {
+    done += bytes;
+    progress.at(done, Math.max(done, total));
+  }
+
+  Content read(Path file) throws IOException {
+    try (FileChannel from = open(file)) {
+      return pump(from, Files.size(file), null);
+    }
+  }
+
+  /** Copies at most {@code length} bytes into a new file, and syncs it. */
+  Content copy(FileChannel from, long length, Path to, Owner owner) throws IOException {
+    try (FileChannel out = owner.createFile(to)) {
+      Content content = pump(from, length, out);
+      out.force(true);
+      return content;
+    }
+  }
+
+  private Content pump(FileChannel from, long length, FileChannel to) throws IOException {
+    MessageDigest digest = newDigest();
+    long size = 0;
+    while (size < length) {
+      buffer.clear().limit((int) Math.min(buffer.capacity(), length - size));
+      int read = from.read(buffer, size);
+      if (read < 0) {
+        break;
+      }
+      digest.update(buffer.array(), 0, read);
+      for (buffer.flip(); to != null && buffer.hasRemaining(); ) {
+        to.write(buffer);
+      }
+      size += read;
+      advance(read);
+    }
+    return new Content(size, HexFormat.of().formatHex(digest.digest()));
+  }
+
+  private static MessageDigest newDigest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+}

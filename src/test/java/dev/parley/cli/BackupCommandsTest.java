@@ -1,0 +1,154 @@
+package dev.parley.cli;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.WriteConcern;
+import dev.parley.node.Parley;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.node.backup.BackupOptions;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import dev.parley.store.StoreInspection;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code parley backup} and {@code parley restore}, with real nodes. */
+@Tag("slow")
+@ExtendWith(VertxExtension.class)
+class BackupCommandsTest {
+
+  @TempDir private Path directory;
+
+  private String data;
+  private String backups;
+  private Path restored;
+
+  @BeforeEach
+  void name() {
+    data = directory.resolve("first").toString();
+    backups = directory.resolve("backups").toString();
+    restored = directory.resolve("restored");
+  }
+
+  private static String succeeds(String... words) {
+    Result result = new Shell().run(words);
+    assertThat(result.code()).as(result.out() + result.err()).isZero();
+    return result.out();
+  }
+
+  private static String fails(int code, String... words) {
+    Result result = new Shell().run(words);
+    assertThat(result.code()).as(result.out() + result.err()).isEqualTo(code);
+    return result.out() + result.err();
+  }
+
+  @Test
+  void a_backup_under_load_has_all_that_was_acknowledged_before(Vertx vertx) throws Exception {
+    Parley node = await(Parley.create(vertx, PrivateNetwork.options(Path.of(data))));
+    CountDownLatch enough = new CountDownLatch(200);
+    Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 2_000, enough);
+    writing.pauses(Duration.ofMillis(150));
+    Future<Void> load = writing.until(PrivateNetwork.url(node));
+    Awaitility.await().until(() -> enough.getCount() == 0);
+    List<Hash> before = writing.storedOn(PrivateNetwork.url(node));
+
+    succeeds("backup", "--data", data, "--to", backups);
+
+    writing.enough();
+    await(load);
+    assertThat(writing.ended()).isNull();
+    await(node.close());
+    succeeds("restore", "--from", backups, "--data", restored.toString());
+    succeeds("verify", "--data", restored.toString(), "--signatures");
+    Parley again = await(Parley.create(vertx, PrivateNetwork.options(restored)));
+    assertThat(again.peerId()).isEqualTo(node.peerId());
+    assertThat(writing.storedOn(PrivateNetwork.url(again))).containsAll(before);
+    await(again.close());
+  }
+
+  @Test
+  void a_private_network_comes_back_and_a_damaged_backup_is_refused(Vertx vertx)
+      throws IOException {
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      network.addPerson(Role.MEMBER);
+      assertThat(succeeds("doctor", "--data", data)).contains("No backup yet");
+      assertThat(succeeds("backup", "--data", data, "--to", backups)).contains("0001_");
+      Awaitility.await().until(() -> succeeds("doctor", "--data", data).contains("Last backup: "));
+      assertThat(fails(1, "restore", "--from", backups, "--data", data)).contains("is not empty");
+      network.stop("first");
+      String second =
+          new JsonObject(succeeds("backup", "--data", data, "--to", backups, "--json"))
+              .getString("backup");
+      assertThat(succeeds("restore", "--from", backups, "--check").lines()).hasSize(2);
+
+      Files.writeString(Path.of(backups, second, "data", "root.key"), "damaged");
+      assertThat(fails(1, "restore", "--from", backups, "--data", restored.toString()))
+          .contains(second + " is damaged: data/root.key", "Nothing was restored");
+      assertThat(fails(1, "restore", "--from", backups, "--check")).contains("ok", "root.key");
+      succeeds("restore", "--from", backups, "--backup", "1", "--data", restored.toString());
+
+      assertThat(StoreInspection.of(ParleyOptions.storeIn(restored)).roots())
+          .isEqualTo(StoreInspection.of(ParleyOptions.storeIn(Path.of(data))).roots());
+      assertThat(restored.resolve("root.key")).hasSameBinaryContentAs(Path.of(data, "root.key"));
+      assertThat(network.roster(network.start("restored")).members()).hasSize(2);
+      assertThat(succeeds("doctor", "--data", restored.toString())).contains("Last backup: ");
+    }
+  }
+
+  @Test
+  void doctor_reports_a_failing_schedule_until_its_directory_is_there(Vertx vertx)
+      throws IOException {
+    BackupOptions often = new BackupOptions(Path.of(backups), Duration.ofMillis(300), 2);
+    Parley node =
+        await(Parley.create(vertx, PrivateNetwork.options(Path.of(data)).withBackup(often)));
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThat(fails(1, "doctor", "--data", data))
+                    .contains("The scheduled backup has failed", backups));
+    try (var health = PrivateNetwork.url(node).resolve("/health/ready").toURL().openStream()) {
+      assertThat(new String(health.readAllBytes(), UTF_8))
+          .contains("backup_failed")
+          .doesNotContain(backups);
+    }
+
+    Files.createDirectory(Path.of(backups));
+
+    Awaitility.await()
+        .untilAsserted(
+            () -> assertThat(succeeds("doctor", "--data", data)).contains("Last backup: "));
+    await(node.close());
+    succeeds("restore", "--from", backups, "--check");
+  }
+
+  @Test
+  void mistakes_are_explained_and_create_nothing() {
+    assertThat(fails(1, "backup", "--data", data, "--to", backups)).contains("no data directory");
+    assertThat(fails(1, "backup", "--data", directory.toString(), "--to", backups))
+        .contains("--node-key");
+    assertThat(fails(2, "backup", "--to", backups, "--keep", "0")).contains("--keep");
+    assertThat(fails(1, "restore", "--from", backups, "--list")).contains("no directory");
+    assertThat(fails(1, "restore", "--from", directory.toString(), "--data", data))
+        .contains("no backups");
+    fails(2, "restore", "--from", backups);
+    assertThat(directory).isEmptyDirectory();
+  }
+}

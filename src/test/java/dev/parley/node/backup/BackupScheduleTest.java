@@ -1,0 +1,110 @@
+package dev.parley.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.bus.Warning;
+import dev.parley.node.ParleyOptions;
+import dev.parley.store.db.Warnings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupScheduleTest {
+
+  @TempDir private Path directory;
+
+  private final Warnings warnings = new Warnings();
+  private Instant now = Instant.parse("2026-03-01T02:00:00Z");
+  private SampleNode node;
+  private Path target;
+  private ParleyOptions options;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = new SampleNode(directory.resolve("data"));
+    node.writeTable(10);
+    target = Files.createDirectory(directory.resolve("backups"));
+    options =
+        withMinFree(ParleyOptions.at(node.data), 0)
+            .withBackup(new BackupOptions(target, Duration.ofHours(24), 2))
+            .withClock(() -> now);
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  private static ParleyOptions withMinFree(ParleyOptions options, long bytes) {
+    return options.withStore(options.store().withMinFreeDiskBytes(bytes));
+  }
+
+  private List<Integer> numbers() {
+    return new BackupDirectory(target).backups().stream().map(Backup::number).toList();
+  }
+
+  private List<String> warned() {
+    return warnings.with(node.store.database.damage()).stream().map(Warning::detail).toList();
+  }
+
+  private void restartAfter(Duration time) {
+    now = now.plus(time);
+    new BackupSchedule(options, warnings).check();
+  }
+
+  @Test
+  void restarts_neither_skip_nor_repeat_a_backup() {
+    restartAfter(Duration.ZERO);
+    restartAfter(Duration.ofHours(23));
+    assertThat(numbers()).containsExactly(1);
+
+    restartAfter(Duration.ofHours(1));
+    restartAfter(Duration.ofDays(5));
+    assertThat(numbers()).containsExactly(2, 3);
+    assertThat(LastBackup.read(node.data)).isEqualTo(now.toEpochMilli());
+  }
+
+  @Test
+  void a_backup_from_the_future_does_not_stop_the_schedule() {
+    restartAfter(Duration.ofDays(1_000));
+    restartAfter(Duration.ofDays(-1_000));
+    restartAfter(Duration.ofHours(1));
+
+    assertThat(numbers()).containsExactly(1, 2);
+  }
+
+  @Test
+  void a_missing_disk_is_a_warning_until_a_later_attempt_succeeds() throws IOException {
+    Files.delete(target);
+    BackupSchedule schedule = new BackupSchedule(options, warnings);
+    schedule.check();
+    assertThat(warned()).singleElement().asString().contains("there is no directory " + target);
+
+    Files.createDirectory(target);
+    schedule.check();
+    assertThat(numbers()).isEmpty();
+
+    now = now.plus(Duration.ofMinutes(15));
+    schedule.check();
+    assertThat(numbers()).containsExactly(1);
+    assertThat(warned()).isEmpty();
+  }
+
+  @Test
+  void a_backup_does_not_take_the_space_that_the_node_needs() {
+    restartAfter(Duration.ZERO);
+    options = withMinFree(options, 1L << 58);
+    restartAfter(Duration.ofDays(1));
+
+    assertThat(warned()).singleElement().asString().contains("not enough space", "the node needs");
+    assertThat(numbers()).containsExactly(1);
+    assertThat(new BackupDirectory(target).unfinished()).doesNotExist();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.parley.node.backup;
+
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Message;
+import dev.parley.store.Records;
+import dev.parley.store.StoreInspection;
+import dev.parley.store.TestStore;
+import dev.parley.store.db.StoreOptions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.rocksdb.RocksDBException;
+
+/** A data directory with a key and an open store. */
+final class SampleNode implements AutoCloseable {
+
+  final Path data;
+  final TestStore store;
+  private final Random random = new Random(1);
+  private int written;
+
+  SampleNode(Path data) throws IOException {
+    this.data = data;
+    HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom());
+    store = new TestStore(ParleyOptions.database(data));
+  }
+
+  static BackupJob job(Path data, Path target) {
+    return new BackupJob(
+        data, data.resolve("node.key"), new BackupDirectory(target), 0, InstantSource.system());
+  }
+
+  /** The Merkle root of the messages in a data directory. */
+  static Bytes digestOf(Path data) {
+    return StoreInspection.of(StoreOptions.at(ParleyOptions.database(data)))
+        .roots()
+        .get(Domain.MESSAGES);
+  }
+
+  static List<Path> filesIn(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      return all.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  static Path largestTable(Path directory) throws IOException {
+    return filesIn(directory).stream()
+        .filter(file -> file.toString().endsWith(".sst"))
+        .max((a, b) -> Long.compare(a.toFile().length(), b.toFile().length()))
+        .orElseThrow();
+  }
+
+  /** Changes a byte near the start of a file. */
+  static void damage(Path file) throws IOException {
+    byte changed = (byte) ~Files.readAllBytes(file)[10];
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.write(ByteBuffer.wrap(new byte[] {changed}), 10);
+    }
+  }
+
+  Bytes digest() {
+    return Bytes.of(store.trees.of(Domain.MESSAGES).root());
+  }
+
+  /** Writes one message, which is then only in the log. */
+  void write() {
+    byte[] text = new byte[1_500];
+    random.nextBytes(text);
+    written++;
+    Message message =
+        Records.dialog(
+            Records.user(1 + written % 20),
+            Records.user(100),
+            Base64.getEncoder().encodeToString(text),
+            Records.NOW - 1_000 + written % 1_000);
+    store.local(message);
+  }
+
+  void writeTable(int messages) {
+    for (int i = 0; i < messages; i++) {
+      write();
+    }
+    flush();
+  }
+
+  void flush() {
+    try {
+      store.database.flush();
+    } catch (RocksDBException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
