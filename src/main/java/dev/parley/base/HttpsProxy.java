@@ -47,6 +47,13 @@ public record HttpsProxy(String host, int port, String user, String password) {
     return isDirect ? Optional.empty() : Optional.of(parse(url));
   }
 
+  /** The proxy for a URL, by the environment of this process; none unless it is one of HTTPS. */
+  public static Optional<HttpsProxy> forUrl(URI url) {
+    return "https".equals(url.getScheme())
+        ? forServer(url.getHost(), url.getPort() < 0 ? 443 : url.getPort(), System.getenv())
+        : Optional.empty();
+  }
+
   /** The name in lower case wins, as with curl. */
   private static String variable(String name, Map<String, String> environment) {
     return Stream.of(name.toLowerCase(Locale.ROOT), name)

@@ -16,6 +16,8 @@ public final class Main {
   public static void main(String[] args) {
     // Some versions of Java return a console without a terminal.
     System.setProperty("jdk.console", "java.base");
+    // By default, the JDK sends no password to the proxy of HTTPS_PROXY.
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     if ("?".equals(System.getProperty("user.home"))) {
       // In a container, the user may have no entry in the system.
       System.setProperty("user.home", System.getenv().getOrDefault("HOME", "/"));

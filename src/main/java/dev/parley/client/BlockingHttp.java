@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.base.HttpsProxy;
 import dev.parley.client.HttpTransport.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
@@ -8,7 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -39,8 +43,7 @@ final class BlockingHttp implements HttpTransport.Http {
       URI node, String method, String path, Map<String, String> headers, byte[] body)
       throws IOException {
     long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
-    HttpURLConnection request =
-        (HttpURLConnection) BaseUrl.resolve(node, path).toURL().openConnection(Proxy.NO_PROXY);
+    HttpURLConnection request = connection(BaseUrl.resolve(node, path));
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
     request.setReadTimeout((int) options.nodeTimeout().toMillis());
@@ -58,6 +61,38 @@ final class BlockingHttp implements HttpTransport.Http {
     try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
       byte[] answer = in == null ? new byte[0] : read(in, deadline);
       return new Answer(status, request.getHeaderField("Date"), answer);
+    }
+  }
+
+  private static HttpURLConnection connection(URI url) throws IOException {
+    HttpsProxy proxy = HttpsProxy.forUrl(url).orElse(null);
+    if (proxy == null) {
+      return (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+    }
+    Proxy tunnel =
+        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()));
+    HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection(tunnel);
+    request.setAuthenticator(new ProxyLogin(proxy));
+    return request;
+  }
+
+  /** Gives the password to the proxy alone, and once: a wrong one would be sent twenty times. */
+  private static final class ProxyLogin extends Authenticator {
+
+    private final HttpsProxy proxy;
+    private boolean wasAsked;
+
+    private ProxyLogin(HttpsProxy proxy) {
+      this.proxy = proxy;
+    }
+
+    @Override
+    protected PasswordAuthentication getPasswordAuthentication() {
+      if (wasAsked || proxy.user() == null || getRequestorType() != RequestorType.PROXY) {
+        return null;
+      }
+      wasAsked = true;
+      return new PasswordAuthentication(proxy.user(), proxy.password().toCharArray());
     }
   }
 

@@ -117,7 +117,7 @@ final class HttpTransport {
   private static <T> Future<T> unreachable(URI node, Throwable failure) {
     boolean answered =
         failure instanceof UntrustedAnswerException || failure instanceof ApiException;
-    return Future.failedFuture(answered ? failure : new UnreachableException(node, failure));
+    return Future.failedFuture(answered ? failure : UnreachableException.ofRequest(node, failure));
   }
 
   <T> Future<T> compute(Callable<T> work) {

@@ -1,12 +1,16 @@
 package dev.parley.client;
 
+import dev.parley.base.HttpsProxy;
+import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.base.TlsFailure;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The node did not respond: it does not run, or the connection failed. */
 @Stable
@@ -14,8 +18,28 @@ public final class UnreachableException extends RuntimeException {
 
   private static final long serialVersionUID = 1;
 
+  /** How Netty and the JDK report a proxy's refusal. */
+  private static final Pattern TUNNEL_STATUS =
+      Pattern.compile("(?:status: |Proxy returns \"HTTP/1\\.[01] )(\\d{3})");
+
   public UnreachableException(URI url, Throwable cause) {
-    super("cannot reach " + url + ": " + reason(cause), cause);
+    this(url + ": " + reason(cause), cause);
+  }
+
+  private UnreachableException(String what, Throwable cause) {
+    super("cannot reach " + what, cause);
+  }
+
+  /** For a request that has used the proxy of the environment, if there is one for this URL. */
+  static UnreachableException ofRequest(URI url, Throwable cause) {
+    try {
+      return HttpsProxy.forUrl(url)
+          .map(proxy -> url + " through the proxy " + proxy + " (HTTPS_PROXY): ")
+          .map(where -> new UnreachableException(where + reasonWithProxy(cause), cause))
+          .orElseGet(() -> new UnreachableException(url, cause));
+    } catch (Malformed unusable) {
+      return new UnreachableException(url, unusable);
+    }
   }
 
   /** Whether a connection was established, so that the node may have received the request. */
@@ -23,10 +47,25 @@ public final class UnreachableException extends RuntimeException {
     return !(getCause() instanceof ConnectException || getCause() instanceof UnknownHostException);
   }
 
-  private static String reason(Throwable cause) {
-    if (root(cause) instanceof GeneralSecurityException refused) {
-      return "its certificate was refused: " + refused.getMessage();
+  /** This machine resolves the name of the proxy alone, and connects to nothing else. */
+  private static String reasonWithProxy(Throwable cause) {
+    Matcher status = TUNNEL_STATUS.matcher(String.valueOf(cause.getMessage()));
+    if (status.find()) {
+      return status.group(1).equals("407")
+          ? "the proxy wants a correct user and password (HTTP status 407)"
+          : "the proxy opened no tunnel (HTTP status " + status.group(1) + ")";
     }
+    if (root(cause) instanceof UnknownHostException) {
+      return "the name of the proxy is not known";
+    }
+    return cause instanceof ConnectException ? cause.getMessage() : reason(cause);
+  }
+
+  private static String reason(Throwable cause) {
+    return TlsFailure.explain(cause).orElseGet(() -> reasonOfConnection(cause));
+  }
+
+  private static String reasonOfConnection(Throwable cause) {
     if (cause instanceof UnknownHostException) {
       return "no such host";
     } else if (cause instanceof TimeoutException) {

@@ -1,6 +1,8 @@
 package dev.parley.client;
 
 import dev.parley.base.BaseUrl;
+import dev.parley.base.HttpsProxy;
+import dev.parley.base.Malformed;
 import dev.parley.client.HttpTransport.Answer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +15,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -50,7 +53,8 @@ final class VertxHttp implements HttpTransport.Http {
   public Future<Answer> send(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
     long timeout = options.nodeTimeout().toMillis();
-    return http.request(target(node, method, path).setIdleTimeout(timeout))
+    return target(node, method, path)
+        .compose(target -> http.request(target.setIdleTimeout(timeout)))
         .compose(request -> send(request, headers, body).compose(VertxHttp::collect))
         .timeout(timeout, TimeUnit.MILLISECONDS);
   }
@@ -58,10 +62,8 @@ final class VertxHttp implements HttpTransport.Http {
   @Override
   public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
     long timeout = options.nodeTimeout().toMillis();
-    RequestOptions target = target(node, "GET", path);
-    target.setConnectTimeout(timeout);
-    return streams
-        .request(target)
+    return target(node, "GET", path)
+        .compose(target -> streams.request(target.setConnectTimeout(timeout)))
         .compose(
             request ->
                 send(request, headers, null)
@@ -70,15 +72,30 @@ final class VertxHttp implements HttpTransport.Http {
                     .onFailure(failure -> request.reset()));
   }
 
-  private static RequestOptions target(URI node, String method, String path) {
+  private static Future<RequestOptions> target(URI node, String method, String path) {
     boolean https = "https".equals(node.getScheme());
     int port = node.getPort();
-    return new RequestOptions()
-        .setMethod(HttpMethod.valueOf(method))
-        .setSsl(https)
-        .setHost(node.getHost())
-        .setPort(port >= 0 ? port : https ? 443 : 80)
-        .setURI(BaseUrl.prefix(node) + path);
+    RequestOptions target =
+        new RequestOptions()
+            .setMethod(HttpMethod.valueOf(method))
+            .setSsl(https)
+            .setHost(node.getHost())
+            .setPort(port >= 0 ? port : https ? 443 : 80)
+            .setURI(BaseUrl.prefix(node) + path);
+    try {
+      HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
+      return Future.succeededFuture(target);
+    } catch (Malformed e) {
+      return Future.failedFuture(e);
+    }
+  }
+
+  private static ProxyOptions options(HttpsProxy proxy) {
+    return new ProxyOptions()
+        .setHost(proxy.host())
+        .setPort(proxy.port())
+        .setUsername(proxy.user())
+        .setPassword(proxy.password());
   }
 
   private static Future<HttpClientResponse> send(

@@ -83,7 +83,7 @@ class BlockingClientTest {
         List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
       assertThatThrownBy(() -> client.node().await(20, TimeUnit.SECONDS))
           .isInstanceOf(UnreachableException.class)
-          .hasMessageContaining("its certificate was refused");
+          .hasMessageContaining("not from an authority that this machine trusts");
     }
   }
 
