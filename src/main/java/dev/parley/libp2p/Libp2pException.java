@@ -49,6 +49,11 @@ public final class Libp2pException extends RuntimeException {
     return new Libp2pException(Reason.IDENTITY, message, null, answered);
   }
 
+  /** The host has dialled one of its own addresses. */
+  public static Libp2pException itself(PeerId self) {
+    return new Libp2pException(Reason.IDENTITY, "the host reached itself", null, self);
+  }
+
   public Reason reason() {
     return reason;
   }

@@ -9,6 +9,7 @@ import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,6 +73,18 @@ public final class Multiaddr {
       parts.add(new Part(protocol, value));
     }
     return new Multiaddr(parts);
+  }
+
+  /** Reads the written form, or a URL as {@link #ofUrl} does. */
+  public static Multiaddr parseOrUrl(String text) {
+    if (text.startsWith("/")) {
+      return parse(text);
+    }
+    try {
+      return ofUrl(new URI(text));
+    } catch (URISyntaxException e) {
+      throw new Malformed("a node's URL looks like https://chat.example.org");
+    }
   }
 
   /** Reads the binary form. */

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,7 +39,7 @@ final class NodeIdentities {
   private static final int PAGE_BYTES = 1 << 20;
   private static final Signature UNSIGNED = Signature.of(new byte[Signature.LENGTH]);
 
-  /** An identity that a node has signed with its own key. */
+  /** An identity that a node has signed with its own key. Its URL is the last of the addresses. */
   record Published(Identity identity, PeerId peer, List<Multiaddr> addresses) {}
 
   private final JoinContext context;
@@ -95,8 +96,9 @@ final class NodeIdentities {
     }
     NodeId node = Signatures.nodeOf(identity);
     if (node != null) {
+      NodeIdentity said = NodeIdentity.decode(identity.blob());
       List<Multiaddr> addresses =
-          NodeIdentity.decode(identity.blob()).addresses().stream()
+          Stream.concat(said.addresses().stream(), Stream.ofNullable(said.url()))
               .flatMap(NodeIdentities::parse)
               .toList();
       published.put(identity.author(), new Published(identity, PeerId.of(node.view()), addresses));
@@ -105,7 +107,7 @@ final class NodeIdentities {
 
   private static Stream<Multiaddr> parse(String text) {
     try {
-      return Stream.of(Multiaddr.parse(text));
+      return Stream.of(Multiaddr.parseOrUrl(text));
     } catch (Malformed e) {
       return Stream.empty();
     }
@@ -113,7 +115,7 @@ final class NodeIdentities {
 
   private Future<?> publish(Identity stored) {
     List<String> addresses = own.published().stream().map(Multiaddr::toString).toList();
-    String url = own.url() == null ? null : own.url().toString();
+    String url = Objects.toString(own.publishedUrl(), null);
     Bytes blob = new NodeIdentity(own.options().name(), url, addresses).encode();
     NodeId node = NodeId.of(context.host().peerId().bytes());
     long now = context.verifier().nowMs();

@@ -17,15 +17,14 @@ import java.util.stream.Stream;
  */
 record OwnAddresses(Host host, RosterOptions options) {
 
-  /** The addresses of the widest scope that this node has, the best first. */
+  /** The TCP addresses of the widest scope that this node has, the best first. */
   List<Multiaddr> published() {
     List<Multiaddr> own = new ArrayList<>(host.addresses());
-    own.removeIf(address -> Reach.of(address) == Reach.NOWHERE);
+    own.removeIf(address -> !address.isTcp() || !isPublished(address));
     Reach scope = shared(widest(own.stream()));
-    List<Multiaddr> tcp = own.stream().filter(Multiaddr::isTcp).toList();
-    if (!options.announced() && widest(tcp.stream()) != Reach.SAME_MACHINE && !tcp.isEmpty()) {
+    if (!options.announced() && widest(own.stream()) != Reach.SAME_MACHINE && !own.isEmpty()) {
       // Behind a router, the host of the URL is on no interface of this machine.
-      atUrl(tcp.get(0).port())
+      atUrl(own.get(0).port())
           .filter(address -> Reach.of(address) == Reach.ANYWHERE)
           .ifPresent(address -> own.add(0, address));
     }
@@ -36,14 +35,30 @@ record OwnAddresses(Host host, RosterOptions options) {
         .toList();
   }
 
+  /** The URL for the list of nodes; null if it is not known, or of no use to the others. */
+  URI publishedUrl() {
+    return atUrl(1).filter(address -> !isPublished(address)).isPresent() ? null : url();
+  }
+
+  private boolean isPublished(Multiaddr address) {
+    return Reach.of(address).isSharedWith(narrowest());
+  }
+
   /** Whether an address is not more local than this node is. */
   boolean mayDial(Multiaddr address) {
     Reach own = widest(Stream.concat(host.addresses().stream(), atUrl(1).stream()));
-    return Reach.of(address).isSharedWith(shared(own));
+    return isPublished(address) && Reach.of(address).isSharedWith(shared(own));
   }
 
-  /** The URL, null while it is not known. */
-  URI url() {
+  /** Loopback is of use only while the node knows of no other machine in its network. */
+  private Reach narrowest() {
+    boolean spansMachines =
+        Stream.concat(options.introducers().stream().limit(1), atUrl(1).stream())
+            .anyMatch(address -> Reach.of(address).isSharedWith(Reach.SAME_NETWORK));
+    return spansMachines ? Reach.SAME_NETWORK : Reach.SAME_MACHINE;
+  }
+
+  private URI url() {
     return options.url().result();
   }
 

@@ -147,7 +147,7 @@ public final class PrivatePeers implements Reception {
           new LinkedHashSet<>(node.addresses().stream().filter(own::mayDial).toList()));
     }
     for (Multiaddr address : options.introducers()) {
-      if (address.isTcp()) {
+      if (address.host() != null) {
         found
             .computeIfAbsent(address.peer(), first -> new LinkedHashSet<>())
             .add(address.withoutPeer());

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param network the network id
  * @param introducers the nodes that a new node dials and trusts until the roster has arrived; each
- *     address ends with {@code /p2p/…}
+ *     address ends with {@code /p2p/…}, and the first is the one by which the node has joined
  * @param name the node's name in the list of nodes
  * @param url where clients reach the node; its result may be null
  * @param announced whether the operator has set the addresses of the host

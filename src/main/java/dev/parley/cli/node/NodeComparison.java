@@ -29,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Compares the records of two running nodes, as a peer that stores nothing. */
 final class NodeComparison {
@@ -88,10 +89,6 @@ final class NodeComparison {
 
   private static Future<Void> meet(Host host, URI url, NodeInfo node) {
     List<Multiaddr> addresses = addresses(url, node);
-    if (addresses.isEmpty()) {
-      throw new Failure(
-          url + " announces no address for peers: does it run with the role p2p, and listen?");
-    }
     return on(
         host,
         () -> {
@@ -110,7 +107,7 @@ final class NodeComparison {
 
   /**
    * The addresses to dial: first the host of the URL, which the node itself may not know, then the
-   * addresses that the node announces.
+   * addresses that the node announces, then the URL itself.
    */
   static List<Multiaddr> addresses(URI url, NodeInfo node) {
     List<Multiaddr> announced = new ArrayList<>();
@@ -127,7 +124,8 @@ final class NodeComparison {
     if (!announced.isEmpty()) {
       all.addAll(Reach.plausible(announced, Multiaddr.tcp(url.getHost(), announced.get(0).port())));
     }
-    return all.stream().limit(MAX_ADDRESSES).toList();
+    return Stream.concat(all.stream().limit(MAX_ADDRESSES - 1), Stream.of(Multiaddr.ofUrl(url)))
+        .toList();
   }
 
   private static Multiaddr read(String text) {

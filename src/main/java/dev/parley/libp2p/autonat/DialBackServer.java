@@ -93,6 +93,7 @@ final class DialBackServer {
     String ip = asker.remoteAddress().host();
     List<Multiaddr> addresses =
         request.addresses().stream()
+            .filter(Multiaddr::isTcp)
             .filter(address -> Reach.of(address) != Reach.NOWHERE && address.host().equals(ip))
             .distinct()
             .limit(MAX_ADDRESSES)

@@ -148,9 +148,7 @@ public final class PeerHost implements Host, Connections.Watcher {
   }
 
   private Libp2pException refusal(PeerId peer) {
-    return peer.equals(peerId())
-        ? new Libp2pException(Reason.IDENTITY, "the host reached itself")
-        : gater.refusal(peer);
+    return peer.equals(peerId()) ? Libp2pException.itself(peer) : gater.refusal(peer);
   }
 
   private Libp2pException inboundRefusal(PeerId peer) {

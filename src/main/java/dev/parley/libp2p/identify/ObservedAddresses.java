@@ -45,7 +45,8 @@ public final class ObservedAddresses {
 
   /** Stores the last report of each peer. */
   void observed(Connection connection, Multiaddr seen) {
-    if (seen == null || Reach.of(seen) != Reach.ANYWHERE) {
+    // Over WebSocket a peer may see a proxy, and sees the port of HTTP.
+    if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
       return;
     }
     if (!connection.isInitiator() && connection.remoteAddress().isWebSocket()) {

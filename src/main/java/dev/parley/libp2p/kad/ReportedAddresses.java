@@ -46,7 +46,7 @@ final class ReportedAddresses {
     for (Multiaddr address : reported) {
       PeerId named = address.peer();
       boolean meant = named == null || named.equals(peer);
-      if (meant && address.isTcp() && isShared(address, source)) {
+      if (meant && Reach.mayBeReported(address) && isShared(address, source)) {
         addresses.add(address.withoutPeer());
       }
       if (addresses.size() == KademliaMessage.MAX_ADDRESSES) {

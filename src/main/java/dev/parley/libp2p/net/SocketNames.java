@@ -64,7 +64,7 @@ final class SocketNames {
 
   private static Libp2pException unknown(Multiaddr address, Throwable cause) {
     return new Libp2pException(
-        Reason.UNREACHABLE, "no address is known for the name " + address.host(), cause);
+        Reason.UNREACHABLE, "DNS gave no address for the name " + address.host(), cause);
   }
 
   /** The socket address of an IP multiaddress. */

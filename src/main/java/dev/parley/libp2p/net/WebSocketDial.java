@@ -166,7 +166,8 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
             ? failure.getCause()
             : failure;
     Reason reason = cause instanceof Libp2pException known ? known.reason() : Reason.UNREACHABLE;
-    Throwable explained = new Libp2pException(reason, step + ": " + explain(cause), cause);
+    String message = address.url() + ": " + step + ": " + explain(cause);
+    Throwable explained = new Libp2pException(reason, message, cause);
     loop.context().dispatch(explained, promise::fail);
     if (channel != null) {
       channel.close();

@@ -59,7 +59,7 @@ final class WebSocketUpgrade {
               + " passes the headers Upgrade and Connection";
       case 301, 302, 303, 307, 308 ->
           ", a redirect" + (location.matches("\\p{Graph}{1,200}") ? " to " + location : "");
-      case 401 -> " (access denied)";
+      case 401 -> " (a login is required)";
       case 403 ->
           " (access denied). Ask its operator whether the node accepts peers on its HTTP port"
               + " (p2p.websocket)";

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.peers;
 
+import dev.parley.libp2p.AddressProtocol;
 import dev.parley.libp2p.Multiaddr;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -50,7 +51,18 @@ public enum Reach {
    */
   public static List<Multiaddr> plausible(Collection<Multiaddr> told, Multiaddr toldFrom) {
     Reach source = of(toldFrom);
-    return told.stream().filter(address -> of(address).isSharedWith(source)).toList();
+    return told.stream()
+        .filter(address -> mayBeReported(address) && of(address).isSharedWith(source))
+        .toList();
+  }
+
+  /**
+   * Whether this host dials such an address on a stranger's word. It must have no path: a name may
+   * lead into our own network, and a stranger must not choose what we request there.
+   */
+  public static boolean mayBeReported(Multiaddr address) {
+    return address.isTcp()
+        || address.isWebSocket() && address.value(AddressProtocol.HTTP_PATH) == null;
   }
 
   static Reach of(InetAddress ip) {

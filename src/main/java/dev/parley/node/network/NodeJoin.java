@@ -8,6 +8,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.client.network.LinkRefusedException;
+import dev.parley.client.network.NetworkNode;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.Multiaddr;
@@ -18,6 +19,7 @@ import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -95,51 +97,52 @@ final class NodeJoin {
         .filter(other -> other.peerId() != null && !other.peerId().equals(node.id()))
         .filter(other -> !other.peerId().equals(host.peerId()))
         .limit(NODES_KEPT)
-        .forEach(other -> introducers.addAll(addresses(other.peerId(), other.addresses())));
+        .forEach(other -> introducers.addAll(addresses(other.peerId(), waysTo(other))));
     return NetworkFile.of(
         new NodeMembership(Access.PRIVATE, preview.network().chat(), introducers), Stage.JOINING);
   }
 
   /**
-   * Behind a router or in a container, a node may not know its public address. The host of the link
-   * has just worked, so it comes first, with the port that the node announces.
+   * The URL of the link has just worked, so it comes first. Behind a router or in a container, a
+   * node may not know its public address; so the link's host is also tried with the node's TCP
+   * port.
    */
-  private List<String> waysTo(NodeInfo host) {
-    List<Multiaddr> announced = host.addresses().stream().flatMap(NodeJoin::dialable).toList();
-    if (announced.isEmpty()) {
-      return List.of();
-    }
-    Multiaddr byLink = Multiaddr.tcp(link.node().getHost(), announced.get(0).port());
-    if (announced.stream().allMatch(Reach::isLoopback) && !Reach.isLoopback(byLink)) {
-      LOG.warn(
-          "the node at {} listens for peers on loopback only. If it is on another machine, set"
-              + " p2p.listen there; see /docs/run/private#add-a-node",
-          link.node());
-    }
-    return Stream.concat(Stream.of(byLink), announced.stream())
-        .map(Multiaddr::toString)
-        .distinct()
-        .toList();
+  private Stream<Multiaddr> waysTo(NodeInfo host) {
+    List<Multiaddr> announced = usable(host.addresses().stream()).toList();
+    Stream<Multiaddr> byPort =
+        announced.stream()
+            .filter(Multiaddr::isTcp)
+            .limit(1)
+            .map(address -> Multiaddr.tcp(link.node().getHost(), address.port()));
+    return Stream.concat(
+        Stream.concat(Stream.of(Multiaddr.ofUrl(link.node())), byPort), announced.stream());
   }
 
-  private static List<Multiaddr> addresses(NodeId id, List<String> texts) {
-    PeerId peer = PeerId.parse(id.toString());
-    List<Multiaddr> dialable =
-        texts.stream()
-            .flatMap(NodeJoin::dialable)
-            .limit(ADDRESSES_KEPT)
-            .map(address -> address.withPeer(peer))
-            .toList();
-    return dialable.isEmpty() ? List.of(Multiaddr.parse("/p2p/" + peer)) : dialable;
+  private Stream<Multiaddr> waysTo(NetworkNode other) {
+    Stream<String> url = Stream.ofNullable(other.url()).map(URI::toString);
+    return usable(Stream.concat(url, other.addresses().stream()));
   }
 
-  private static Stream<Multiaddr> dialable(String text) {
+  /** The loopback addresses of another machine would lead to this one. */
+  private Stream<Multiaddr> usable(Stream<String> texts) {
+    boolean isHere = Reach.isLoopback(Multiaddr.ofUrl(link.node()));
+    Reach narrowest = isHere ? Reach.SAME_MACHINE : Reach.SAME_NETWORK;
+    return texts.flatMap(NodeJoin::parse).filter(one -> Reach.of(one).isSharedWith(narrowest));
+  }
+
+  private static Stream<Multiaddr> parse(String text) {
     try {
-      return Stream.of(Multiaddr.parse(text).withoutPeer())
-          .filter(address -> Reach.of(address) != Reach.NOWHERE);
+      return Stream.of(Multiaddr.parseOrUrl(text).withoutPeer());
     } catch (Malformed e) {
       return Stream.empty();
     }
+  }
+
+  private static List<Multiaddr> addresses(NodeId id, Stream<Multiaddr> ways) {
+    PeerId peer = PeerId.parse(id.toString());
+    List<Multiaddr> kept =
+        ways.distinct().limit(ADDRESSES_KEPT).map(address -> address.withPeer(peer)).toList();
+    return kept.isEmpty() ? List.of(Multiaddr.parse("/p2p/" + peer)) : kept;
   }
 
   private <T> Future<T> undoIfRefused(Throwable failure, NetworkFile before) {

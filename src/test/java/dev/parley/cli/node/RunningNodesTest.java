@@ -177,7 +177,7 @@ class RunningNodesTest {
       String url = alone.url().toString();
       Result result = new Shell().run("verify", "--node", url(ann), "--against", url);
       assertThat(result.code()).isEqualTo(1);
-      assertThat(result.err()).contains(url + " announces no address for peers");
+      assertThat(result.err()).contains(url + " cannot be reached as a peer");
     }
   }
 
@@ -225,12 +225,13 @@ class RunningNodesTest {
         .isEmpty();
   }
 
+  /** The TCP addresses; the URL always follows them. */
   private List<String> addresses(String url, String... announced) {
     NodeId peer = ann.peerId();
     NodeInfo info = new NodeInfo(peer, List.of(announced), "p2p-mes-1", "test", Map.of());
-    return NodeComparison.addresses(URI.create(url), info).stream()
-        .map(Multiaddr::toString)
-        .toList();
+    List<Multiaddr> all = NodeComparison.addresses(URI.create(url), info);
+    assertThat(all).last().isEqualTo(Multiaddr.ofUrl(URI.create(url)));
+    return all.stream().filter(Multiaddr::isTcp).map(Multiaddr::toString).toList();
   }
 
   private Result verify(String... more) {

@@ -77,7 +77,10 @@ class NodeJoinTest {
     assertThat(second.firstLink()).isNull();
     assertThat(NetworkFile.read(network.data("second")).membership().introducers())
         .map(Object::toString)
-        .isEqualTo(network.first().peerAddresses());
+        .containsExactly(
+            "/ip4/127.0.0.1/tcp/%d/ws/p2p/%s"
+                .formatted(network.first().httpPort(), network.first().peerId()),
+            network.first().peerAddresses().get(0));
     network.stop("second");
     assertThat(network.start("second").networkId()).isEqualTo(network.id());
   }
