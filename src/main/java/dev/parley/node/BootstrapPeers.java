@@ -12,18 +12,20 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.PeerListener;
+import dev.parley.libp2p.WebSocketAddress;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Dials the bootstrap peers as long as the node runs, with exponential backoff. This heals a
- * network partition.
+ * network partition. A peer that is named by a URL alone is whoever answers there.
  */
 final class BootstrapPeers implements PeerListener {
 
@@ -51,6 +53,10 @@ final class BootstrapPeers implements PeerListener {
   private final Host host;
   private final ConnectionRules rules;
   private final Map<PeerId, Target> targets = new LinkedHashMap<>();
+
+  /** The peers that are named by a URL, as long as their peer id is not known. */
+  private final List<Target> unidentified = new ArrayList<>();
+
   private Loop.Timer timer;
   private boolean closed;
 
@@ -67,7 +73,10 @@ final class BootstrapPeers implements PeerListener {
     private final List<Multiaddr> addresses = new ArrayList<>(1);
 
     /** Whether the settings name it. */
-    private final boolean fixed;
+    private boolean fixed;
+
+    /** Those of its addresses that were named without a peer id. */
+    private final List<Multiaddr> learnedAt = new ArrayList<>(0);
 
     private long waitingSince = Long.MIN_VALUE;
     private long connectedAt;
@@ -92,10 +101,6 @@ final class BootstrapPeers implements PeerListener {
 
     /** The peer id that answered the last dial instead of this one; null if none did. */
     private PeerId otherPeer;
-
-    private Target(boolean fixed) {
-      this.fixed = fixed;
-    }
 
     private boolean isDue(long now, boolean hasOthers) {
       return !dialling
@@ -124,7 +129,7 @@ final class BootstrapPeers implements PeerListener {
     BootstrapPeers peers = new BootstrapPeers(host, rules);
     // All nodes of a network may have the same list, with themselves in it.
     addresses.stream()
-        .filter(address -> !address.peer().equals(host.peerId()))
+        .filter(address -> !host.peerId().equals(address.peer()))
         .forEach(address -> peers.add(address, true));
     return peers;
   }
@@ -136,11 +141,18 @@ final class BootstrapPeers implements PeerListener {
    */
   void add(Multiaddr address, boolean fixed) {
     PeerId peer = address.peer();
-    List<Multiaddr> known = targets.computeIfAbsent(peer, first -> new Target(fixed)).addresses;
-    if (!known.contains(address)) {
-      known.add(address);
+    Target target = targets.get(peer);
+    target = target == null ? new Target() : target;
+    target.fixed |= fixed;
+    if (!target.addresses.contains(address)) {
+      target.addresses.add(address);
     }
-    host.protect(peer, TAG);
+    if (peer == null) {
+      unidentified.add(target);
+    } else {
+      targets.put(peer, target);
+      host.protect(peer, TAG);
+    }
     if (timer == null) {
       host.addListener(this);
       timer = host.loop().every(CHECK_MILLIS, this::dialDue);
@@ -155,7 +167,12 @@ final class BootstrapPeers implements PeerListener {
     host.unprotect(peer, TAG);
   }
 
-  /** The peers, with their addresses. */
+  /** Whether the settings name a peer. */
+  boolean isFixed(PeerId peer) {
+    return targets.containsKey(peer) && targets.get(peer).fixed;
+  }
+
+  /** The peers whose id is known, with their addresses. */
   List<NetworkState.Bootstrap> states() {
     List<NetworkState.Bootstrap> states = new ArrayList<>();
     targets.forEach((peer, target) -> states.add(state(peer, target)));
@@ -186,7 +203,7 @@ final class BootstrapPeers implements PeerListener {
     } else if (detailed && reason == Reason.TIMEOUT) {
       return "timeout";
     }
-    boolean refused = String.valueOf(target.failure.getMessage()).contains("refused");
+    boolean refused = String.valueOf(target.failure.getMessage()).contains("onnection refused");
     return detailed && refused ? "refused" : "other";
   }
 
@@ -195,8 +212,9 @@ final class BootstrapPeers implements PeerListener {
     return kind != AddressProtocol.IP4 && kind != AddressProtocol.IP6;
   }
 
-  private static PeerId answered(Future<Connection> dial) {
-    return dial.cause() instanceof Libp2pException failure ? failure.answered() : null;
+  /** The peer that a failed dial has reached; null if it has reached none. */
+  static PeerId answered(Throwable failure) {
+    return failure instanceof Libp2pException known ? known.answered() : null;
   }
 
   /** Bootstrap peers at whose address another peer id answered. */
@@ -218,7 +236,7 @@ final class BootstrapPeers implements PeerListener {
 
   /** Why the last dial to one of them was denied; null if none was. */
   String denial() {
-    return targets.values().stream()
+    return Stream.concat(targets.values().stream(), unidentified.stream())
         .filter(
             target ->
                 target.failure instanceof Libp2pException known && known.reason() == Reason.DENIED)
@@ -237,7 +255,7 @@ final class BootstrapPeers implements PeerListener {
   }
 
   int size() {
-    return targets.size();
+    return targets.size() + unidentified.size();
   }
 
   int connectedCount() {
@@ -303,12 +321,64 @@ final class BootstrapPeers implements PeerListener {
     }
     long now = host.loop().now();
     boolean hasOthers = ConnectionSummary.of(host).areEnough();
-    targets.forEach(
-        (peer, target) -> {
-          if (host.connection(peer) == null && target.isDue(now, hasOthers)) {
-            dial(peer, target);
-          }
-        });
+    // Copies, since a dial that fails at once may change the lists.
+    new LinkedHashMap<>(targets)
+        .forEach(
+            (peer, target) -> {
+              if (host.connection(peer) == null && target.isDue(now, hasOthers)) {
+                dial(peer, target);
+              }
+            });
+    List.copyOf(unidentified).stream()
+        .filter(target -> target.isDue(now, hasOthers))
+        .forEach(this::identify);
+  }
+
+  private void identify(Target target) {
+    Multiaddr address = target.addresses.get(0);
+    target.dialling = true;
+    target.waitFromNow(host.loop());
+    host.connect(address)
+        .onComplete(
+            connection -> {
+              unidentified.remove(target);
+              learned(address, connection);
+            },
+            failure -> {
+              target.dialling = false;
+              target.failure = failure;
+              if (host.peerId().equals(answered(failure))) {
+                unidentified.remove(target);
+              } else {
+                failed(WebSocketAddress.of(address).url(), target, FailureText.of(failure));
+              }
+            });
+  }
+
+  private void learned(Multiaddr address, Connection connection) {
+    if (closed) {
+      return;
+    }
+    PeerId peer = connection.remotePeer();
+    add(address.withPeer(peer), true);
+    targets.get(peer).learnedAt.add(address);
+    LOG.info("the bootstrap peer {} has the peer id {}", WebSocketAddress.of(address).url(), peer);
+    connected(connection);
+    if (connection.info() != null) {
+      identified(connection, connection.info());
+    }
+  }
+
+  /** The URLs of a peer lead to another one now, which takes its place. */
+  private void learnAgain(PeerId peer, Target target) {
+    for (Multiaddr address : target.learnedAt) {
+      target.addresses.remove(address.withPeer(peer));
+      add(address, true);
+    }
+    target.learnedAt.clear();
+    if (target.addresses.isEmpty()) {
+      remove(peer);
+    }
   }
 
   /** Dials all addresses at once; the host makes one connection. */
@@ -329,14 +399,22 @@ final class BootstrapPeers implements PeerListener {
     target.refuses = false;
     target.otherPeer =
         dials.stream()
-            .map(BootstrapPeers::answered)
+            .map(dial -> answered(dial.cause()))
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
+    if (target.otherPeer != null && !target.learnedAt.isEmpty()) {
+      learnAgain(peer, target);
+      return;
+    }
     String reason =
         rules.isUnlisted(peer)
             ? "p2p.allow_peers of this node does not list it"
             : FailureText.of(target.failure);
+    failed(peer.toString(), target, reason);
+  }
+
+  private static void failed(String peer, Target target, String reason) {
     if (target.failures == 0) {
       LOG.warn("the bootstrap peer {} cannot be reached and is tried again: {}", peer, reason);
     } else {

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *     only
  * @param announce addresses to advertise to peers; empty to use {@code listen}
  * @param webSocket whether peers may connect through the HTTP port
- * @param bootstrap the first peers to dial, each with its {@code /p2p/…}
+ * @param bootstrap the first peers to dial, each with its {@code /p2p/…}, which an address of
+ *     WebSocket may leave out: see {@link Multiaddr#ofUrl}
  * @param kademlia whether to find more peers by Kademlia
  * @param mdns whether to find peers on the local network, which also makes this node visible there
  * @param rememberPeers whether to save known peers for the next start
@@ -138,8 +139,12 @@ public record NetworkOptions(
   }
 
   static Multiaddr bootstrapPeer(Multiaddr address) {
-    boolean reachable = Reach.of(address) != Reach.NOWHERE && address.peer() != null;
-    return require(address, reachable, "/dns4/node.example.org/tcp/4001/p2p/16Uiu2HAm…");
+    boolean reachable =
+        Reach.of(address) != Reach.NOWHERE && (address.peer() != null || address.isWebSocket());
+    return require(
+        address,
+        reachable,
+        "https://node.example.org or /dns4/node.example.org/tcp/4001/p2p/16Uiu2HAm…");
   }
 
   private static Multiaddr require(Multiaddr address, boolean holds, String like) {

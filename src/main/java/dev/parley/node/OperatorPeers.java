@@ -78,8 +78,11 @@ record OperatorPeers(List<Multiaddr> bootstrap, List<PeerId> blocked) {
   private static void read(String line, List<Multiaddr> bootstrap, List<PeerId> blocked) {
     try {
       if (line.startsWith(BOOTSTRAP)) {
-        String address = line.substring(BOOTSTRAP.length());
-        bootstrap.add(NetworkOptions.bootstrapPeer(Multiaddr.parse(address)));
+        Multiaddr address = Multiaddr.parse(line.substring(BOOTSTRAP.length()));
+        if (address.peer() == null) {
+          throw new Malformed(address + " has no peer id");
+        }
+        bootstrap.add(NetworkOptions.bootstrapPeer(address));
       } else if (line.startsWith(BLOCKED)) {
         blocked.add(PeerId.parse(line.substring(BLOCKED.length())));
       }

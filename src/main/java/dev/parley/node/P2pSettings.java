@@ -72,9 +72,13 @@ final class P2pSettings {
 
   private List<Multiaddr> addresses(
       String name, List<Multiaddr> otherwise, UnaryOperator<Multiaddr> check) {
+    boolean takesUrls = name.equals("bootstrap");
     List<Multiaddr> addresses =
         settings.list(
-            "p2p." + name, otherwise, text -> check.apply(Multiaddr.parse(text)), "multiaddresses");
+            "p2p." + name,
+            otherwise,
+            text -> check.apply(takesUrls ? Multiaddr.parseOrUrl(text) : Multiaddr.parse(text)),
+            takesUrls ? "URLs or multiaddresses" : "multiaddresses");
     if (addresses.size() > NetworkOptions.MAX_ADDRESSES) {
       throw settings.wrong(
           "p2p." + name, "must name at most " + NetworkOptions.MAX_ADDRESSES + " addresses");

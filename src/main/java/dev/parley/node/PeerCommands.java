@@ -21,9 +21,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the peer commands of operators: add, remove, block, compare. For the host's loop only. */
 final class PeerCommands {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeerCommands.class);
+
+  private static final String ITSELF = "this is the address of this node itself";
 
   private final Vertx vertx;
   private final Host host;
@@ -94,7 +100,7 @@ final class PeerCommands {
 
   private Future<?> run(PeerCommand command) {
     if (command instanceof PeerCommand.AddBootstrap add) {
-      return add(NetworkOptions.bootstrapPeer(Multiaddr.parse(add.address())));
+      return add(NetworkOptions.bootstrapPeer(Multiaddr.parseOrUrl(add.address())));
     } else if (command instanceof PeerCommand.RemoveBootstrap remove) {
       return remove(PeerId.parse(remove.peer()));
     } else if (command instanceof PeerCommand.Block block) {
@@ -107,10 +113,10 @@ final class PeerCommands {
 
   private Future<String> add(Multiaddr address) {
     PeerId peer = address.peer();
-    if (peer.equals(host.peerId())) {
-      return refused(Refused.INVALID, "this is the address of this node itself");
+    if (host.peerId().equals(peer)) {
+      return refused(Refused.INVALID, ITSELF);
     }
-    if (!rules(options, peers).allows(peer)) {
+    if (peer != null && !rules(options, peers).allows(peer)) {
       return refused(Refused.INVALID, "the peer is blocked: unblock it first");
     }
     if (options.membership().access() == Access.LOCAL && !Reach.isLoopback(address)) {
@@ -127,7 +133,23 @@ final class PeerCommands {
     if (peers.bootstrap().size() == NetworkOptions.MAX_ADDRESSES) {
       return refused(Refused.BUSY, "there are too many bootstrap peers: remove one first");
     }
+    if (peer == null) {
+      return host.connect(address)
+          .recover(this::notReached)
+          .compose(connection -> add(address.withPeer(connection.remotePeer())));
+    }
     return save(peers.with(address), peer, () -> bootstrap.add(address, false));
+  }
+
+  /** A name may lead into the node's own network, where the details would allow a port scan. */
+  private <T> Future<T> notReached(Throwable failure) {
+    if (host.peerId().equals(BootstrapPeers.answered(failure))) {
+      return refused(Refused.INVALID, ITSELF);
+    }
+    LOG.info("cannot add a bootstrap peer: {}", FailureText.of(failure));
+    return refused(
+        Refused.INVALID,
+        isNearby() ? FailureText.of(failure) : "no node was reached at this URL; the log says why");
   }
 
   /**
@@ -143,7 +165,7 @@ final class PeerCommands {
   }
 
   private Future<String> remove(PeerId peer) {
-    if (options.network().bootstrap().stream().anyMatch(entry -> peer.equals(entry.peer()))) {
+    if (bootstrap.isFixed(peer)) {
       return refused(Refused.IN_SETTINGS, "the peer is named in p2p.bootstrap of the settings");
     }
     return save(peers.without(peer), peer, () -> bootstrap.remove(peer));

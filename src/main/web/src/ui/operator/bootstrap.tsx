@@ -93,7 +93,7 @@ export function AddNode({ controls, onClose }: { controls: Operator; onClose: ()
       <form class="stack" onSubmit={event => void submit(event)}>
         <Field label={t('add.address')} verbatim required autofocus value={address} onInput={setAddress} />
         <small>
-          {t('add.example')} <code dir="ltr">/dns4/node.example.org/tcp/4001/p2p/16Uiu2HAm…</code>
+          {t('add.example')} <code dir="ltr">https://node.example.org</code>
         </small>
         <ErrorMessage of={problem} describe={describeRefusal} />
         <Button type="submit" look="main">

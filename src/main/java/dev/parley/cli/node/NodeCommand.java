@@ -91,9 +91,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   private final Argument<List<String>> bootstrap =
       repeatableOption(
           "--bootstrap",
-          "MULTIADDR",
+          "URL",
           String.class,
-          "The address of a first peer, with its /p2p/…; repeatable.");
+          "A first peer: its URL, or a multiaddress with its /p2p/…; repeatable.");
   private final Argument<String> roles =
       option(
           "--roles",

@@ -1,6 +1,7 @@
 package dev.parley.node.network;
 
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.WebSocketAddress;
 import dev.parley.node.CannotStart;
 import dev.parley.protocol.Access;
 
@@ -34,7 +35,8 @@ public record Exposure(String reason, Multiaddr bootstrap) {
       throw new CannotStart(
           ("the bootstrap address %s is on another machine. To join a private network, start with"
                   + " --join LINK instead; to join an open one, add --open")
-              .formatted(bootstrap));
+              .formatted(
+                  bootstrap.isWebSocket() ? WebSocketAddress.of(bootstrap).url() : bootstrap));
     }
     if (wanted == Access.LOCAL && reason != null) {
       throw new CannotStart(
