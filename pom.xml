@@ -55,6 +55,7 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>2.0.20</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.86</version></dependency>
       <!-- Netty and Jackson in the versions that Vert.x brings, so that a program without a BOM gets no mix. -->
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-dependencies</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.vertx</groupId><artifactId>vertx-stack-depchain</artifactId><version>${vertx.version}</version><type>pom</type><scope>import</scope></dependency>
@@ -94,7 +95,8 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version><optional>true</optional></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version><optional>true</optional></dependency>
 
-    <!-- A program adds these if it wants the RxJava API, a cluster, or faster connections. -->
+    <!-- A program adds these if it wants certificates by ACME, the RxJava API, a cluster, or faster connections. -->
+    <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>4.0.0</version><optional>true</optional></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.9.0</version><optional>true</optional></dependency>

@@ -34,6 +34,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The disk of {{ $labels.instance }} is full within a week."
+      - alert: ParleyCertificateExpiring
+        expr: parley_certificate_remaining_seconds < clamp_max(parley_certificate_lifetime_seconds / 6, 14 * 86400)
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires soon: parley doctor says why it is not renewed."
       - alert: ParleyBackupOld
         expr: time() - (parley_backup_timestamp_seconds > 0) > 2 * 86400
         for: 10m

@@ -358,3 +358,36 @@ tests:
       - eval_time: 15m
         alertname: ParleyClock
         exp_alerts: []
+  - interval: 1m
+    input_series:
+      - series: 'parley_certificate_remaining_seconds{instance="a"}'
+        values: '864000x20'
+      - series: 'parley_certificate_lifetime_seconds{instance="a"}'
+        values: '7776000x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: ParleyCertificateExpiring
+        exp_alerts:
+          - exp_labels: { instance: "a", severity: "critical" }
+            exp_annotations:
+              summary: "The certificate of a expires soon: parley doctor says why it is not renewed."
+  - interval: 1m
+    input_series:
+      - series: 'parley_certificate_remaining_seconds{instance="a"}'
+        values: '259200x20'
+      - series: 'parley_certificate_lifetime_seconds{instance="a"}'
+        values: '576000x20'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: ParleyCertificateExpiring
+        exp_alerts: []
+  - interval: 1m
+    input_series:
+      - series: 'parley_certificate_remaining_seconds{instance="a"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+      - series: 'parley_certificate_lifetime_seconds{instance="a"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: ParleyCertificateExpiring
+        exp_alerts: []

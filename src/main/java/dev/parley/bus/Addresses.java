@@ -21,7 +21,7 @@ import dev.parley.protocol.NodeId;
  * @param mesh answers {@link MeshQuery}
  * @param guests where the HTTP servers of a cluster publish the guests that they let in
  * @param health reports problems to operators; local
- * @param extensions answers {@link ExtensionWarnings}; local
+ * @param warnings answers {@link ProcessWarnings}; local
  */
 public record Addresses(
     String prefix,
@@ -39,7 +39,7 @@ public record Addresses(
     String mesh,
     String guests,
     String health,
-    String extensions) {
+    String warnings) {
 
   public static Addresses of(NodeId node) {
     String base = "parley." + node + ".";
@@ -59,6 +59,6 @@ public record Addresses(
         base + "mesh",
         base + "guests",
         base + "health",
-        base + "extensions");
+        base + "warnings");
   }
 }

@@ -50,7 +50,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           NetworkState.class,
           PeerCommand.class,
           PeerDifferences.class,
-          ExtensionWarnings.class);
+          ProcessWarnings.class);
 
   private final Class<T> type;
 

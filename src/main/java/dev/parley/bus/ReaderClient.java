@@ -26,7 +26,7 @@ public final class ReaderClient {
   private final Vertx vertx;
   private final DeliveryOptions timeout;
   private final String address;
-  private final String extensionsAddress;
+  private final String warningsAddress;
   private final int maxInFlight;
   private int inFlight;
 
@@ -38,7 +38,7 @@ public final class ReaderClient {
     this.vertx = vertx;
     this.timeout = StoreTimeout.of(vertx);
     this.address = addresses.reader();
-    this.extensionsAddress = addresses.extensions();
+    this.warningsAddress = addresses.warnings();
     this.maxInFlight = maxInFlight;
   }
 
@@ -114,12 +114,12 @@ public final class ReaderClient {
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }
 
-  /** Statistics of the store, with the warnings of the extensions in this process. */
+  /** Statistics of the store, with the warnings of this process. */
   public Future<StoreStats> stats() {
     Future<List<Warning>> others =
         vertx
             .eventBus()
-            .<ExtensionWarnings>request(extensionsAddress, null, SOON)
+            .<ProcessWarnings>request(warningsAddress, null, SOON)
             .map(answer -> answer.body().warnings())
             .otherwise(List.of());
     return this.<StoreStats>ask(new Query.Stats())

@@ -24,6 +24,18 @@ public record Warning(Code code, String detail) {
     BACKUP_FAILED,
     /** A group has too many ops for a replay, and cannot be changed. */
     GROUP_FROZEN,
+    /** HTTPS has no certificate, or an expired one. */
+    NO_CERTIFICATE,
+    /** The certificate for HTTPS expires soon. */
+    CERTIFICATE_EXPIRING,
+    /** The authority issues no certificate because of what DNS has for the domain. */
+    CERTIFICATE_DNS,
+    /** The authority issues no certificate because it does not reach this node. */
+    CERTIFICATE_PORT,
+    /** The authority cannot be reached, or refuses for a reason of its own. */
+    CERTIFICATE_AUTHORITY,
+    /** A file with a certificate or a key cannot be used, read or written. */
+    CERTIFICATE_FILES,
     /** No peer is connected, although some are expected. */
     NO_PEERS,
     /** A bootstrap address belongs to a peer with another id. */

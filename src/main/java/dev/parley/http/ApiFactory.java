@@ -66,6 +66,7 @@ import dev.parley.http.server.PeerUpgrades;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
 import dev.parley.http.server.WriteLimit;
+import dev.parley.http.tls.CertificateMetrics;
 import dev.parley.http.tls.Certificates;
 import dev.parley.http.tls.TlsPort;
 import dev.parley.protocol.Access;
@@ -141,6 +142,7 @@ final class ApiFactory {
     limitsPerLoop = options.limits().dividedBy(options.instances());
     addresses = node.addresses();
     metrics = new HttpMetrics(meters, options.limits().memoryBytes());
+    CertificateMetrics.register(meters, certificates, clock);
     scraper = new MetricsScraper(meters, metrics, clock);
     streamQuota = new StreamQuota(options.streams(), options.limits().connections());
     streamMetrics = new StreamMetrics(meters, streamQuota);

@@ -16,6 +16,8 @@ import dev.parley.http.push.PushOptions;
 import dev.parley.http.push.WebPush;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.tls.CertificateMetrics;
+import dev.parley.http.tls.Certificates;
 import dev.parley.protocol.Domain;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -93,6 +95,7 @@ public final class MetricsSection implements GeneratedSection {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     HttpOptions options = HttpOptions.defaults();
     HttpMetrics http = new HttpMetrics(registry, 0);
+    CertificateMetrics.register(registry, new Certificates(), InstantSource.system());
     http.answered(Endpoint.NODE, 200, 0);
     new StreamMetrics(registry, new StreamQuota(options.streams(), options.limits().connections()));
     new NetworkMetrics(registry, InstantSource.system()).update(withOnePeer());

@@ -2,6 +2,7 @@ package dev.parley.node;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The libraries that a node needs and a client does not. They are optional dependencies, so a
@@ -22,12 +23,19 @@ final class NodeLibraries {
               "com.github.ben-manes.caffeine:caffeine",
               "com.github.benmanes.caffeine.cache.Cache"));
 
+  private static final Library ACME =
+      new Library("org.shredzone.acme4j:acme4j-client", "org.shredzone.acme4j.Session");
+
   private NodeLibraries() {}
 
   /** Fails with the names of all libraries that are missing. */
-  static Future<Void> check() {
+  static Future<Void> check(ParleyOptions options) {
+    Stream<Library> needed =
+        Stream.concat(
+            REQUIRED.stream(),
+            options.http().https().usesAcme() ? Stream.of(ACME) : Stream.empty());
     List<String> missing =
-        REQUIRED.stream().filter(library -> !isPresent(library)).map(Library::artifact).toList();
+        needed.filter(library -> !isPresent(library)).map(Library::artifact).toList();
     if (missing.isEmpty()) {
       return Future.succeededFuture();
     }

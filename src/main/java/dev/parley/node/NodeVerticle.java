@@ -2,7 +2,9 @@ package dev.parley.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
+import dev.parley.bus.ProcessWarnings;
 import dev.parley.bus.Query;
+import dev.parley.bus.Warning;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
@@ -13,10 +15,13 @@ import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.server.PeerAcceptor;
+import dev.parley.http.tls.HttpsOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.backup.BackupSchedule;
 import dev.parley.node.backup.LastBackup;
+import dev.parley.node.certificates.CertificateVerticle;
+import dev.parley.node.certificates.CertificateVerticle.Listener;
 import dev.parley.node.network.MembershipClient;
 import dev.parley.node.network.MembershipSetup;
 import dev.parley.node.network.MembershipVerticle;
@@ -39,8 +44,10 @@ import io.vertx.ext.web.Router;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +81,8 @@ final class NodeVerticle extends VerticleBase {
   private volatile String p2pDeployment;
   private volatile RunningExtensions extensions;
   private volatile HttpService http;
+  private volatile CertificateVerticle certificates;
+  private volatile String certificatesDeployment;
 
   NodeVerticle(ParleyOptions options) {
     this.options =
@@ -127,6 +136,7 @@ final class NodeVerticle extends VerticleBase {
         .compose(met -> hasExtensions() ? deployExtensions() : Future.succeededFuture())
         .compose(served -> has(NodeRole.HTTP) ? deployHttp() : Future.succeededFuture())
         .compose(listening -> keepCertificates())
+        .compose(kept -> answerWarnings())
         .onSuccess(started -> scheduleBackups())
         .compose(started -> announce())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
@@ -158,7 +168,8 @@ final class NodeVerticle extends VerticleBase {
     Promise<Void> done = Promise.promise();
     if (shutDown.compareAndSet(null, done.future())) {
       (p2p == null ? Future.<Void>succeededFuture() : p2p.webSocketPeers().close())
-          .compose(closed -> stopHttp())
+          .eventually(() -> undeploy(certificatesDeployment))
+          .eventually(this::stopHttp)
           .eventually(this::stopExtensions)
           .eventually(() -> undeploy(p2pDeployment))
           .eventually(() -> undeploy(founderDeployment))
@@ -328,7 +339,7 @@ final class NodeVerticle extends VerticleBase {
             options.extensions().stream()
                 .map(one -> one.create(vertx, options, key, meters))
                 .toList());
-    return extensions.open(vertx, Addresses.of(peerId));
+    return extensions.open();
   }
 
   /** Where the servers of the extensions listen, by role. */
@@ -370,7 +381,35 @@ final class NodeVerticle extends VerticleBase {
 
   /** Starts what supplies the HTTPS port, which listens by now, with certificates. */
   private Future<Void> keepCertificates() {
-    return Future.succeededFuture();
+    HttpsOptions https = options.http().https();
+    if (httpsPort() <= 0) {
+      return Future.succeededFuture();
+    }
+    URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
+    Listener listener = new Listener(http.certificates(), httpsPort(), outside);
+    certificates = new CertificateVerticle(https, listener, options.data(), options.clock());
+    return vertx
+        .deployVerticle(certificates)
+        .onSuccess(deployment -> certificatesDeployment = deployment)
+        .mapEmpty();
+  }
+
+  private Future<Void> answerWarnings() {
+    if (extensions == null && certificates == null) {
+      return Future.succeededFuture();
+    }
+    return vertx
+        .eventBus()
+        .localConsumer(Addresses.of(peerId).warnings(), query -> query.reply(warnings()))
+        .completion();
+  }
+
+  private ProcessWarnings warnings() {
+    List<Warning> all = new ArrayList<>(extensions == null ? List.of() : extensions.warnings());
+    if (certificates != null) {
+      all.addAll(certificates.warnings());
+    }
+    return new ProcessWarnings(all);
   }
 
   /**

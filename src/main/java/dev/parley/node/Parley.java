@@ -40,7 +40,7 @@ public final class Parley {
    * its Vert.x.
    */
   public static Future<Parley> create(Vertx vertx, ParleyOptions options) {
-    return NodeLibraries.check().compose(present -> deploy(vertx, options));
+    return NodeLibraries.check(options).compose(present -> deploy(vertx, options));
   }
 
   private static Future<Parley> deploy(Vertx vertx, ParleyOptions options) {

@@ -149,7 +149,7 @@ class BusCodecTest {
             3,
             true,
             List.of(new Warning(Warning.Code.CLOCK_UNCONFIRMED, "set the clock"))),
-        new ExtensionWarnings(List.of(new Warning(Warning.Code.TABLE_DAMAGED, "repair it"))));
+        new ProcessWarnings(List.of(new Warning(Warning.Code.TABLE_DAMAGED, "repair it"))));
   }
 
   @ParameterizedTest

@@ -9,9 +9,13 @@ import java.util.Set;
 /** Writes the warnings of a node as JSON. */
 public final class StoreWarnings {
 
-  /** Warnings whose details name a peer, or a directory for backups. */
+  /** Warnings whose details name a peer, a file, or a directory for backups. */
   private static final Set<Warning.Code> PRIVATE =
-      Set.of(Warning.Code.WRONG_PEER, Warning.Code.SYNC_FAILING, Warning.Code.BACKUP_FAILED);
+      Set.of(
+          Warning.Code.WRONG_PEER,
+          Warning.Code.SYNC_FAILING,
+          Warning.Code.BACKUP_FAILED,
+          Warning.Code.CERTIFICATE_FILES);
 
   private StoreWarnings() {}
 

@@ -15,12 +15,10 @@ public final class Certificates {
   private final Promise<Void> first = Promise.promise();
   private volatile CertifiedKey current;
   private volatile CertifiedKey challenge;
-  private volatile String problem;
 
-  /** Uses a certificate for all new connections, and clears the {@link #problem}. */
+  /** Uses a certificate for all new connections. */
   public void set(CertifiedKey certified) {
     current = certified;
-    problem = null;
     first.tryComplete();
   }
 
@@ -46,20 +44,5 @@ public final class Certificates {
   /** Null unless a challenge is open. */
   CertifiedKey challenge() {
     return challenge;
-  }
-
-  /**
-   * Records why the last attempt to get, renew or load a certificate failed. The health report
-   * shows it to operators.
-   *
-   * @param problem the cause and what to do; null if there is no problem any more
-   */
-  public void setProblem(String problem) {
-    this.problem = problem;
-  }
-
-  /** Null if the last attempt succeeded, or none has ended yet. */
-  public String problem() {
-    return problem;
   }
 }

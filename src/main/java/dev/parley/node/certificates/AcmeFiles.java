@@ -1,0 +1,160 @@
+package dev.parley.node.certificates;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.SecretFile;
+import dev.parley.http.tls.CertifiedKey;
+import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.FailureText;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.X509EncodedKeySpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The directory {@code https} in the data directory. Each file is replaced atomically; the
+ * certificate and its key are one file, so that a crash cannot leave a pair that does not match.
+ * All of it can be made again, so a damaged file is replaced.
+ */
+final class AcmeFiles {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AcmeFiles.class);
+
+  /**
+   * @param isOfThisAuthority false if {@code https.acme_url} has changed since it was issued
+   */
+  record Stored(CertifiedKey certified, boolean isOfThisAuthority) {}
+
+  private final Path accountFile;
+  private final Path certificateFile;
+  private final Path attemptsFile;
+  private final HttpsOptions options;
+
+  AcmeFiles(Path directory, HttpsOptions options) {
+    this.accountFile = directory.resolve("account.pem");
+    this.certificateFile = directory.resolve("certificate.pem");
+    this.attemptsFile = directory.resolve("attempts.json");
+    this.options = options;
+  }
+
+  static KeyPair newKey() {
+    try {
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(new ECGenParameterSpec("secp256r1"));
+      return generator.generateKeyPair();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The key of the account at the authority; made and saved if there is none. */
+  KeyPair accountKey() throws CertificateFailure {
+    try {
+      String text = Pem.read(accountFile);
+      Pem.Block publicKey =
+          Pem.blocks(text).stream()
+              .filter(block -> block.label().equals("PUBLIC KEY"))
+              .findFirst()
+              .orElseThrow(() -> new Malformed("it has no public key"));
+      return new KeyPair(
+          KeyFactory.getInstance("EC").generatePublic(new X509EncodedKeySpec(publicKey.bytes())),
+          Pem.privateKey(text));
+    } catch (NoSuchFileException e) {
+      return newAccountKey();
+    } catch (Malformed | GeneralSecurityException e) {
+      LOG.warn("{} is damaged, so the node makes a new account at the authority", accountFile);
+      return newAccountKey();
+    } catch (IOException e) {
+      throw CertificateFailure.ofFile("read", accountFile, e);
+    }
+  }
+
+  private KeyPair newAccountKey() throws CertificateFailure {
+    KeyPair key = newKey();
+    write(
+        accountFile,
+        Pem.write("PRIVATE KEY", key.getPrivate().getEncoded())
+            + Pem.write("PUBLIC KEY", key.getPublic().getEncoded()));
+    return key;
+  }
+
+  /** Null if there is none that can be used for the domain. */
+  Stored certificate() throws CertificateFailure {
+    try {
+      String text = Pem.read(certificateFile);
+      CertifiedKey found = new CertifiedKey(Pem.privateKey(text), Pem.certificates(text));
+      return new Stored(
+          CertificateChecks.requireFit(found, options.domain()), text.startsWith(heading()));
+    } catch (NoSuchFileException e) {
+      return null;
+    } catch (Malformed e) {
+      LOG.warn(
+          "the node needs a new certificate in place of {}: {}", certificateFile, e.getMessage());
+      return null;
+    } catch (IOException e) {
+      throw CertificateFailure.ofFile("read", certificateFile, e);
+    }
+  }
+
+  void save(CertifiedKey certified) throws CertificateFailure {
+    StringBuilder text = new StringBuilder(heading());
+    text.append(Pem.write("PRIVATE KEY", certified.key().getEncoded()));
+    try {
+      for (X509Certificate certificate : certified.chain()) {
+        text.append(Pem.write("CERTIFICATE", certificate.getEncoded()));
+      }
+    } catch (CertificateEncodingException e) {
+      throw new IllegalStateException(e);
+    }
+    write(certificateFile, text.toString());
+  }
+
+  private String heading() {
+    return "Issued by " + options.acmeUrl().toASCIIString() + "\n";
+  }
+
+  /** The attempts so far. Those for another domain or authority don't count. */
+  Backoff backoff() {
+    try {
+      JsonObject json = new JsonObject(Files.readString(attemptsFile));
+      return subject().equals(json.getString("for")) ? Backoff.of(json) : new Backoff();
+    } catch (NoSuchFileException e) {
+      return new Backoff();
+    } catch (IOException | RuntimeException e) {
+      LOG.warn(
+          "ignoring {}: {}",
+          attemptsFile,
+          e instanceof IOException ? FailureText.of(e) : "it is damaged");
+      return new Backoff();
+    }
+  }
+
+  void save(Backoff backoff) throws CertificateFailure {
+    write(attemptsFile, backoff.toJson().put("for", subject()).encodePrettily() + "\n");
+  }
+
+  private String subject() {
+    return options.domain() + " at " + options.acmeUrl();
+  }
+
+  private static void write(Path file, String text) throws CertificateFailure {
+    try {
+      Files.createDirectories(file.getParent());
+      SecretFile.replace(file, text.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw CertificateFailure.ofFile("write", file, e);
+    }
+  }
+}

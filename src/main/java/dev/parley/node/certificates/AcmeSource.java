@@ -1,0 +1,188 @@
+package dev.parley.node.certificates;
+
+import dev.parley.base.Malformed;
+import dev.parley.bus.Warning;
+import dev.parley.http.tls.Certificates;
+import dev.parley.http.tls.CertifiedKey;
+import dev.parley.http.tls.HttpsOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gets the certificate from an authority, stores it, and renews it in time. */
+final class AcmeSource implements CertificateSource {
+
+  private static final Logger LOG = LoggerFactory.getLogger(AcmeSource.class);
+
+  /** Let's Encrypt allows one more certificate for the same name in this time. */
+  private static final Duration BETWEEN_CERTIFICATES = Duration.ofHours(34);
+
+  private final HttpsOptions options;
+  private final AcmeFiles files;
+  private final Certificates served;
+  private final Challenges challenges;
+  private final InstantSource clock;
+  private Authority authority;
+  private Backoff backoff;
+
+  /** Null while there is no certificate of this authority. */
+  private Renewal renewal;
+
+  /** The newest certificate while it could not be stored; otherwise null. */
+  private CertifiedKey unsaved;
+
+  private volatile Warning failure;
+
+  AcmeSource(
+      HttpsOptions options,
+      Path directory,
+      Certificates served,
+      Challenges challenges,
+      InstantSource clock) {
+    this.options = options;
+    this.files = new AcmeFiles(directory, options);
+    this.served = served;
+    this.challenges = challenges;
+    this.clock = clock;
+  }
+
+  @Override
+  public void load() throws CertificateFailure {
+    authority = new Authority(options, roots(), challenges, clock);
+    backoff = files.backoff();
+    AcmeFiles.Stored stored = files.certificate();
+    if (stored != null) {
+      served.set(stored.certified());
+      renewal =
+          stored.isOfThisAuthority() ? new Renewal(stored.certified(), clock.instant()) : null;
+      LOG.info(
+          "using the stored certificate for {}, valid until {}", options.domain(), validUntil());
+    }
+    if (backoff.failure() != null
+        && (renewal == null || clock.instant().isAfter(renewal.renewAt()))) {
+      showFailure();
+    }
+  }
+
+  private List<X509Certificate> roots() throws CertificateFailure {
+    try {
+      return options.acmeRoot() == null
+          ? List.of()
+          : Pem.certificates(Pem.read(options.acmeRoot()));
+    } catch (IOException | Malformed e) {
+      throw CertificateFailure.ofFile("read https.acme_root", options.acmeRoot(), e);
+    }
+  }
+
+  @Override
+  public boolean isDue() {
+    Instant now = clock.instant();
+    return backoff.isFromTheFuture(now)
+        || !now.isBefore(nextAttempt())
+        || renewal != null && renewal.shouldAsk(now);
+  }
+
+  private Instant nextAttempt() {
+    Instant allowed = backoff.next(challenges.ways().size());
+    if (renewal == null || unsaved != null) {
+      return allowed;
+    }
+    // With a wrong clock, or wrong advice from the authority, each new certificate is due at once.
+    Duration third = CertificateChecks.lifetime(served.current()).dividedBy(3);
+    Duration pause = Collections.min(List.of(third, BETWEEN_CERTIFICATES));
+    return Collections.max(List.of(allowed, renewal.renewAt(), backoff.lastSuccess().plus(pause)));
+  }
+
+  @Override
+  public void update() throws InterruptedException {
+    if (backoff.isFromTheFuture(clock.instant())) {
+      backoff = new Backoff();
+      renewal = renewal == null ? null : new Renewal(served.current(), clock.instant());
+      failure = null;
+    }
+    if (renewal != null && renewal.shouldAsk(clock.instant())) {
+      Renewal.Window window = authority.renewalWindow(served.current().certificate());
+      renewal.answered(window, authority.retryAfter(), clock.instant());
+    }
+    if (!clock.instant().isBefore(nextAttempt())) {
+      attempt();
+    }
+  }
+
+  /** A new certificate is stored before it is served, but served even if it cannot be stored. */
+  private void attempt() throws InterruptedException {
+    backoff.attempting(clock.instant());
+    CertifiedKey issued = null;
+    try {
+      if (unsaved == null) {
+        files.save(backoff);
+        issued = obtain();
+        unsaved = issued;
+        renewal = new Renewal(issued, clock.instant());
+      }
+      files.save(unsaved);
+      backoff.succeeded(clock.instant());
+      files.save(backoff);
+      unsaved = null;
+      failure = null;
+    } catch (CertificateFailure e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      boolean isOwn = e.code() == Warning.Code.CERTIFICATE_FILES;
+      backoff.failed(clock.instant(), e.warning(), isOwn ? Duration.ZERO : authority.retryAfter());
+      saveAfterFailure();
+      showFailure();
+    }
+    if (issued != null) {
+      served.set(issued);
+      LOG.info("got a certificate for {}, valid until {}", options.domain(), validUntil());
+    }
+  }
+
+  private CertifiedKey obtain() throws CertificateFailure, InterruptedException {
+    return authority.issue(
+        files.accountKey(),
+        renewal == null ? null : served.current().certificate(),
+        () -> {
+          backoff.ordering(clock.instant());
+          files.save(backoff);
+        });
+  }
+
+  private void saveAfterFailure() {
+    try {
+      files.save(backoff);
+    } catch (CertificateFailure e) {
+      // The next attempt begins with the same write, and reports it.
+      LOG.debug("{}", e.getMessage());
+    }
+  }
+
+  private void showFailure() {
+    Warning why = backoff.failure();
+    Instant next = nextAttempt();
+    boolean waits = next.isAfter(clock.instant());
+    String again = waits ? "at " + CertificateChecks.text(next) : "now";
+    failure = new Warning(why.code(), why.detail() + ". The node tries again " + again);
+    if (waits) {
+      LOG.warn("{}{}", unsaved != null ? "" : "no new certificate: ", failure.detail());
+    }
+  }
+
+  private String validUntil() {
+    return CertificateChecks.text(CertificateChecks.end(served.current()));
+  }
+
+  @Override
+  public Warning failure() {
+    return failure;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.parley.node.certificates;
+
+import dev.parley.bus.Warning;
+import dev.parley.node.FailureText;
+import java.nio.file.Path;
+
+/**
+ * Why there is no new certificate. The code says what is at fault; the message is for operators.
+ */
+final class CertificateFailure extends Exception {
+
+  private final Warning.Code code;
+
+  CertificateFailure(Warning.Code code, String message) {
+    super(message);
+    this.code = code;
+  }
+
+  /**
+   * @param action such as {@code read}
+   */
+  static CertificateFailure ofFile(String action, Path file, Exception cause) {
+    return new CertificateFailure(
+        Warning.Code.CERTIFICATE_FILES,
+        "cannot " + action + " " + file + ": " + FailureText.of(cause));
+  }
+
+  Warning.Code code() {
+    return code;
+  }
+
+  Warning warning() {
+    return new Warning(code, getMessage());
+  }
+}

@@ -1,0 +1,153 @@
+package dev.parley.node.certificates;
+
+import dev.parley.bus.Warning;
+import dev.parley.http.tls.Certificates;
+import dev.parley.http.tls.HttpsOptions;
+import dev.parley.node.CannotStart;
+import dev.parley.node.FailureText;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the HTTPS listener supplied with a certificate, and runs the redirect on port 80. The start
+ * does not wait for the authority.
+ */
+public final class CertificateVerticle extends VerticleBase {
+
+  private static final Logger LOG = LoggerFactory.getLogger(CertificateVerticle.class);
+
+  /** It compares with the clock, since a long timer is late after the machine was suspended. */
+  private static final long TICK_MS = 1_000;
+
+  private static final long STOP_SECONDS = 5;
+
+  /**
+   * The HTTPS listener.
+   *
+   * @param port where it listens
+   * @param url where people reach it
+   */
+  public record Listener(Certificates certificates, int port, URI url) {}
+
+  private final HttpsOptions options;
+  private final Listener listener;
+  private final Path directory;
+  private final InstantSource clock;
+  private final Expiry expiry;
+  private volatile CertificateSource source;
+  private WorkerExecutor worker;
+  private Future<Void> working = Future.succeededFuture();
+  private long timer;
+
+  /**
+   * @param data the node's data directory
+   */
+  public CertificateVerticle(
+      HttpsOptions options, Listener listener, Path data, InstantSource clock) {
+    this.options = options;
+    this.listener = listener;
+    this.directory = data.resolve("https");
+    this.clock = clock;
+    this.expiry = new Expiry(listener.certificates(), options.domain(), clock);
+  }
+
+  @Override
+  public Future<?> start() {
+    // A thread of its own: a slow authority must not hold up other work.
+    worker =
+        vertx.createSharedWorkerExecutor(
+            "parley-certificates-" + UUID.randomUUID(), 1, 30, TimeUnit.MINUTES);
+    RedirectServer redirect =
+        new RedirectServer(vertx, "https://" + listener.url().getRawAuthority());
+    return listen(redirect)
+        .compose(port -> worker.executeBlocking(() -> load(redirect, port)))
+        .onSuccess(
+            loaded -> {
+              source = loaded;
+              timer = vertx.setPeriodic(1, TICK_MS, id -> tick());
+            });
+  }
+
+  /** Returns the port, or 0 if the node runs without it. */
+  private Future<Integer> listen(RedirectServer redirect) {
+    if (options.redirectPort() == 0) {
+      return Future.succeededFuture(0);
+    }
+    return redirect
+        .listen(options.host(), options.redirectPort())
+        .otherwise(
+            failure -> {
+              LOG.info(
+                  "http:// is not redirected to HTTPS, since the node cannot listen on port {}: {}."
+                      + " HTTPS works without that port",
+                  options.redirectPort(),
+                  FailureText.of(failure));
+              return 0;
+            });
+  }
+
+  private CertificateSource load(RedirectServer redirect, int redirectPort) {
+    Certificates served = listener.certificates();
+    CertificateSource created =
+        options.usesAcme()
+            ? new AcmeSource(
+                options,
+                directory,
+                served,
+                new Challenges(served, listener.port(), redirect, redirectPort),
+                clock)
+            : new OwnFiles(options, served, clock);
+    try {
+      created.load();
+      return created;
+    } catch (CertificateFailure e) {
+      throw new CannotStart(e.getMessage(), e);
+    }
+  }
+
+  private void tick() {
+    expiry.logChange();
+    if (working.isComplete() && source.isDue()) {
+      working =
+          worker
+              .executeBlocking(this::update)
+              .onFailure(failure -> LOG.error("cannot update the certificate", failure));
+    }
+  }
+
+  private Void update() {
+    try {
+      source.update();
+    } catch (InterruptedException e) {
+      LOG.debug("the node stops, and leaves the order unfinished");
+    }
+    return null;
+  }
+
+  /** Any thread may call this. */
+  public List<Warning> warnings() {
+    return source == null
+        ? List.of()
+        : Stream.of(source.failure(), expiry.warning()).filter(Objects::nonNull).toList();
+  }
+
+  /** Interrupts the worker, and waits until it has stopped writing to the data directory. */
+  @Override
+  public Future<?> stop() {
+    vertx.cancelTimer(timer);
+    return worker
+        .close()
+        .eventually(() -> working.timeout(STOP_SECONDS, TimeUnit.SECONDS).otherwiseEmpty());
+  }
+}

@@ -1,0 +1,173 @@
+package dev.parley.node.certificates;
+
+import dev.parley.bus.Warning.Code;
+import dev.parley.http.tls.HttpsOptions;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
+import java.util.List;
+
+/** Decides whether DNS, a port or the authority is at fault, and says so for an operator. */
+final class Diagnosis {
+
+  private static final int QUOTED_CHARACTERS = 400;
+
+  /**
+   * What the authority says about a challenge that failed.
+   *
+   * @param type the last part of the ACME error's name, such as {@code connection}
+   * @param address the IP address that it connected to; empty if it does not say
+   */
+  record Rejection(String type, String detail, String address) {
+
+    /** Pebble reports a name without an address under other types. */
+    boolean isFailedLookup() {
+      return type.equals("dns") || detail.matches("(?is).*resolv(e|ing) URL.*");
+    }
+  }
+
+  private final HttpsOptions options;
+  private final List<InetAddress> ownAddresses;
+
+  Diagnosis(HttpsOptions options, List<InetAddress> ownAddresses) {
+    this.options = options;
+    this.ownAddresses = ownAddresses;
+  }
+
+  static List<InetAddress> addressesOfThisMachine() {
+    try {
+      return NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses).toList();
+    } catch (SocketException e) {
+      return List.of();
+    }
+  }
+
+  /**
+   * @param port where authorities connect for this kind of challenge
+   * @param ownPort where the node answers it
+   */
+  CertificateFailure ofChallenge(Rejection rejection, int port, int ownPort) {
+    String domain = options.domain();
+    String said = said(rejection.detail());
+    if (rejection.isFailedLookup()) {
+      return new CertificateFailure(
+          Code.CERTIFICATE_DNS,
+          "the authority cannot find %s in DNS. The name needs an A or AAAA record with this machine's public address. %s"
+              .formatted(domain, said));
+    }
+    return switch (rejection.type()) {
+      case "caa" ->
+          new CertificateFailure(
+              Code.CERTIFICATE_DNS,
+              "the CAA records in DNS do not let this authority issue for " + domain + ". " + said);
+      case "connection" -> ofPort(rejection, "cannot connect to port %d of %s", port, ownPort);
+      case "tls", "unauthorized", "incorrectResponse" ->
+          ofPort(rejection, "did not get this node's answer on port %d of %s", port, ownPort);
+      default -> refused(rejection.detail());
+    };
+  }
+
+  private CertificateFailure ofPort(Rejection rejection, String what, int port, int ownPort) {
+    String domain = options.domain();
+    String happened = "the authority " + what.formatted(port, domain) + ". ";
+    String said = said(rejection.detail());
+    InetAddress used = NetUtil.createInetAddressFromIpAddressString(rejection.address());
+    boolean isOwn = used != null && ownAddresses.contains(used);
+    if (used != null && !isOwn && !options.isIpAddress() && hasPublicAddressLike(used)) {
+      return new CertificateFailure(
+          Code.CERTIFICATE_DNS,
+          "%sDNS has the address %s for this name, and this machine has another public address. Correct the %s record. %s"
+              .formatted(
+                  happened,
+                  rejection.address(),
+                  used instanceof Inet6Address ? "AAAA" : "A",
+                  said));
+    }
+    String advice =
+        isOwn
+            ? "The address is this machine's. Check that "
+                + (rejection.type().equals("connection")
+                    ? "no firewall blocks the port"
+                    : "no other program has the port")
+            : "Check that %s leads to this machine, and that firewall and router let the port through"
+                .formatted(domain);
+    String forward =
+        ownPort == port
+            ? ""
+            : "The node listens on port %d, so port %d must be forwarded to it. "
+                .formatted(ownPort, port);
+    return new CertificateFailure(Code.CERTIFICATE_PORT, happened + advice + ". " + forward + said);
+  }
+
+  /** Behind NAT a machine does not know its public address, and so cannot judge the one in DNS. */
+  private boolean hasPublicAddressLike(InetAddress used) {
+    return ownAddresses.stream()
+        .anyMatch(own -> own.getClass() == used.getClass() && isPublic(own));
+  }
+
+  private static boolean isPublic(InetAddress address) {
+    byte[] bytes = address.getAddress();
+    if (address instanceof Inet6Address) {
+      return (bytes[0] & 0xe0) == 0x20;
+    }
+    boolean isCarrierNat = bytes[0] == 100 && (bytes[1] & 0xc0) == 64;
+    return !(isCarrierNat
+        || address.isLoopbackAddress()
+        || address.isLinkLocalAddress()
+        || address.isSiteLocalAddress());
+  }
+
+  CertificateFailure refused(String detail) {
+    return ofAuthority("issues no certificate for " + options.domain() + ". " + said(detail));
+  }
+
+  CertificateFailure limited(String detail) {
+    return ofAuthority("refuses because of one of its rate limits. " + said(detail));
+  }
+
+  CertificateFailure unreadable(String detail) {
+    return ofAuthority("gave an answer that the node cannot use: " + printable(detail));
+  }
+
+  CertificateFailure unreachable(IOException failure) {
+    String reason = printable(String.valueOf(failure.getMessage()));
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof CertificateException) {
+        reason =
+            "this machine does not trust its certificate. For a private authority, set"
+                + " https.acme_root; otherwise check the clock and the system's root certificates";
+      } else if (cause instanceof UnresolvedAddressException) {
+        reason = "this machine cannot find that name in DNS";
+      } else if (cause == failure && cause instanceof ConnectException) {
+        reason = "the connection failed";
+      } else if (cause instanceof HttpTimeoutException) {
+        return ofAuthority("does not answer in time");
+      }
+    }
+    return ofAuthority("cannot be reached: " + reason);
+  }
+
+  CertificateFailure ofAuthority(String what) {
+    return new CertificateFailure(
+        Code.CERTIFICATE_AUTHORITY,
+        "the authority " + options.acmeUrl().getAuthority() + " " + what);
+  }
+
+  private static String said(String detail) {
+    return "It says: \"" + printable(detail) + "\"";
+  }
+
+  /** The text comes from the network, and goes into the log and onto a terminal. */
+  static String printable(String text) {
+    String cut =
+        text.length() > QUOTED_CHARACTERS ? text.substring(0, QUOTED_CHARACTERS) + "..." : text;
+    return cut.replaceAll("[^ -~]+", " ").strip();
+  }
+}

@@ -1,0 +1,84 @@
+package dev.parley.node.certificates;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Port 80: answers the authority's HTTP-01 challenge, and sends everybody else to HTTPS. */
+final class RedirectServer {
+
+  static final int MAX_CONNECTIONS = 128;
+
+  private static final long CONNECTION_MS = 10_000;
+  private static final String CHALLENGES = "/.well-known/acme-challenge/";
+  private static final Pattern PATH = Pattern.compile("/[!-~]*");
+
+  private final Vertx vertx;
+  private final String origin;
+  private final Set<HttpConnection> connections = new LinkedHashSet<>();
+  private volatile Map<String, String> answers = Map.of();
+
+  /**
+   * @param origin where to send people, such as {@code https://chat.example.org}. A request's Host
+   *     header is never used, so nobody can make the node redirect to another site.
+   */
+  RedirectServer(Vertx vertx, String origin) {
+    this.vertx = vertx;
+    this.origin = origin;
+  }
+
+  /** Listens until the calling verticle is undeployed, and returns the port. */
+  Future<Integer> listen(String host, int port) {
+    return vertx
+        .createHttpServer(new HttpServerOptions().setHttp2ClearTextEnabled(false))
+        .connectionHandler(this::admit)
+        .exceptionHandler(ignored -> {})
+        .requestHandler(this::answer)
+        .listen(port, host)
+        .map(server -> server.actualPort());
+  }
+
+  /** Sets the answers to challenges, by token. Any thread may call this. */
+  void answerChallenges(Map<String, String> byToken) {
+    answers = byToken;
+  }
+
+  /**
+   * Closes the oldest connection for a new one, so that idle ones cannot keep the authority out.
+   */
+  private void admit(HttpConnection connection) {
+    if (connections.size() >= MAX_CONNECTIONS) {
+      HttpConnection oldest = connections.iterator().next();
+      connections.remove(oldest);
+      oldest.close();
+    }
+    connections.add(connection);
+    long timer = vertx.setTimer(CONNECTION_MS, id -> connection.close());
+    connection.exceptionHandler(ignored -> {});
+    connection.closeHandler(
+        closed -> {
+          vertx.cancelTimer(timer);
+          connections.remove(connection);
+        });
+  }
+
+  private void answer(HttpServerRequest request) {
+    HttpServerResponse response = request.response().putHeader(HttpHeaders.CONNECTION, "close");
+    String path = PATH.matcher(request.uri()).matches() ? request.uri() : "/";
+    if (path.startsWith(CHALLENGES)) {
+      String answer = answers.get(path.substring(CHALLENGES.length()));
+      response.setStatusCode(answer == null ? 404 : 200).end(answer == null ? "" : answer);
+    } else {
+      response.setStatusCode(308).putHeader(HttpHeaders.LOCATION, origin + path).end();
+    }
+    request.connection().close();
+  }
+}

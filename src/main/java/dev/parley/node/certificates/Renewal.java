@@ -1,0 +1,62 @@
+package dev.parley.node.certificates;
+
+import dev.parley.http.tls.CertifiedKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * When to renew one certificate: in the window that the authority suggests (ARI, RFC 9773), or else
+ * after two thirds of its lifetime.
+ */
+final class Renewal {
+
+  private static final Duration SHORTEST_PAUSE = Duration.ofHours(1);
+  private static final Duration USUAL_PAUSE = Duration.ofHours(6);
+  private static final Duration LONGEST_PAUSE = Duration.ofHours(24);
+
+  /** When the authority would like a certificate to be renewed. */
+  record Window(Instant start, Instant end) {}
+
+  private final Instant latest;
+  private Window window;
+  private Instant renewAt;
+  private Instant askAt;
+
+  Renewal(CertifiedKey certified, Instant now) {
+    Instant end = CertificateChecks.end(certified);
+    Duration lifetime = CertificateChecks.lifetime(certified);
+    renewAt = end.minus(lifetime.dividedBy(3));
+    // Whatever the authority suggests, time must remain to fix a failure.
+    latest = end.minus(lifetime.dividedBy(5));
+    askAt = now.plus(SHORTEST_PAUSE);
+  }
+
+  Instant renewAt() {
+    return renewAt;
+  }
+
+  /** Whether it is time to ask the authority for its window. */
+  boolean shouldAsk(Instant now) {
+    return !now.isBefore(askAt);
+  }
+
+  /**
+   * @param suggested null if the authority has none, or did not answer
+   * @param retryAfter zero if the authority did not say when to ask again
+   */
+  void answered(Window suggested, Duration retryAfter, Instant now) {
+    Duration pause = retryAfter.isZero() ? USUAL_PAUSE : retryAfter;
+    pause = Collections.min(List.of(pause, LONGEST_PAUSE));
+    askAt = now.plus(Collections.max(List.of(pause, SHORTEST_PAUSE)));
+    if (suggested == null || suggested.equals(window) || !suggested.end.isAfter(suggested.start)) {
+      return;
+    }
+    window = suggested;
+    long seconds = Duration.between(window.start, window.end).toSeconds();
+    Instant chosen = window.start.plusSeconds(ThreadLocalRandom.current().nextLong(seconds + 1));
+    renewAt = Collections.min(List.of(chosen, latest));
+  }
+}
