@@ -77,4 +77,13 @@ class ReachTest {
     assertThat(IpGroup.of(Multiaddr.parse(address)))
         .isNotEqualTo(IpGroup.of(Multiaddr.parse("/ip4/1.2.0.0/tcp/7")));
   }
+
+  @Test
+  void a_stranger_cannot_choose_the_path_of_a_request() {
+    Multiaddr root = Multiaddr.parse("/dns/intranet.example/tcp/80/ws");
+    Multiaddr withPath = Multiaddr.parse(root + "/http-path/admin%2Freboot");
+
+    assertThat(Reach.plausible(List.of(root, withPath), Multiaddr.tcp("8.8.8.8", 1)))
+        .containsExactly(root);
+  }
 }

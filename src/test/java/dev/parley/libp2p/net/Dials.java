@@ -1,0 +1,51 @@
+package dev.parley.libp2p.net;
+
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.parley.libp2p.ConnectionLimits;
+import dev.parley.libp2p.Libp2pException;
+import dev.parley.libp2p.Link;
+import dev.parley.libp2p.Multiaddr;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+
+/** Dials for a test, and blocks. */
+record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, long timeoutMillis) {
+
+  static Dials on(Vertx vertx, SSLContext tls) {
+    return new Dials(VertxLoop.of(vertx), Map.of(), tls, 20_000);
+  }
+
+  Dials withEnvironment(Map<String, String> changed) {
+    return new Dials(loop, changed, tls, timeoutMillis);
+  }
+
+  Dials withTimeout(long millis) {
+    return new Dials(loop, environment, tls, millis);
+  }
+
+  /** Dials a URL or a multiaddress, and uses the link on the loop. */
+  <T> T use(String address, Function<Link, Future<T>> use) {
+    Promise<T> done = Promise.promise();
+    SocketTransports transports =
+        new SocketTransports(loop, ConnectionLimits.DEFAULT, environment, () -> tls);
+    Multiaddr target = Multiaddr.parseOrUrl(address);
+    loop.execute(() -> transports.dial(target, timeoutMillis).compose(use).onComplete(done));
+    try {
+      return done.future().await(30, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new AssertionError("the dial or the link did not end", e);
+    }
+  }
+
+  Libp2pException failure(String address) {
+    return catchThrowableOfType(
+        Libp2pException.class, () -> use(address, link -> Future.succeededFuture()));
+  }
+}
