@@ -194,7 +194,8 @@ final class ApiFactory {
   List<Deployable> backgroundVerticles() {
     List<Deployable> verticles = new ArrayList<>();
     HealthMonitor monitor = new HealthMonitor(options.exposesMetrics(), members::lacksNode);
-    verticles.add(new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel));
+    verticles.add(
+        new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
       verticles.add(new PushVerticle(push, addresses, streamQuota::has, pushMetrics));

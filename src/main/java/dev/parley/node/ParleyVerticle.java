@@ -58,7 +58,14 @@ public final class ParleyVerticle extends VerticleBase {
     if (started.httpPort() > 0) {
       LOG.info("clients connect to port {}", started.httpPort());
     }
+    if (started.httpsPort() > 0) {
+      LOG.info("clients connect to port {} with HTTPS", started.httpsPort());
+    }
     started.peerAddresses().forEach(address -> LOG.info("peers connect to {}", address));
+    started.certified().onSuccess(certified -> invite(started));
+  }
+
+  private static void invite(Parley started) {
     if (started.firstLink() != null) {
       LOG.info("become the network's first admin: open {}", started.firstLink().url());
     }

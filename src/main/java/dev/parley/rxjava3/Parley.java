@@ -89,10 +89,12 @@ public final class Parley {
     return delegate.httpPort();
   }
 
+  /** The node's HTTPS port; -1 if it has no domain, and after closing. */
   public int httpsPort() {
     return delegate.httpsPort();
   }
 
+  /** Completes when the HTTPS port has its first certificate; at once if there is no such port. */
   public Completable certified() {
     return completable(delegate::certified);
   }

@@ -21,6 +21,8 @@ final class HealthFormat {
   private static final String INDENT = "  ";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("d MMMM HH:mm", Locale.ENGLISH).withZone(ZoneId.systemDefault());
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH).withZone(ZoneId.systemDefault());
 
   private final List<String> lines = new ArrayList<>();
 
@@ -31,6 +33,7 @@ final class HealthFormat {
     try {
       format.wrapped("", seen.getString("summary"));
       format.backup(seen);
+      format.certificate(seen.getJsonObject("certificate"));
       JsonArray problems = seen.getJsonArray("problems");
       for (int i = 0; i < problems.size(); i++) {
         format.problem(problems.getJsonObject(i), node);
@@ -60,6 +63,18 @@ final class HealthFormat {
       return age.toMinutes() + " minutes";
     }
     return age.toDays() < 2 ? age.toHours() + " hours" : age.toDays() + " days";
+  }
+
+  }
+
+  /** A missing or expiring certificate is among the problems. */
+  private void certificate(JsonObject certificate) {
+    if (certificate != null) {
+      String day = DAY.format(Instant.ofEpochMilli(certificate.getLong("expires")));
+      wrapped(
+          "",
+          "HTTPS certificate: from %s, until %s.".formatted(certificate.getString("issuer"), day));
+    }
   }
 
   private void problem(JsonObject problem, URI node) {

@@ -10,6 +10,7 @@ import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.monitor.Observation;
 import dev.parley.http.server.HttpMetrics;
+import dev.parley.http.tls.Certificates;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;
@@ -42,6 +43,7 @@ public final class HealthVerticle extends VerticleBase {
   private final HttpMetrics metrics;
   private final MetricsScraper scraper;
   private final LogLevel log;
+  private final Certificates certificates;
   private final HealthMonitor monitor;
   private final long startedMs;
   private ReaderClient reader;
@@ -54,13 +56,15 @@ public final class HealthVerticle extends VerticleBase {
       HealthMonitor monitor,
       HttpMetrics metrics,
       MetricsScraper scraper,
-      LogLevel log) {
+      LogLevel log,
+      Certificates certificates) {
     this.node = node;
     this.clock = clock;
     this.monitor = monitor;
     this.metrics = metrics;
     this.scraper = scraper;
     this.log = log;
+    this.certificates = certificates;
     this.startedMs = clock.millis();
   }
 
@@ -83,7 +87,7 @@ public final class HealthVerticle extends VerticleBase {
   }
 
   private Future<Buffer> overview(HealthMonitor seen) {
-    byte[] json = new OperatorJson(node, log, seen, startedMs).write().toBytes();
+    byte[] json = new OperatorJson(node, log, seen, certificates, startedMs).write().toBytes();
     return Future.succeededFuture(Buffer.buffer(json));
   }
 

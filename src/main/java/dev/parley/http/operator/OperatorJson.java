@@ -9,6 +9,8 @@ import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.monitor.PeerView;
 import dev.parley.http.monitor.Problem;
+import dev.parley.http.tls.Certificates;
+import dev.parley.http.tls.CertifiedKey;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.JsonWriter;
 import java.math.BigDecimal;
@@ -22,13 +24,20 @@ final class OperatorJson {
   private final NodeDescription node;
   private final LogLevel log;
   private final HealthMonitor seen;
+  private final Certificates certificates;
   private final long startedMs;
   private final JsonWriter json = new JsonWriter(8_192);
 
-  OperatorJson(NodeDescription node, LogLevel log, HealthMonitor seen, long startedMs) {
+  OperatorJson(
+      NodeDescription node,
+      LogLevel log,
+      HealthMonitor seen,
+      Certificates certificates,
+      long startedMs) {
     this.node = node;
     this.log = log;
     this.seen = seen;
+    this.certificates = certificates;
     this.startedMs = startedMs;
   }
 
@@ -39,6 +48,7 @@ final class OperatorJson {
     seen.problems().forEach(this::problem);
     json.endArray();
     node();
+    certificate(certificates.current());
     json.field("peer_count", network.peers().size()).name("peers").array();
     seen.peers().stream().limit(MAX_PEERS).forEach(this::peer);
     json.endArray().name("bootstrap").array();
@@ -73,6 +83,13 @@ final class OperatorJson {
       time("until", log.untilMs()).end();
     }
     json.end();
+  }
+
+  private void certificate(CertifiedKey served) {
+    if (served != null) {
+      json.name("certificate").object().field("issuer", served.issuer());
+      json.field("expires", served.certificate().getNotAfter().getTime()).end();
+    }
   }
 
   private void peer(PeerView view) {

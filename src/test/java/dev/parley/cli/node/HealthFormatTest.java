@@ -24,6 +24,14 @@ class HealthFormatTest {
   }
 
   @Test
+  void a_certificate_shows_who_issued_it_and_when_it_expires() {
+    JsonObject certificate = JsonObject.of("issuer", "Let's Encrypt", "expires", 1768478400000L);
+
+    assertThat(HealthFormat.of(seen("").put("certificate", certificate), NODE).get(1))
+        .matches("HTTPS certificate: from Let's Encrypt, until 1[56] January 2026\\.");
+  }
+
+  @Test
   void text_from_a_node_cannot_move_the_cursor_or_make_a_long_line() {
     String reason = "\u001b[2J " + "word ".repeat(60);
     assertThat(HealthFormat.of(seen(reason), NODE))

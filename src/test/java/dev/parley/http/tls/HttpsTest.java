@@ -3,9 +3,12 @@ package dev.parley.http.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.crypto.SigningKey;
 import dev.parley.http.RawConnection;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
+import dev.parley.http.operator.OperatorOptions;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +21,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
@@ -35,11 +39,14 @@ class HttpsTest {
 
   private static final String GET = "GET /node HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
 
+  private static final SigningKey OPERATOR = SigningKey.random();
+
   private static TestNode node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node = TestTls.node(directory, TestTls.options().withInstances(2));
+    OperatorOptions operators = new OperatorOptions(List.of(OPERATOR.address()), null, null, null);
+    node = TestNode.withStore(directory, TestTls.options().withInstances(2), operators);
   }
 
   @AfterAll
@@ -106,6 +113,18 @@ class HttpsTest {
     assertThat(user.get("/node?" + "x".repeat(5_000)).code()).isEqualTo("uri_too_long");
     assertThat(user.call("GET", "/node", null, Map.of("x", "x".repeat(9_000))).code())
         .isEqualTo("headers_too_large");
+  }
+
+  @Test
+  void the_operator_sees_the_issuer_and_the_end_of_the_certificate() {
+    TestTls.use(node, Version.HTTP_2);
+
+    JsonObject shown =
+        new TestUser(node, OPERATOR).get("/operator").json().getJsonObject("certificate");
+
+    assertThat(shown.getString("issuer")).isEqualTo("test");
+    assertThat(shown.getLong("expires"))
+        .isEqualTo(TestTls.FIRST.certificate().getNotAfter().getTime());
   }
 
   @Test
