@@ -124,7 +124,7 @@ final class HttpsSettings {
       reason =
           "this user may not open that port. Run the node as the service parley, which may; or"
               + " allow it with `sudo sysctl net.ipv4.ip_unprivileged_port_start=80`; or set"
-              + " https.port = 8443 and forward port 443 to it";
+              + " https.port = 8443, forward port 443 to it, and set http.url";
     } else if (String.valueOf(failure.getMessage()).contains("Address already in use")) {
       reason =
           ("another program uses the port; `sudo ss -ltnp sport = %d` names it. Stop that program."

@@ -65,8 +65,6 @@ final class HealthFormat {
     return age.toDays() < 2 ? age.toHours() + " hours" : age.toDays() + " days";
   }
 
-  }
-
   /** A missing or expiring certificate is among the problems. */
   private void certificate(JsonObject certificate) {
     if (certificate != null) {
