@@ -46,6 +46,7 @@ class LayersTest {
           Map.entry("crypto", "protocol"),
           Map.entry("bus", "protocol"),
           Map.entry("store", "protocol bus"),
+          Map.entry("export", "protocol bus"),
           Map.entry("libp2p", ""),
           Map.entry("replica", "protocol crypto bus"),
           Map.entry("gossip", "protocol bus libp2p replica"),
@@ -62,7 +63,7 @@ class LayersTest {
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(
               "cli",
-              "protocol crypto bus store libp2p sync http direct client node shell load demos"));
+              "protocol crypto bus store export libp2p sync http direct client node shell load demos"));
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains

@@ -15,6 +15,7 @@ import dev.parley.protocol.NodeId;
  * @param arrivals where the writer notifies the event feed of new arrivals; local
  * @param integrity takes {@link CheckTables}
  * @param purged deletes the copies of purged records; a request has no body
+ * @param compaction takes a {@link Compaction.Request}, answers the {@link Compaction}
  * @param clocks where the peer-to-peer side publishes {@link PeerClocks}
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
@@ -33,6 +34,7 @@ public record Addresses(
     String arrivals,
     String integrity,
     String purged,
+    String compaction,
     String clocks,
     String network,
     String peers,
@@ -53,6 +55,7 @@ public record Addresses(
         base + "arrivals",
         base + "integrity",
         base + "purged",
+        base + "compaction",
         base + "clocks",
         base + "network",
         base + "peers",

@@ -45,6 +45,8 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           StoreStats.class,
           StoreCondition.class,
           CheckTables.class,
+          Compaction.class,
+          Compaction.Request.class,
           MeshQuery.class,
           NetworkQuery.class,
           NetworkState.class,

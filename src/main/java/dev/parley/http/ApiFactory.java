@@ -38,6 +38,7 @@ import dev.parley.http.network.RosterVerticle;
 import dev.parley.http.operator.AdminApi;
 import dev.parley.http.operator.BlockedUsers;
 import dev.parley.http.operator.BlockedUsersApi;
+import dev.parley.http.operator.DataApi;
 import dev.parley.http.operator.HealthVerticle;
 import dev.parley.http.operator.LogLevel;
 import dev.parley.http.operator.OpenEntrance;
@@ -252,6 +253,7 @@ final class ApiFactory {
         .addTo(actions);
     new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
         .addTo(actions);
+    new DataApi(vertx, addresses, authenticator, access).addTo(actions);
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
     new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
     new StorageApi(authenticator, operators, reader, network).addTo(actions);

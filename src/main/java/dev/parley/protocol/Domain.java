@@ -43,6 +43,16 @@ public enum Domain {
     return number >= 0 && number < ALL.length;
   }
 
+  /** The domain with this {@link #kind}. */
+  public static Domain ofKind(String kind) {
+    for (Domain domain : ALL) {
+      if (domain.kind.equals(kind)) {
+        return domain;
+      }
+    }
+    throw new Malformed("type", "names no kind of record");
+  }
+
   public static Domain of(int number) {
     if (!isKnown(number)) {
       throw new Malformed("domain", "must be 0 to " + (ALL.length - 1));

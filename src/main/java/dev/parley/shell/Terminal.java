@@ -44,6 +44,11 @@ public final class Terminal {
     return console == null ? StandardCharsets.UTF_8 : console.charset();
   }
 
+  /** Whether both standard input and standard output are a terminal. */
+  public boolean isAttended() {
+    return secrets != null;
+  }
+
   public Optional<String> environment(String name) {
     return Optional.ofNullable(environment.get(name));
   }

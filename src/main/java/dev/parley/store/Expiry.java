@@ -1,6 +1,8 @@
 package dev.parley.store;
 
+import dev.parley.bus.Compaction;
 import dev.parley.store.db.Database;
+import dev.parley.store.db.DatabaseDirectory;
 import dev.parley.store.purge.PurgedRows;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,6 +40,7 @@ final class Expiry {
   private final RecordWrites writes;
   private final WorkerExecutor compactor;
   private Future<?> compaction = Future.succeededFuture();
+  private boolean compacting;
   private long timer = -1;
 
   /** The messages that this run has deleted. */
@@ -47,6 +50,9 @@ final class Expiry {
   private long stored;
 
   private volatile boolean stopped;
+
+  /** The last compaction that an operator has asked for. The compacting thread sets its percent. */
+  private volatile Compaction requested = Compaction.NONE;
 
   /**
    * @param name of the thread that compacts
@@ -108,23 +114,57 @@ final class Expiry {
     schedule(RUN_MS);
   }
 
-  /** Compacts if the waste is too much, or if the files still hold purged records. */
+  /** Answers an operator. A compaction that is running already ends before the new one begins. */
+  Compaction answer(Compaction.Request request) {
+    if (request.start() && !requested.running()) {
+      requested = Compaction.begun(DatabaseDirectory.bytes(database.directory()));
+      freeSpace();
+    }
+    return requested;
+  }
+
+  /**
+   * Compacts if the waste is too much, if the files still hold purged records, or if an operator
+   * asks for it.
+   */
   void freeSpace() {
-    long waste = Waste.bytes(database);
-    long purged = PurgedRows.count(database);
-    boolean due = purged > 0 || Waste.isTooMuch(waste, database.diskBytes());
-    if (stopped || !compaction.isComplete() || !due) {
+    if (stopped || compacting) {
       return;
     }
+    long waste = Waste.bytes(database);
+    long purged = PurgedRows.count(database);
+    boolean all = requested.running();
+    boolean due = all || purged > 0 || Waste.isTooMuch(waste, database.diskBytes());
+    if (!due) {
+      return;
+    }
+    compacting = true;
     compaction =
         compactor
-            .executeBlocking(
-                () -> {
-                  Waste.free(database, () -> stopped);
-                  return null;
-                },
-                false)
+            .executeBlocking(() -> compact(all), false)
+            .andThen(done -> ended(all, done.cause()))
             .andThen(done -> freed(waste, purged, done.cause()));
+  }
+
+  private Void compact(boolean all) throws RocksDBException {
+    if (all) {
+      Waste.freeAll(database, () -> stopped, percent -> requested = requested.at(percent));
+    } else {
+      Waste.free(database, () -> stopped);
+    }
+    return null;
+  }
+
+  private void ended(boolean wasRequested, Throwable failure) {
+    compacting = false;
+    if (wasRequested) {
+      requested =
+          failure == null
+              ? requested.ended(DatabaseDirectory.bytes(database.directory()))
+              : requested.failed(String.valueOf(failure.getMessage()));
+    } else if (requested.running()) {
+      vertx.runOnContext(turn -> freeSpace());
+    }
   }
 
   private void freed(long waste, long purged, Throwable failure) {

@@ -17,6 +17,7 @@ import dev.parley.store.db.Workers;
 import dev.parley.store.events.EventVerticle;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.PurgedRows;
 import dev.parley.store.purge.Purger;
 import dev.parley.store.purge.Swept;
 import dev.parley.store.purge.UndoFiles;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
@@ -263,9 +265,19 @@ public final class Store implements AutoCloseable {
     return trees;
   }
 
-  /** Compacts the database. Blocks, while reads and writes continue. */
-  public void compact() {
-    database.compact();
+  /**
+   * Compacts all tables of a store that is not deployed. Blocks.
+   *
+   * @param percent gets the progress
+   */
+  public void compact(IntConsumer percent) {
+    try {
+      Waste.freeAll(database, () -> false, percent);
+      Waste.add(database, -Waste.bytes(database));
+      PurgedRows.add(database, -PurgedRows.count(database));
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot compact: " + e.getMessage(), e);
+    }
   }
 
   void kill() {

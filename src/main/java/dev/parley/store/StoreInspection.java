@@ -12,7 +12,6 @@ import dev.parley.store.rows.Column;
 import dev.parley.store.rows.MerkleTrees;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
-import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -47,13 +46,6 @@ public record StoreInspection(
                   new PurgeFilter(database))
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));
-    }
-  }
-
-  /** Compacts a database that no node has open. */
-  public static void compact(StoreOptions options) {
-    try (Store store = Store.open(options, InstantSource.system())) {
-      store.compact();
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.parley.store;
 
 import dev.parley.store.db.Database;
+import dev.parley.store.db.Repair;
+import dev.parley.store.db.StoreException;
 import dev.parley.store.db.TableFile;
 import dev.parley.store.purge.PurgedRows;
 import dev.parley.store.rows.Column;
@@ -10,7 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -23,6 +27,8 @@ import org.rocksdb.RocksDBException;
 final class Waste {
 
   private static final byte[] KEY = "waste".getBytes(StandardCharsets.US_ASCII);
+
+  private static final String TABLE_BYTES = "rocksdb.live-sst-files-size";
 
   /** The size up to which rewriting a store takes only minutes. */
   private static final long LARGE_STORE_BYTES = 32L << 30;
@@ -68,15 +74,46 @@ final class Waste {
     // A purge deletes rows in all columns.
     List<Column> columns = PurgedRows.count(database) > 0 ? List.of(Column.values()) : COLUMNS;
     database.flush();
+    for (Column column : columns) {
+      compact(database, column, BottommostLevelCompaction.kIfHaveCompactionFilter, stopped);
+    }
+  }
+
+  /**
+   * The same for all tables, also those of the last level.
+   *
+   * @param percent gets the progress before each column
+   * @throws StoreException if a damaged column was left out
+   */
+  static void freeAll(Database database, BooleanSupplier stopped, IntConsumer percent)
+      throws RocksDBException {
+    database.flush();
+    long all = Math.max(1, database.property(TABLE_BYTES));
+    long done = 0;
+    for (Column column : Column.values()) {
+      percent.accept((int) Math.min(99, 100 * done / all));
+      done += database.property(column, TABLE_BYTES);
+      compact(database, column, BottommostLevelCompaction.kForceOptimized, stopped);
+    }
+    if (!database.damage().columns().isEmpty()) {
+      throw new StoreException(
+          "damaged tables were left as they are: stop the node and run "
+              + Repair.command(database.directory()));
+    }
+  }
+
+  private static void compact(
+      Database database, Column column, BottommostLevelCompaction last, BooleanSupplier stopped)
+      throws RocksDBException {
+    findDamage(database, column, stopped);
+    if (stopped.getAsBoolean() || database.damage().columns().contains(column.columnName())) {
+      return;
+    }
     try (CompactRangeOptions options = new CompactRangeOptions()) {
       // Automatic compactions go on meanwhile, and nothing waits for them before it starts.
       options.setExclusiveManualCompaction(false).setAllowWriteStall(true);
-      for (Column column : columns) {
-        findDamage(database, column, stopped);
-        if (!stopped.getAsBoolean() && !database.damage().columns().contains(column.columnName())) {
-          database.rocks().compactRange(database.handle(column), null, null, options);
-        }
-      }
+      options.setBottommostLevelCompaction(last);
+      database.rocks().compactRange(database.handle(column), null, null, options);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.parley.store;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Committed;
+import dev.parley.bus.Compaction;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.Refusal;
@@ -52,6 +53,7 @@ final class WriterVerticle extends VerticleBase {
   private final DiskGuard disk;
   private final DiskReserve reserve;
   private MessageConsumer<Submission> consumer;
+  private MessageConsumer<Compaction.Request> compactions;
   private WriteQueue<Submission> queue;
   private GroupReplayQueue replays;
   private Expiry expiry;
@@ -94,7 +96,12 @@ final class WriterVerticle extends VerticleBase {
     queue = new WriteQueue<>(context, bounds(), queued, disk, health, this::commit);
     queue.useReserveFor(submission -> submission.records().stream().anyMatch(reserve::admits));
     consumer = vertx.eventBus().<Submission>consumer(addresses.writer()).handler(queue::add);
-    return Future.all(consumer.completion(), purges.start(addresses.purged()));
+    compactions =
+        vertx
+            .eventBus()
+            .consumer(addresses.compaction(), ask -> ask.reply(expiry.answer(ask.body())));
+    return Future.all(
+        consumer.completion(), compactions.completion(), purges.start(addresses.purged()));
   }
 
   @Override
@@ -102,6 +109,7 @@ final class WriterVerticle extends VerticleBase {
     return consumer
         .unregister()
         .onComplete(silent -> queue.stop())
+        .eventually(compactions::unregister)
         .eventually(purges::stop)
         .eventually(replays::stop)
         .eventually(expiry::stop)

@@ -67,6 +67,8 @@ class BusCodecTest {
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
         new Query.Stats(),
+        new Compaction.Request(true),
+        Compaction.begun(1L << 40).failed("the disk is full"),
         new RosterQuery.Heads(),
         new RosterQuery.InTrunk(List.of(random.hash())),
         new RosterQuery.Past(List.of(random.hash()), List.of(random.hash())),

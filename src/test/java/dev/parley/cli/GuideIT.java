@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.client.TestNode;
+import dev.parley.export.SampleRecords;
 import dev.parley.npm.NodePrograms;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -87,6 +90,27 @@ class GuideIT {
     assertThat(jshell("java bare", libraries)).contains("known", SEALED);
   }
 
+  @Test
+  void the_program_for_export_files_accepts_genuine_lines_and_no_others() throws Exception {
+    Path page = PAGE.resolveSibling("../protocol/export.md");
+    String program = blocks(page, "python");
+    String all =
+        new String(
+            SampleRecords.file(null, new SampleRecords().ofAllKinds()), StandardCharsets.UTF_8);
+
+    assertThat(output(program, blocks(page, "json"))).startsWith("1 records are signed");
+    assertThat(output(program, all)).startsWith("9 records are signed");
+    assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 8 is forged");
+  }
+
+  private static String output(String python, String input) throws Exception {
+    Path file = Files.writeString(directory.resolve("input"), input);
+    ProcessBuilder program = new ProcessBuilder(python(), "-c", python).redirectErrorStream(true);
+    try (InputStream out = program.redirectInput(file.toFile()).start().getInputStream()) {
+      return new String(out.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   private static String jshell(String language, String classPath) throws Exception {
     Path program = write(language, directory.resolve(language + ".jsh"));
     Files.writeString(program, Files.readString(program) + "/exit\n");
@@ -99,14 +123,17 @@ class GuideIT {
 
   /** One behind the other, the blocks of a language are a program. */
   private static Path write(String language, Path file) throws IOException {
-    String program =
-        BLOCK
-            .matcher(Files.readString(PAGE))
-            .results()
-            .filter(block -> block.group(1).equals(language))
-            .map(block -> block.group(2))
-            .collect(Collectors.joining("\n"));
+    String program = blocks(PAGE, language);
     return Files.writeString(file, program.replace("http://127.0.0.1:3000", node.url().toString()));
+  }
+
+  private static String blocks(Path page, String language) throws IOException {
+    return BLOCK
+        .matcher(Files.readString(page))
+        .results()
+        .filter(block -> block.group(1).equals(language))
+        .map(block -> block.group(2))
+        .collect(Collectors.joining("\n"));
   }
 
   /** Runs a program to its end. All programs tell the same story. */

@@ -26,6 +26,15 @@ final class OperatorKeyFile {
   private final Argument<Path> passphraseFile;
 
   OperatorKeyFile(Command command) {
+    this(command, true);
+  }
+
+  /** For a command that needs the data directory itself, and so has no use for a user's key. */
+  static OperatorKeyFile ofDataDirectory(Command command) {
+    return new OperatorKeyFile(command, false);
+  }
+
+  private OperatorKeyFile(Command command, boolean withUserKey) {
     this.command = command;
     data =
         command.option(
@@ -37,17 +46,21 @@ final class OperatorKeyFile {
             Path.class,
             "The node's own key, if its setting node.key_file names one.");
     key =
-        command.option(
-            "--key",
-            "FILE",
-            Path.class,
-            "The key file of an operator, for a node on another machine.");
+        !withUserKey
+            ? null
+            : command.option(
+                "--key",
+                "FILE",
+                Path.class,
+                "The key file of an operator, for a node on another machine.");
     passphraseFile =
-        command.option(
-            "--passphrase-file",
-            "FILE",
-            Path.class,
-            "A file whose first line is the passphrase of --key.");
+        !withUserKey
+            ? null
+            : command.option(
+                "--passphrase-file",
+                "FILE",
+                Path.class,
+                "A file whose first line is the passphrase of --key.");
   }
 
   /** The data directory, null if none is named. */
@@ -55,8 +68,13 @@ final class OperatorKeyFile {
     return data.get();
   }
 
+  /** The data directory, or its default. */
+  Path directory() {
+    return data.get() == null ? DataDirectory.byDefault() : data.get();
+  }
+
   boolean hasUserKey() {
-    return key.get() != null || passphraseFile.get() != null;
+    return key != null && (key.get() != null || passphraseFile.get() != null);
   }
 
   /** The operator's key; fails if neither key file is available. */
@@ -81,11 +99,10 @@ final class OperatorKeyFile {
 
   /** The operator's key; empty if neither key file is available. */
   Optional<SigningKey> find() {
-    if (key.get() != null) {
+    if (key != null && key.get() != null) {
       return Optional.of(new UserKeyFile(command, key, passphraseFile).unlock());
     }
-    Path directory = data.get() == null ? DataDirectory.byDefault() : data.get();
-    Path file = nodeKey.get() == null ? directory.resolve("node.key") : nodeKey.get();
+    Path file = nodeKey.get() == null ? directory().resolve("node.key") : nodeKey.get();
     if (!Files.isReadable(file)) {
       if (data.get() == null && nodeKey.get() == null) {
         return Optional.empty();

@@ -7,8 +7,11 @@ import dev.parley.shell.Command;
 import dev.parley.shell.DataDirectory;
 import dev.parley.store.Store;
 import dev.parley.store.db.Repair;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -30,7 +33,11 @@ public final class RepairCommand extends Command implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException, InterruptedException {
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data.get());
+    if (owner.isPresent()) {
+      return owner.get().run(this, Redirect.INHERIT);
+    }
     Path records = ParleyOptions.database(data.get());
     List<ExtensionProvider> extensions = ExtensionProvider.all();
     if (acceptLoss.get()) {

@@ -29,8 +29,6 @@ public final class StatsCommand extends Command implements Callable<Integer> {
   private static final String CLEAR = "\u001b[H\u001b[2J";
 
   private final OperatorKeyFile operator = new OperatorKeyFile(this);
-  private final Argument<Boolean> compact =
-      flag("--compact", "Compact the database first, to see the size without deleted data.");
   private final Argument<URI> node =
       option("--node", "URL", URI.class, "The URL of a running node.");
   private final Argument<Integer> watch =
@@ -51,8 +49,8 @@ public final class StatsCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (node.get() == null ? watch.get() != null || operator.hasUserKey() : compact.get()) {
-      throw wrongUsage("use --watch and --key with --node, and --compact without");
+    if (node.get() == null && (watch.get() != null || operator.hasUserKey())) {
+      throw wrongUsage("use --watch and --key with --node");
     }
     if (watch.get() != null && watch.get() < 1) {
       throw wrongUsage("--watch needs at least one second");
@@ -113,9 +111,6 @@ public final class StatsCommand extends Command implements Callable<Integer> {
   private void ofData() {
     StoreOptions options =
         ParleyOptions.storeIn(operator.data() == null ? Path.of("data") : operator.data());
-    if (compact.get()) {
-      StoreInspection.compact(options);
-    }
     StoreInspection inspection = StoreInspection.of(options);
     if (json.get()) {
       out().println(object(inspection).encode());

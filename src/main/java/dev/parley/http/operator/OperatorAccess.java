@@ -39,6 +39,20 @@ public final class OperatorAccess {
     return true;
   }
 
+  /** Like {@link #admits}, for what only somebody with the node's key file may do. */
+  boolean admitsMachine(HttpCall call) {
+    if (!admits(call)) {
+      return false;
+    }
+    if (operators.isMachine(call.credentials().user())) {
+      return true;
+    }
+    HttpError error =
+        HttpError.because(ErrorCode.NOT_OPERATOR, "only a command with the node's key may do this");
+    call.refuse(error, error.open().field("claimable", false).end());
+    return false;
+  }
+
   private boolean isOperator(HttpCall call) {
     call.query();
     if (operators.contains(call.credentials().user())) {

@@ -77,6 +77,11 @@ public final class Operators {
     return operators.contains(user);
   }
 
+  /** Whether this is the key that commands derive from the node's own key. */
+  boolean isMachine(Address user) {
+    return user.equals(options.machine());
+  }
+
   /** The one-time code; null if there already is an operator. */
   public synchronized String code() {
     return code == null ? null : code.toString();

@@ -3,6 +3,7 @@ package dev.parley.node.network;
 import dev.parley.base.SecretFile;
 import dev.parley.node.CannotStart;
 import dev.parley.node.FailureText;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
@@ -52,6 +53,20 @@ public record NetworkFile(
   /** The id of the private network that a data directory belongs to; null if there is none. */
   public static Hash networkOf(Path data) {
     return read(data).membership().network();
+  }
+
+  /**
+   * Makes a data directory without this file part of a private network, whose records the caller
+   * brings.
+   *
+   * @return false if the file exists
+   */
+  public static boolean createIfMissing(Path data, Hash network) {
+    if (Files.exists(in(data))) {
+      return false;
+    }
+    of(new NodeMembership(Access.PRIVATE, network, List.of()), Stage.DONE).write(data);
+    return true;
   }
 
   /** Throws if the file is damaged: to guess could open a private node to everybody. */

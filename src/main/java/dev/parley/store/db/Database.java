@@ -70,8 +70,10 @@ public final class Database implements AutoCloseable {
 
   /**
    * @param recovery the logs of the last process; null to read only
+   * @param holdsTables whether all tables stay open, so that they are readable after a deletion
    */
-  private Database(StoreOptions options, DatabaseLayout layout, LogRecovery recovery)
+  private Database(
+      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, boolean holdsTables)
       throws RocksDBException {
     this.options = options;
     this.layout = layout;
@@ -86,6 +88,9 @@ public final class Database implements AutoCloseable {
     write = settings.own(new WriteOptions().setNoSlowdown(true));
     List<ColumnFamilyDescriptor> columns = settings.columns(layout, damage.columns());
     DBOptions database = settings.database();
+    if (holdsTables) {
+      database.setMaxOpenFiles(-1);
+    }
     String path = directory.toString();
     try {
       rocks =
@@ -131,7 +136,7 @@ public final class Database implements AutoCloseable {
     if (HighWaterMark.exists(directory)) {
       check.requireAllTables(recovery.acknowledged().sequence());
     }
-    Database database = checked(options, layout, recovery);
+    Database database = checked(options, layout, recovery, false);
     database.opened();
     return database;
   }
@@ -153,20 +158,24 @@ public final class Database implements AutoCloseable {
 
   /** Opens a snapshot of an existing database for reading, also while the node is running. */
   public static Database openReadOnly(StoreOptions options, DatabaseLayout layout) {
+    return openReadOnly(options, layout, false);
+  }
+
+  static Database openReadOnly(StoreOptions options, DatabaseLayout layout, boolean holdsTables) {
     RocksLibrary.load(options.directory());
     if (!DatabaseFiles.exist(options.directory())) {
       throw new StoreException("there is no database in " + options.directory());
     }
     DatabaseFiles.requireWhole(options.directory());
-    return checked(options, layout, null);
+    return checked(options, layout, null, holdsTables);
   }
 
   private static Database checked(
-      StoreOptions options, DatabaseLayout layout, LogRecovery recovery) {
+      StoreOptions options, DatabaseLayout layout, LogRecovery recovery, boolean holdsTables) {
     DatabaseCheck check = new DatabaseCheck(options, layout);
     Database database;
     try {
-      database = new Database(options, layout, recovery);
+      database = new Database(options, layout, recovery, holdsTables);
     } catch (RocksDBException e) {
       throw check.explain(e);
     }

@@ -78,7 +78,7 @@ class PrivateNodesTest {
     network.stop("first");
 
     succeeds("verify", "--data", data, "--signatures");
-    succeeds("stats", "--data", data, "--compact");
+    succeeds("compact", "--data", data);
     succeeds("repair", "--data", data, "--rebuild");
     succeeds("verify", "--data", data);
 

@@ -199,7 +199,6 @@ class RunningNodesTest {
     assertThat(shell.run("verify", "--node", "ftp://a", "--against", "ftp://b").code())
         .isEqualTo(2);
     assertThat(shell.run("stats", "--watch").code()).isEqualTo(2);
-    assertThat(shell.run("stats", "--node", url(ann), "--compact").code()).isEqualTo(2);
   }
 
   @Test

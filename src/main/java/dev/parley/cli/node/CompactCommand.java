@@ -1,0 +1,93 @@
+package dev.parley.cli.node;
+
+import dev.parley.base.Sizes;
+import dev.parley.bus.Compaction;
+import dev.parley.node.ParleyOptions;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Progress;
+import dev.parley.store.Store;
+import dev.parley.store.db.DatabaseDirectory;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/** {@code parley compact}: rewrites the database of a node without its deleted records. */
+public final class CompactCommand extends Command implements Callable<Integer> {
+
+  private static final long POLL_MS = 250;
+
+  private final OperatorKeyFile operator = OperatorKeyFile.ofDataDirectory(this);
+  private final Argument<Boolean> json = flag("--json", "Print the sizes as JSON.");
+
+  public CompactCommand() {
+    super(
+        "Free the disk space of deleted records now.",
+        "The node may be running: it then does the work, and keeps serving.");
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Path data = operator.directory();
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);
+    if (owner.isPresent()) {
+      return owner.get().run(this, Redirect.INHERIT);
+    }
+    Path database = ParleyOptions.database(data);
+    DatabaseDirectory.requireDatabase(database);
+    Progress progress = new Progress(err());
+    IntConsumer percent = done -> progress.show(() -> "compacting: " + done + "%");
+    Compaction result =
+        DatabaseDirectory.isInUse(database) ? ofRunning(percent) : ofStopped(data, percent);
+    print(result.bytesBefore(), result.bytesAfter());
+    return 0;
+  }
+
+  private Compaction ofRunning(IntConsumer percent) throws InterruptedException {
+    try (RunningNode node = new RunningNode(operator)) {
+      Compaction state = node.startCompaction();
+      while (state.running()) {
+        percent.accept(state.percent());
+        TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        state = node.compaction();
+      }
+      if (state.equals(Compaction.NONE)) {
+        throw new Failure("the node was restarted before it had finished: run this again");
+      }
+      if (state.failure() != null) {
+        throw new Failure("the node cannot compact: " + state.failure());
+      }
+      return state;
+    }
+  }
+
+  private static Compaction ofStopped(Path data, IntConsumer percent) {
+    Path database = ParleyOptions.database(data);
+    Compaction begun = Compaction.begun(DatabaseDirectory.bytes(database));
+    try (Store store = Store.open(ParleyOptions.storeIn(data), InstantSource.system())) {
+      store.compact(percent);
+    }
+    return begun.ended(DatabaseDirectory.bytes(database));
+  }
+
+  private void print(long before, long after) {
+    long freed = Math.max(0, before - after);
+    if (json.get()) {
+      JsonObject sizes = JsonObject.of("bytes_before", before, "bytes_after", after);
+      out().println(sizes.put("bytes_freed", freed).encode());
+    } else {
+      out()
+          .printf(
+              "freed %s: the database took %s, and now takes %s%n",
+              freed == 0 ? "nothing" : Sizes.text(freed), Sizes.text(before), Sizes.text(after));
+    }
+    out().flush();
+  }
+}

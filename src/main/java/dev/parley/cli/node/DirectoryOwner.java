@@ -1,0 +1,110 @@
+package dev.parley.cli.node;
+
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets root run a command as the user who owns a data directory. The node could not write the files
+ * that root creates there, and giving them away afterwards would not survive a kill.
+ */
+final class DirectoryOwner {
+
+  private static final int ROOT = 0;
+  private static final Path THIS_PROCESS = Path.of("/proc/self");
+  private static final String DATA = "--data";
+  private static final String MAIN = "dev.parley.cli.Main";
+
+  private final Path data;
+  private final int user;
+  private final int group;
+
+  private DirectoryOwner(Path data, int user, int group) {
+    this.data = data;
+    this.user = user;
+    this.group = group;
+  }
+
+  /** The owner, if this is a process of root on Linux, and the directory is another user's. */
+  static Optional<DirectoryOwner> ifRoot(Path data) throws IOException {
+    if (!Files.isDirectory(data) || !Files.exists(THIS_PROCESS)) {
+      return Optional.empty();
+    }
+    int user = id(data, "uid");
+    return id(THIS_PROCESS, "uid") == ROOT && user != ROOT
+        ? Optional.of(new DirectoryOwner(data, user, id(data, "gid")))
+        : Optional.empty();
+  }
+
+  private static int id(Path file, String name) throws IOException {
+    return (Integer) Files.getAttribute(file, "unix:" + name);
+  }
+
+  /**
+   * Runs the command again as the owner, and returns its exit code.
+   *
+   * @param input its standard input
+   * @param omitted options that are not passed on
+   */
+  int run(Command command, Redirect input, String... omitted)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of("setpriv", "--reuid=" + user, "--regid=" + group));
+    // With these, the command ends when this process does, and gets no rights back.
+    words.addAll(List.of("--clear-groups", "--pdeathsig=KILL", "--no-new-privs"));
+    words.addAll(java());
+    words.add(command.spec().name());
+    words.add(DATA + "=" + data.toAbsolutePath());
+    words.addAll(options(command, List.of(omitted)));
+    ProcessBuilder process = new ProcessBuilder(words).inheritIO().redirectInput(input);
+    try {
+      // The owner may have no access to the working directory.
+      return process.directory(new File("/")).start().waitFor();
+    } catch (IOException e) {
+      String owner = Files.getOwner(data).getName();
+      throw new Failure(
+          "%s belongs to %s, and setpriv cannot be started: run this as that user"
+              .formatted(data, owner),
+          e);
+    }
+  }
+
+  /** This program with its options for Java, but without the launcher's cache, which is root's. */
+  private static List<String> java() {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.matches("-(Xmx|D(?!parley\\.cache=)|XX:\\+Use\\w+GC).*"))
+        .forEach(words::add);
+    String classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(entry -> Path.of(entry).toAbsolutePath().toString())
+            .collect(Collectors.joining(File.pathSeparator));
+    words.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp", classPath, MAIN));
+    return words;
+  }
+
+  private static List<String> options(Command command, List<String> omitted) {
+    return command.spec().commandLine().getParseResult().matchedOptions().stream()
+        .filter(option -> !option.longestName().equals(DATA))
+        .filter(option -> !omitted.contains(option.longestName()))
+        .map(option -> word(option.longestName(), option.getValue()))
+        .toList();
+  }
+
+  private static String word(String name, Object value) {
+    if (value instanceof Boolean) {
+      return name;
+    }
+    return name + "=" + (value instanceof Path path ? path.toAbsolutePath() : value);
+  }
+}

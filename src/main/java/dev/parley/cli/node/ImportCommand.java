@@ -1,0 +1,198 @@
+package dev.parley.cli.node;
+
+import dev.parley.base.DiskSpace;
+import dev.parley.base.Sizes;
+import dev.parley.base.secp256k1.Secp256k1;
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Submission;
+import dev.parley.crypto.Signatures;
+import dev.parley.export.ExportReader;
+import dev.parley.export.ImportSummary;
+import dev.parley.export.Importer;
+import dev.parley.node.FailureText;
+import dev.parley.node.NodeFiles;
+import dev.parley.node.ParleyOptions;
+import dev.parley.node.network.NetworkFile;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
+import dev.parley.shell.Progress;
+import dev.parley.store.InlineStore;
+import dev.parley.store.Store;
+import dev.parley.store.db.DatabaseDirectory;
+import dev.parley.store.db.Repair;
+import dev.parley.store.db.StoreOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** {@code parley import}: verifies the lines of an export file and stores their records. */
+public final class ImportCommand extends Command implements Callable<Integer> {
+
+  private static final String FROM = "--from";
+
+  private final OperatorKeyFile operator = OperatorKeyFile.ofDataDirectory(this);
+  private final Argument<Path> from =
+      option(FROM, "FILE", Path.class, "A file of `parley export` (default: standard input).");
+  private final Argument<Boolean> otherNetwork =
+      flag("--other-network", "Import the file even if it is from another network.");
+  private final Argument<Integer> retentionDays =
+      option(
+          "--retention-days",
+          "DAYS",
+          int.class,
+          "For a stopped node that is not private: its store.retention_days (default: 30).");
+  private final Argument<Boolean> json = flag("--json", "Print the summary as JSON.");
+
+  public ImportCommand() {
+    super(
+        "Verify the records of an export file, and store those that a node lacks.",
+        "The node may be running. An empty data directory joins the network of the file.",
+        "Exits with 1 if a line is refused or the file is incomplete; valid lines are stored.");
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (from.get() == null && terminal().isAttended()) {
+      throw wrongUsage("name a file with --from, or redirect the input");
+    }
+    if (retentionDays.get() != null && retentionDays.get() < 1) {
+      throw wrongUsage("--retention-days needs at least one day");
+    }
+    Path data = operator.directory();
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);
+    try (InputStream in = from.get() == null ? System.in : Files.newInputStream(from.get())) {
+      if (owner.isPresent()) {
+        // Root opens the file, which the owner may not be allowed to read.
+        Redirect input = from.get() == null ? Redirect.INHERIT : Redirect.from(from.get().toFile());
+        return owner.get().run(this, input, FROM);
+      }
+      report(importInto(data, new ExportReader(in)));
+      return 0;
+    } catch (IOException e) {
+      Object source = from.get() == null ? "standard input" : from.get();
+      throw new Failure("cannot read " + source + ": " + FailureText.of(e), e);
+    }
+  }
+
+  private ImportSummary importInto(Path data, ExportReader file) throws IOException {
+    Path database = ParleyOptions.database(data);
+    if (file.network() != null && !Repair.isPossible(database)) {
+      adopt(data, file.network());
+    }
+    StoreOptions options = ParleyOptions.storeIn(data);
+    requireSameNetwork(data, options.network(), file.network());
+    if (DatabaseDirectory.isInUse(database)) {
+      try (RunningNode node = new RunningNode(operator)) {
+        return run(file, node::store);
+      }
+    }
+    NodeFiles.requireDirectory(data);
+    if (retentionDays.get() != null) {
+      options = options.withRetention(Duration.ofDays(retentionDays.get()));
+    }
+    try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
+      // This stores the time. After a kill, the node would take the time of the newest message for
+      // it, and warn that its clock has jumped.
+      store.expire(0);
+      return run(file, records -> store(store, database, records));
+    }
+  }
+
+  /** Before the first record, so that no kill leaves private records in an unprotected node. */
+  private void adopt(Path data, Hash network) {
+    NodeFiles.requireDirectory(data);
+    if (NetworkFile.createIfMissing(data, network)) {
+      err().println(data + " now belongs to the private network " + network);
+      if (Files.notExists(data.resolve("node.key"))) {
+        err()
+            .println(
+                "before you start it, copy node.key from the node that it replaces; or an admin"
+                    + " adds the new node with `parley network add`");
+      }
+    }
+  }
+
+  private void requireSameNetwork(Path data, Hash own, Hash ofFile) {
+    if (!Objects.equals(own, ofFile) && !otherNetwork.get()) {
+      throw new Failure(
+          ("the file is from %s, but %s belongs to %s. Use an empty data directory, or mix their"
+                  + " records for good with --other-network")
+              .formatted(describe(ofFile), data, describe(own)));
+    }
+  }
+
+  private static String describe(Hash network) {
+    return network == null ? "a local or open node" : "the private network " + network;
+  }
+
+  private static List<Outcome> store(InlineStore store, Path database, List<SignedRecord> records) {
+    long reserve = StoreOptions.DEFAULT_MIN_FREE_DISK_BYTES;
+    if (DiskSpace.isBelow(database, reserve)) {
+      throw new Failure(
+          "the disk of %s has less than %s free: free some space, and run this again"
+              .formatted(database, Sizes.text(reserve)));
+    }
+    return store.apply(records, Submission.Source.REPLICA).outcomes();
+  }
+
+  private ImportSummary run(ExportReader file, Importer.Target target) throws IOException {
+    Progress progress = new Progress(err());
+    return new Importer(target, new Signatures(Secp256k1.load())::verify, InstantSource.system())
+        .run(file, read -> progress.show(() -> read + " records read"));
+  }
+
+  /** Prints the summary, and then fails unless all was well. */
+  private void report(ImportSummary summary) {
+    summary
+        .refusals()
+        .forEach(
+            line -> err().println(Printable.of("line " + line.number() + ": " + line.reason())));
+    out().println(json.get() ? object(summary).encode() : text(summary));
+    out().flush();
+    if (summary.defect() != null) {
+      throw new Failure(summary.defect() + ". The valid records were imported");
+    }
+    if (summary.refused() > 0) {
+      throw new Failure("some lines were refused. The valid records were imported");
+    }
+  }
+
+  private static String text(ImportSummary summary) {
+    return "new=%d known=%d expired=%d purged=%d refused=%d"
+        .formatted(
+            summary.stored(),
+            summary.known(),
+            summary.expired(),
+            summary.purged(),
+            summary.refused());
+  }
+
+  private static JsonObject object(ImportSummary summary) {
+    JsonArray lines = new JsonArray();
+    summary
+        .refusals()
+        .forEach(line -> lines.add(JsonObject.of("line", line.number(), "reason", line.reason())));
+    return new JsonObject()
+        .put("new", summary.stored())
+        .put("known", summary.known())
+        .put("expired", summary.expired())
+        .put("purged", summary.purged())
+        .put("refused", summary.refused())
+        .put("refused_lines", lines)
+        .put("intact", summary.defect() == null);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.parley.cli.node;
+
+import dev.parley.bus.Compaction;
+import dev.parley.bus.Outcome;
+import dev.parley.bus.Refusal;
+import dev.parley.client.ApiException;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.UnreachableException;
+import dev.parley.http.operator.DataApi;
+import dev.parley.node.UrlFile;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Failure;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+
+/** The node that has a data directory open, which stores and compacts for a command. */
+final class RunningNode implements AutoCloseable {
+
+  /** Half of the default limit of a body. A larger record goes alone. */
+  private static final int BODY_BYTES = 128 * 1024;
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String COMPACTION = "/operator/compaction";
+
+  private final Path data;
+  private final URI url;
+  private final BlockingClient link;
+
+  RunningNode(OperatorKeyFile operator) {
+    data = operator.directory();
+    url =
+        UrlFile.read(data)
+            .orElseThrow(
+                () -> new Failure(inUse() + " that serves no HTTP: stop it, and run this again"));
+    ClientOptions options = ClientOptions.of(url, operator.require());
+    link = BlockingClient.blocking(options.withTimeouts(options.connectTimeout(), TIMEOUT));
+  }
+
+  /** Applies records in order, as those of another node. */
+  List<Outcome> store(List<SignedRecord> records) {
+    JsonArray results = new JsonArray();
+    JsonArray entries = new JsonArray();
+    int bytes = 0;
+    for (SignedRecord record : records) {
+      String cbor = Base64.getEncoder().encodeToString(RecordCodec.encode(record));
+      boolean isFull = entries.size() == DataApi.MAX_RECORDS || bytes + cbor.length() > BODY_BYTES;
+      if (isFull && !entries.isEmpty()) {
+        results.addAll(send(entries));
+        entries = new JsonArray();
+        bytes = 0;
+      }
+      entries.add(record.domain().kind() + ":" + cbor);
+      bytes += cbor.length();
+    }
+    results.addAll(send(entries));
+    List<Outcome> outcomes = new ArrayList<>();
+    records.forEach(record -> outcomes.add(outcome(record, results.getString(outcomes.size()))));
+    return outcomes;
+  }
+
+  private JsonArray send(JsonArray entries) {
+    return post("/operator/records", JsonObject.of("records", entries)).getJsonArray("outcomes");
+  }
+
+  private static Outcome outcome(SignedRecord record, String result) {
+    return switch (result) {
+      case "stored" -> Outcome.stored(record.key(), record.hlc());
+      case "known" -> Outcome.known(record.key(), record.hlc());
+      default -> Outcome.refused(record.key(), Refusal.valueOf(result.toUpperCase(Locale.ROOT)));
+    };
+  }
+
+  Compaction startCompaction() {
+    return compaction(post(COMPACTION, new JsonObject()));
+  }
+
+  Compaction compaction() {
+    return compaction(await(link.client().requests().get(COMPACTION, json -> json)));
+  }
+
+  private static Compaction compaction(JsonObject json) {
+    return new Compaction(
+        json.getBoolean("running"),
+        json.getInteger("percent"),
+        json.getLong("bytes_before"),
+        json.getLong("bytes_after"),
+        json.getString("failure"));
+  }
+
+  private JsonObject post(String path, JsonObject body) {
+    return await(link.client().requests().query(path, body, json -> json));
+  }
+
+  private JsonObject await(Future<JsonObject> answer) {
+    try {
+      return link.await(answer);
+    } catch (UnreachableException e) {
+      throw new Failure(inUse() + ", and no node answers for it: " + e.getMessage(), e);
+    } catch (ApiException e) {
+      throw new Failure("the node at " + url + " refuses: " + e.getMessage(), e);
+    }
+  }
+
+  private String inUse() {
+    return data + " is in use by a process";
+  }
+
+  @Override
+  public void close() {
+    link.close();
+  }
+}

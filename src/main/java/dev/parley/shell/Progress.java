@@ -1,0 +1,28 @@
+package dev.parley.shell;
+
+import java.io.PrintWriter;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Prints a line about long work every few seconds. Short work prints none. For one thread. */
+public final class Progress {
+
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private final PrintWriter err;
+  private long shownAt = System.nanoTime();
+
+  public Progress(PrintWriter err) {
+    this.err = err;
+  }
+
+  /** Prints the text, unless one was printed recently. */
+  public void show(Supplier<String> text) {
+    long now = System.nanoTime();
+    if (now - shownAt >= INTERVAL_NANOS) {
+      shownAt = now;
+      err.println(text.get());
+      err.flush();
+    }
+  }
+}
