@@ -131,6 +131,8 @@ export interface NetworkNode {
   readonly url?: string;
   readonly isThis: boolean;
   readonly connected: boolean;
+  /** Set if neither it nor this node can be dialled, as with two nodes at home. Then this node cannot tell if it runs. */
+  readonly isOutOfReach?: true;
   readonly lastSeen?: Time;
   /** The bytes of new records that it has brought to this node in the last day, and how many of them strangers wrote. */
   readonly brought: number;

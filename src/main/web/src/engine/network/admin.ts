@@ -39,7 +39,10 @@ type RosterChange = Omit<Change, 'kind'>;
 
 const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
 
-function nodeOf(node: WireNode, { peers, strangers }: WireStorage): NetworkNode {
+/** Whether a node has published its identity, and no way to reach it. */
+const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
+
+function nodeOf(node: WireNode, all: readonly WireNode[], { peers, strangers }: WireStorage): NetworkNode {
   const peer = peers.find(({ address }) => address === node.address);
   const ofStrangers = peer?.stranger_bytes ?? 0;
   const broughtMost = peers.every(other => other.stranger_bytes <= ofStrangers);
@@ -50,6 +53,7 @@ function nodeOf(node: WireNode, { peers, strangers }: WireStorage): NetworkNode 
     ...(node.url?.match(/^https?:\/\//) && { url: node.url }),
     isThis: node.this === true,
     connected: node.connected === true,
+    ...(!node.this && onlyDials(node) && onlyDials(all.find(one => one.this)) && { isOutOfReach: true }),
     ...(node.last_seen && { lastSeen: node.last_seen }),
     brought: peer?.bytes ?? 0,
     broughtOfStrangers: ofStrangers,
@@ -104,7 +108,7 @@ export class AdminActions implements Admin {
         .slice(0, MAX_OUTSIDERS);
       await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(() => undefined);
       return {
-        nodes: nodes.map(node => nodeOf(node, former)),
+        nodes: nodes.map(node => nodeOf(node, nodes, former)),
         stored: former.total,
         storedByStrangers: former.strangers,
         lastBackup: former.last_backup,

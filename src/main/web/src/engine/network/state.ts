@@ -22,6 +22,7 @@ export interface WireNode {
   readonly peer_id?: string | null;
   readonly name?: string | null;
   readonly url?: string | null;
+  readonly addresses?: readonly string[];
   readonly this?: boolean;
   readonly connected?: boolean;
   readonly last_seen?: number | null;

@@ -25,6 +25,7 @@ export function statusOfNode(node: NetworkNode, state: NodeState | undefined): O
   const peer = peerOf(node, state);
   if (isSuspect(node)) return { icon: 'alert', tone: 'alarm', label: t('node.suspect') };
   if (peer) return statusOf(peer, state!);
+  if (node.isOutOfReach && !node.connected) return { icon: 'info', tone: 'calm', label: t('node.indirect') };
   return node.isThis || node.connected
     ? { icon: 'check', tone: 'calm', label: t('node.online') }
     : { icon: 'alert', tone: 'warn', label: t('status.offline') };

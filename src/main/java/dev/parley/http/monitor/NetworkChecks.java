@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 final class NetworkChecks {
 
   private static final long LONG_MS = TimeUnit.MINUTES.toMillis(5);
+  private static final Pattern WEB_SOCKET = Pattern.compile("/tcp/\\d+/(tls|wss?)(/|$)");
   private static final Pattern PORT = Pattern.compile("/tcp/(\\d{1,5})");
   private static final Pattern LOOPBACK = Pattern.compile("^/ip4/127\\.|^/ip6/::1/");
 
@@ -30,8 +31,10 @@ final class NetworkChecks {
   }
 
   static void reachability(NetworkState state, List<Finding> found) {
-    // A node that listens on loopback, or not at all, is unreachable on purpose.
+    // A node that listens on loopback, or not at all, is unreachable on purpose. Peers test only
+    // TCP ports, which a node with a WebSocket address does not need.
     if (state.addresses().stream().allMatch(LOOPBACK.asPredicate())
+        || state.addresses().stream().anyMatch(WEB_SOCKET.asPredicate())
         || !state.discovery().reachability().equals("unreachable")) {
       return;
     }

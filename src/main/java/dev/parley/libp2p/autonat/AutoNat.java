@@ -105,7 +105,8 @@ public final class AutoNat {
       PeerInfo info = connection.info();
       Vote last = votes.get(IpGroup.of(connection.remoteAddress()));
       boolean due = last == null || now - last.at >= VOTE_MILLIS / 2;
-      if (due && info != null && info.speaks(PROTOCOL)) {
+      // Over WebSocket the peer may see a proxy, and would dial that.
+      if (due && connection.remoteAddress().isTcp() && info != null && info.speaks(PROTOCOL)) {
         List<Multiaddr> addresses = addresses(info);
         if (!addresses.isEmpty()) {
           ask(connection, addresses);

@@ -238,6 +238,14 @@ class HealthMonitorTest {
   }
 
   @Test
+  void a_node_with_a_websocket_address_needs_no_tcp_port() {
+    address = "/dns/chat.example.org/tcp/443/tls/ws/p2p/x";
+    reachability = "unreachable";
+    observe();
+    assertThat(codes()).isEmpty();
+  }
+
+  @Test
   void a_port_that_is_open_to_every_peer_is_noted() {
     openToStrangers = true;
     observe();
