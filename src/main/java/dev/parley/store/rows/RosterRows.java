@@ -110,7 +110,7 @@ public final class RosterRows {
 
   /** Whether a key has the standing of a former member, but has never been a person. */
   public boolean isFormerLinkOrNode(Address key) {
-    return groups.member(id, key).equals(MemberRow.STRANGER) && standing(key) == Standing.FORMER;
+    return standing(key) == Standing.FORMER && groups.member(id, key).equals(MemberRow.STRANGER);
   }
 
   private <T> List<T> all(byte form, BiFunction<byte[], byte[], T> read) {
