@@ -53,8 +53,7 @@ final class VertxHttp implements HttpTransport.Http {
   public Future<Answer> send(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
     long timeout = options.nodeTimeout().toMillis();
-    return target(node, method, path)
-        .compose(target -> http.request(target.setIdleTimeout(timeout)))
+    return request(http, node, target(node, method, path).setIdleTimeout(timeout))
         .compose(request -> send(request, headers, body).compose(VertxHttp::collect))
         .timeout(timeout, TimeUnit.MILLISECONDS);
   }
@@ -62,8 +61,7 @@ final class VertxHttp implements HttpTransport.Http {
   @Override
   public Future<HttpClientResponse> open(URI node, String path, Map<String, String> headers) {
     long timeout = options.nodeTimeout().toMillis();
-    return target(node, "GET", path)
-        .compose(target -> streams.request(target.setConnectTimeout(timeout)))
+    return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
         .compose(
             request ->
                 send(request, headers, null)
@@ -72,22 +70,29 @@ final class VertxHttp implements HttpTransport.Http {
                     .onFailure(failure -> request.reset()));
   }
 
-  private static Future<RequestOptions> target(URI node, String method, String path) {
+  private static RequestOptions target(URI node, String method, String path) {
     boolean https = "https".equals(node.getScheme());
     int port = node.getPort();
-    RequestOptions target =
-        new RequestOptions()
-            .setMethod(HttpMethod.valueOf(method))
-            .setSsl(https)
-            .setHost(node.getHost())
-            .setPort(port >= 0 ? port : https ? 443 : 80)
-            .setURI(BaseUrl.prefix(node) + path);
+    return new RequestOptions()
+        .setMethod(HttpMethod.valueOf(method))
+        .setSsl(https)
+        .setHost(node.getHost())
+        .setPort(port >= 0 ? port : https ? 443 : 80)
+        .setURI(BaseUrl.prefix(node) + path);
+  }
+
+  /**
+   * Returns the client's own future, which continues on the connection's event loop. On another
+   * thread, a response could end before its handlers are set.
+   */
+  private static Future<HttpClientRequest> request(
+      HttpClient client, URI node, RequestOptions target) {
     try {
       HttpsProxy.forUrl(node).map(VertxHttp::options).ifPresent(target::setProxyOptions);
-      return Future.succeededFuture(target);
     } catch (Malformed e) {
       return Future.failedFuture(e);
     }
+    return client.request(target);
   }
 
   private static ProxyOptions options(HttpsProxy proxy) {
