@@ -6,6 +6,7 @@ import dev.parley.node.backup.BackupJob;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import dev.parley.store.db.StoreOptions;
@@ -18,8 +19,8 @@ import java.time.InstantSource;
 public final class BackupCommand extends Command implements Runnable {
 
   private final Argument<Path> data =
-      option("--data", "DIR", Path.class, "The node's data directory (default: ./data).")
-          .byDefault("data");
+      option("--data", "DIR", Path.class, DataDirectory.HELP)
+          .byDefault(DataDirectory.byDefault().toString());
   private final Argument<Path> to =
       option("--to", "DIR", Path.class, "The directory that holds this node's backups.").required();
   private final Argument<Integer> keep =

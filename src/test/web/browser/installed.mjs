@@ -1,0 +1,54 @@
+// Ada's phone in src/test/debian/run. It keeps its profile from one call to the next.
+//   node installed.mjs PROFILE found LINK          becomes the first admin, makes a group, and prints its link
+//   node installed.mjs PROFILE answer SEEN TEXT    waits for a message in that group, and answers
+import assert from 'node:assert/strict';
+import { chromium } from 'playwright-core';
+import { PHONE } from './browser.mjs';
+import { chatRow, press, sees, write } from './user.mjs';
+
+const [profile, action, ...words] = process.argv.slice(2);
+const phone = await chromium.launchPersistentContext(profile, {
+  executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium',
+  args: ['--disable-gpu', '--host-resolver-rules=MAP chat.example.org 203.0.113.10'],
+  viewport: PHONE,
+  hasTouch: true,
+  locale: 'en-GB',
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
+const page = await phone.newPage();
+page.setDefaultTimeout(120_000);
+
+async function found(link) {
+  const response = await page.goto(link);
+  assert.match((await response.securityDetails()).issuer, /^Pebble/);
+  assert.equal(await page.evaluate(() => performance.getEntriesByType('navigation')[0].nextHopProtocol), 'h2');
+  await page.getByLabel('Your name').fill('Ada');
+  await page.getByLabel('Name of your team or club').fill('Riverside');
+  await press(page, 'Create network');
+
+  await press(page, 'New chat');
+  await press(page, 'New group');
+  await page.getByLabel('Group name').fill('Rowing club');
+  await press(page, 'Create group');
+  await page.locator('.log').getByRole('button', { name: 'Invite with a link' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
+  await page.getByText('Link copied').waitFor();
+  console.log(await page.evaluate(() => navigator.clipboard.readText()));
+}
+
+async function answer(seen, text) {
+  await page.goto('https://chat.example.org');
+  await chatRow(page, 'Rowing club').click();
+  await sees(page, seen);
+  await write(page, text);
+  await page.locator('.message', { hasText: text }).getByRole('img', { name: /Sent|Read/ }).waitFor();
+}
+
+try {
+  await { found, answer }[action](...words);
+} catch (error) {
+  console.error('The page shows:', await page.locator('body').innerText());
+  throw error;
+} finally {
+  await phone.close();
+}
