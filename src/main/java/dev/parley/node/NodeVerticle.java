@@ -385,6 +385,10 @@ final class NodeVerticle extends VerticleBase {
     if (httpsPort() <= 0) {
       return Future.succeededFuture();
     }
+    if (https.redirectPort() == httpPort()) {
+      // Vert.x would share that port, and give each server half of the connections.
+      https = https.withPorts(https.host(), https.port(), 0);
+    }
     URI outside = Objects.requireNonNullElse(options.membership().url(), https.url(httpsPort()));
     Listener listener = new Listener(http.certificates(), httpsPort(), outside);
     certificates = new CertificateVerticle(https, listener, options.data(), options.clock());

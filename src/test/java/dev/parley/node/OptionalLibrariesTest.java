@@ -46,6 +46,20 @@ class OptionalLibrariesTest {
     }
   }
 
+  /** Starts a node that would ask an authority for a certificate, and returns why it failed. */
+  public static final class StartWithDomain implements Function<Path, Object> {
+
+    @Override
+    public String apply(Path data) {
+      Vertx vertx = Vertx.vertx();
+      try {
+        return Start.failure(Parley.create(vertx, ParleyOptions.at(data).withDomain("localhost")));
+      } finally {
+        await(vertx.close());
+      }
+    }
+  }
+
   /** Returns the reference of the commands. */
   public static final class Commands implements Function<Path, Object> {
 
@@ -66,6 +80,13 @@ class OptionalLibrariesTest {
     assertThat(runWithout(Start.class, "rocksdbjni", "vertx-web", "micrometer", "caffeine"))
         .isEqualTo(List.of(message, message));
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void a_node_with_a_domain_names_the_library_for_certificates() throws Exception {
+    assertThat(runWithout(StartWithDomain.class, "acme4j"))
+        .asString()
+        .endsWith("dependencies: org.shredzone.acme4j:acme4j-client");
   }
 
   @Test

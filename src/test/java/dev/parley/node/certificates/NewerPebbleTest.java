@@ -15,12 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks.
- *
- * <pre>
- * go install github.com/letsencrypt/pebble/v2/cmd/pebble@v2.10.3
- * mvn test -Dtest=NewerPebbleTest -Dparley.pebble=$HOME/go/bin/pebble
- * </pre>
+ * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks. The page on
+ * contributing says how to run it.
  */
 @Tag("slow")
 class NewerPebbleTest {

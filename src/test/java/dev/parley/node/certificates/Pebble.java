@@ -36,6 +36,7 @@ final class Pebble implements AutoCloseable {
   private final TestCertificate own = TestCertificate.of("127.0.0.1");
   private final HttpClient client = trusting(own.certificate());
   private final Path directory;
+  private int forgottenLines;
 
   Pebble(Path directory) {
     this.directory = directory;
@@ -117,9 +118,16 @@ final class Pebble implements AutoCloseable {
     return trusting(pem).sslContext();
   }
 
-  /** How many lines of its log have this text. */
+  void forgetLog() throws IOException {
+    forgottenLines = Files.readAllLines(log()).size();
+  }
+
+  /** How many lines of its log have this text, since {@link #forgetLog}. */
   long logged(String text) throws IOException {
-    return Files.readAllLines(log()).stream().filter(line -> line.contains(text)).count();
+    return Files.readAllLines(log()).stream()
+        .skip(forgottenLines)
+        .filter(line -> line.contains(text))
+        .count();
   }
 
   private Path log() {

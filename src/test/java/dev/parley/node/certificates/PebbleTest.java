@@ -21,41 +21,55 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole node gets and renews its certificate from a real authority. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PebbleTest {
 
   private static final String NAME = "chat.example.org";
 
+  private static Pebble pebble;
+
   @TempDir private Path directory;
-  private Pebble pebble;
   private DomainNode node;
 
-  @BeforeEach
-  void startPebble() throws Exception {
+  @BeforeAll
+  static void startPebble(@TempDir Path shared) throws Exception {
     Programs.assumeInstalled("pebble", "pebble-challtestsrv");
-    pebble = new Pebble(directory);
+    pebble = new Pebble(shared);
     pebble.startDns();
     pebble.start(
         "pebble", JsonObject.of("certificateValidityPeriod", Duration.ofDays(90).toSeconds()));
     pebble.addName(NAME);
+  }
+
+  @AfterAll
+  static void stopPebble() {
+    if (pebble != null) {
+      pebble.close();
+    }
+  }
+
+  @BeforeEach
+  void createNode() throws Exception {
+    pebble.forgetLog();
     node = new DomainNode(directory.resolve("data"), pebble);
   }
 
   @AfterEach
-  void stop() {
-    if (pebble != null) {
-      pebble.close();
-    }
-    if (node != null) {
-      node.close();
-    }
+  void stopNode() {
+    node.close();
   }
 
   @Test
@@ -133,6 +147,7 @@ class PebbleTest {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // It stops Pebble.
   void the_old_certificate_is_served_while_the_authority_is_down() throws Exception {
     node.start(NAME);
     X509Certificate first = node.awaitCertificate();

@@ -20,11 +20,11 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A self-signed certificate and its key, as PEM. */
-record TestCertificate(String certificate, String key) {
+public record TestCertificate(String certificate, String key) {
 
   static final Duration LIFETIME = Duration.ofDays(90);
 
-  static TestCertificate of(String name) {
+  public static TestCertificate of(String name) {
     return of(name, AcmeFiles.newKey(), Instant.now().minusSeconds(60));
   }
 
