@@ -12,8 +12,8 @@ import (
 )
 
 // Join takes part in the gossip of a Parley network through one of its nodes.
-func Join(ctx context.Context, node peer.AddrInfo) (host.Host, *pubsub.Topic, error) {
-	h, err := libp2p.New()
+func Join(ctx context.Context, node peer.AddrInfo, options ...libp2p.Option) (host.Host, *pubsub.Topic, error) {
+	h, err := libp2p.New(options...)
 	if err != nil {
 		return nil, nil, err
 	}

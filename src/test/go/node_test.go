@@ -24,7 +24,7 @@ type node struct {
 	url string
 }
 
-var ready = regexp.MustCompile(`^ready http=(\S+) p2p=(\S+)`)
+var ready = regexp.MustCompile(`^ready http=(\S+) (?:https=\S+ )?p2p=(\S+)`)
 
 // startNode starts a node that ends with the test.
 func startNode(t *testing.T) node {

@@ -10,8 +10,8 @@ const GOSSIP_PREFIX = Buffer.from('libp2p-pubsub:')
 /**
  * @param options key: 'secp256k1', 'ed25519', 'rsa' or 'ecdsa'; seed: a text that fixes the key; policy: 'StrictNoSign' or
  *   'StrictSign'; highS: 'noise' or 'gossip', where signatures are to be bad; gossip: more of gossipsub's own options;
- *   earlyMuxer: whether the handshake names the muxer; bootstrap: addresses; listen: false for a node that only dials; monitor: whether it pings its peers;
- *   pingTimeout; agent
+ *   earlyMuxer: whether the handshake names the muxer; bootstrap: addresses; listen: false for a node that only dials, 'ws' for a WebSocket (stack 3); monitor: whether it pings its peers;
+ *   pingTimeout; agent; trust: a certificate as PEM, with which a node of stack 3 also dials WebSockets
  */
 export async function build (stack, options) {
   const js = stack.libraries
@@ -23,8 +23,8 @@ export async function build (stack, options) {
   const node = await js.createLibp2p({
     privateKey,
     nodeInfo: { name: agent.agentVersion, userAgent: agent.agentVersion },
-    addresses: { listen: options.listen === false ? [] : ['/ip4/127.0.0.1/tcp/0'] },
-    transports: [js.tcp({ backlog: 1024 })],
+    addresses: { listen: options.listen === false ? [] : [`/ip4/127.0.0.1/tcp/0${options.listen === 'ws' ? '/ws' : ''}`] },
+    transports: [js.tcp({ backlog: 1024 }), ...(options.trust != null || options.listen === 'ws' ? [stack.webSocketsTrusting(options.trust)] : [])],
     connectionEncrypters: [options.earlyMuxer === false ? namingNoMuxer(js.noise()) : js.noise()],
     streamMuxers: [js.yamux()],
     peerDiscovery: options.bootstrap == null ? [] : [js.bootstrap({ list: options.bootstrap, timeout: 100 })],

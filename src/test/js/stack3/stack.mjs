@@ -9,6 +9,7 @@ import { noise } from '@libp2p/noise'
 import { peerIdFromString } from '@libp2p/peer-id'
 import { ping } from '@libp2p/ping'
 import { tcp } from '@libp2p/tcp'
+import { webSockets } from '@libp2p/websockets'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
 import { secp256k1 } from '@noble/curves/secp256k1.js'
@@ -16,6 +17,7 @@ import { keccak_256 as keccak256 } from '@noble/hashes/sha3.js'
 import * as cbor from 'cborg'
 import { createBLAKE3 } from 'hash-wasm'
 import { createLibp2p } from 'libp2p'
+import { WebSocket } from 'ws'
 
 // The tests hash many megabytes, which is slow in JavaScript.
 const hasher = await createBLAKE3()
@@ -24,6 +26,16 @@ const blake3 = bytes => hasher.init().update(bytes).digest('binary')
 export const libraries = {
   blake3, bootstrap, cbor, createLibp2p, generateKeyPair, gossipsub, identify, identifyPush, kadDHT, keccak256,
   multiaddr, noise, passthroughMapper, peerIdFromString, ping, privateKeyFromProtobuf, secp256k1, tcp, yamux
+}
+
+/** The transport dials with the global WebSocket, which Node 20 lacks, and which cannot be told to trust a certificate. */
+export function webSocketsTrusting (ca) {
+  globalThis.WebSocket = class extends WebSocket {
+    constructor (url) {
+      super(url, { ca })
+    }
+  }
+  return webSockets()
 }
 
 const HIGH_WATER = 1 << 20

@@ -139,7 +139,7 @@ final class P2pVerticle extends VerticleBase {
 
   private void acceptWebSockets(Host starting) {
     VertxLoop loop = (VertxLoop) starting.loop();
-    Multiaddr address = webSocket.address(options.membership().url());
+    Multiaddr address = webSocket.address(options);
     WebSocketListener listener =
         starting.listen(
             accepted -> new WebSocketListener(loop, options.network().limits(), address, accepted));

@@ -1,6 +1,7 @@
 package dev.parley.node;
 
 import dev.parley.base.Malformed;
+import dev.parley.http.tls.HttpsOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.NetworkOptions.WebSocketMode;
 import dev.parley.protocol.Access;
@@ -61,12 +62,13 @@ enum WebSocketAccess {
         : null;
   }
 
-  /**
-   * The address to announce; null for none.
-   *
-   * @param url where people reach the node; null if the settings don't say
-   */
-  Multiaddr address(URI url) {
+  /** The address to announce; null if no peer is accepted, or the settings name no URL. */
+  Multiaddr address(ParleyOptions options) {
+    URI url = options.membership().url();
+    HttpsOptions https = options.http().https();
+    if (url == null && https.isOn() && https.port() != 0) {
+      url = https.url(https.port());
+    }
     if (url == null || this == OFF || this == WITHHELD) {
       return null;
     }

@@ -36,6 +36,25 @@ class ListenNoticeTest {
   }
 
   @Test
+  void an_open_node_says_whether_strangers_can_connect_through_its_http_port() {
+    ListenNotice open = ListenNotice.of(options(Map.of()), Access.OPEN, WebSocketAccess.EXPOSED);
+    ListenNotice closed = ListenNotice.of(options(Map.of()), Access.OPEN, WebSocketAccess.WITHHELD);
+
+    assertThat(open.level()).isEqualTo(Level.WARN);
+    assertThat(open.text()).contains("reaches the HTTP port can join", "p2p.allow_peers");
+    assertThat(closed.level()).isEqualTo(Level.INFO);
+    assertThat(closed.text()).contains("cannot connect", "p2p.websocket");
+  }
+
+  @Test
+  void a_private_node_with_a_public_url_needs_no_port_for_peers() {
+    ListenNotice notice =
+        ListenNotice.of(options(Map.of()), Access.PRIVATE, WebSocketAccess.EXPOSED);
+
+    assertThat(notice.text()).contains("through the HTTP port").doesNotContain("p2p.listen");
+  }
+
+  @Test
   void by_default_only_this_machine_can_connect_and_the_log_says_how_to_change_that() {
     for (NetworkOptions options : List.of(NetworkOptions.DEFAULT, options(Map.of()))) {
       assertThat(options.listen()).containsExactly(Multiaddr.parse("/ip4/127.0.0.1/tcp/4001"));

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 
 /** A WebSocket client that sends whatever a test says, valid or not. Blocks. */
 final class RawWebSocket implements AutoCloseable {
@@ -89,7 +90,7 @@ final class RawWebSocket implements AutoCloseable {
       }
       send(FINAL | BINARY, HELLO);
       return read().opcode() == BINARY;
-    } catch (SocketException | EOFException closed) {
+    } catch (SocketException | EOFException | SSLException closed) {
       return false;
     }
   }

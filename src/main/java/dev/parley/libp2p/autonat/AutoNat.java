@@ -86,7 +86,12 @@ public final class AutoNat {
     if (reached + failed == 0) {
       return Reachability.UNKNOWN;
     }
-    return reached >= failed ? Reachability.REACHABLE : Reachability.UNREACHABLE;
+    if (reached >= failed) {
+      return Reachability.REACHABLE;
+    }
+    // Peers dial back by TCP, which says nothing about a WebSocket.
+    boolean hasWebSocket = host.addresses().stream().anyMatch(Multiaddr::isWebSocket);
+    return hasWebSocket ? Reachability.UNKNOWN : Reachability.UNREACHABLE;
   }
 
   public Future<Void> close() {

@@ -49,10 +49,6 @@ public final class ObservedAddresses {
     if (seen == null || !seen.isTcp() || Reach.of(seen) != Reach.ANYWHERE) {
       return;
     }
-    if (!connection.isInitiator() && connection.remoteAddress().isWebSocket()) {
-      // The peer has dialled an HTTP port, perhaps of a proxy on another machine.
-      return;
-    }
     AddressProtocol family = seen.parts().get(0).protocol();
     if (family != AddressProtocol.IP4 && family != AddressProtocol.IP6) {
       return;

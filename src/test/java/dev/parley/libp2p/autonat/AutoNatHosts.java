@@ -44,12 +44,15 @@ final class AutoNatHosts {
 
   /** A host that says it listens on a port; only 4001 is open. */
   Node start(int n, int port) {
+    return start(n, List.of(Multiaddr.parse("/ip4/" + ip(n) + "/tcp/" + port)));
+  }
+
+  Node start(int n, List<Multiaddr> announced) {
     Node node = new Node();
     Loop loop = time.loop();
     PrivateKey key = key(n);
     HostOptions options =
-        HostOptions.of(key, Multiaddr.parse("/ip4/" + ip(n) + "/tcp/4001"))
-            .withAnnounce(List.of(Multiaddr.parse("/ip4/" + ip(n) + "/tcp/" + port)));
+        HostOptions.of(key, Multiaddr.parse("/ip4/" + ip(n) + "/tcp/4001")).withAnnounce(announced);
     node.host = start(loop, n, options);
     node.dialler = start(loop, n, HostOptions.of(key(1_000 + n)));
     loop.execute(() -> node.autoNat = AutoNat.start(node.host, node.dialler, () -> node.changes++));

@@ -42,6 +42,16 @@ class AutoNatTest {
   }
 
   @Test
+  void a_closed_tcp_port_does_not_make_a_host_with_a_web_socket_unreachable() {
+    Multiaddr closed = Multiaddr.parse("/ip4/1.1.1.1/tcp/4999");
+    Node host = hosts.start(1, List.of(Multiaddr.parse("/dns/a.example/tcp/443/tls/ws"), closed));
+    hosts.connect(host, hosts.start(2));
+    hosts.time.run(60_000);
+
+    assertThat(host.autoNat.reachability()).isEqualTo(UNKNOWN);
+  }
+
+  @Test
   void the_dial_back_leaves_no_connection() {
     Node host = hosts.start(1);
     Node other = hosts.start(2);

@@ -72,6 +72,16 @@ public final class JsOptions {
     return with("monitor", true).with("pingTimeout", 10_000);
   }
 
+  /** A peer of {@link JsStack#JS3} that also dials WebSockets, and trusts this certificate. */
+  public JsOptions withWebSockets(String pem) {
+    return with("trust", pem);
+  }
+
+  /** A peer of {@link JsStack#JS3} that listens on a WebSocket instead of plain TCP. */
+  public JsOptions listeningOnWebSocket() {
+    return with("listen", "ws");
+  }
+
   private JsOptions with(String name, Object value) {
     return new JsOptions(stack, values.copy().put(name, value));
   }

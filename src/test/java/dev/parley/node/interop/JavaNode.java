@@ -65,6 +65,10 @@ final class JavaNode implements AutoCloseable {
         ParleyOptions.at(directory)
             .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
             .withNetwork(local);
+    return start(options);
+  }
+
+  static JavaNode start(ParleyOptions options) {
     Vertx vertx = Vertx.vertx(BlockedLoops.options());
     BlockedLoops loops = BlockedLoops.watch(vertx);
     return new JavaNode(vertx, loops, await(Parley.create(vertx, options)));

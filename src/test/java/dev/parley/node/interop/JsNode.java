@@ -1,6 +1,7 @@
 package dev.parley.node.interop;
 
 import dev.parley.crypto.SigningKey;
+import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.interop.JsOptions;
 import dev.parley.libp2p.interop.JsPeer;
 import dev.parley.libp2p.interop.JsStack;
@@ -38,7 +39,11 @@ final class JsNode implements AutoCloseable {
 
   /** One that joins the network and answers these versions of sync. */
   static JsNode join(JsStack stack, String... versions) {
-    JsNode joined = new JsNode(JsPeer.start(JsOptions.of(stack)));
+    return join(JsOptions.of(stack), versions);
+  }
+
+  static JsNode join(JsOptions options, String... versions) {
+    JsNode joined = new JsNode(JsPeer.start(options));
     joined.tell("join", new JsonObject().put("versions", new JsonArray(List.of(versions))));
     return joined;
   }
@@ -55,6 +60,11 @@ final class JsNode implements AutoCloseable {
 
   void dial(JavaNode node) {
     peer.dial(node.address());
+  }
+
+  /** Connects to a node; the addresses that it announces. */
+  List<String> dialAndIdentify(Multiaddr address) {
+    return peer.identify(peer.dial(address)).addresses();
   }
 
   /** Writes a record as a user of its own and keeps it; the record's key. */

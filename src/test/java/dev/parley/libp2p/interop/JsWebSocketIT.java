@@ -1,0 +1,29 @@
+package dev.parley.libp2p.interop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.interop.Meeting.Kind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A host of ours dials a WebSocket on which js-libp2p listens. */
+@Tag("slow")
+class JsWebSocketIT {
+
+  private static final long BYTES = 4 << 20;
+
+  @Test
+  void streams_carry_bytes_in_both_directions() {
+    Kind kind = new Kind(JsStack.JS3, KeyType.SECP256K1, Dialler.JAVA);
+    try (Meeting meeting = Meeting.of(kind, JsOptions::listeningOnWebSocket)) {
+      JavaPeer java = meeting.java();
+      JsPeer js = meeting.js();
+
+      assertThat(java.connectionTo(js.id()).remoteAddress().isWebSocket()).isTrue();
+      js.echo(java.id(), 10, 10_000);
+      java.stream(js.id(), TestProtocols.UPLOAD, stream -> TestProtocols.upload(stream, BYTES));
+      java.stream(js.id(), TestProtocols.DOWNLOAD, stream -> TestProtocols.download(stream, BYTES));
+    }
+  }
+}
