@@ -181,7 +181,10 @@ final class WebSocketDial extends ChannelInboundHandlerAdapter {
     if (cause instanceof ClosedChannelException) {
       return "the other side closed the connection";
     }
-    return TlsFailure.explain(cause).orElse(cause.getMessage());
+    // Epoll puts the system call and its error number before the reason.
+    return TlsFailure.explain(cause)
+        .orElse(
+            String.valueOf(cause.getMessage()).replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", ""));
   }
 
   @Override

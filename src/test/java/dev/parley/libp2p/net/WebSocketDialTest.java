@@ -167,7 +167,7 @@ class WebSocketDialTest {
   @Test
   void a_closed_port_and_a_port_without_tls_are_named() {
     assertThat(dials.failure("http://127.0.0.1:" + FreePort.next()))
-        .hasMessageContainingAll("cannot connect", "onnection refused");
+        .hasMessageContaining("cannot connect: Connection refused");
     assertThat(dials.failure("https://127.0.0.1:" + plain)).hasMessageContaining("TLS failed");
   }
 
