@@ -40,6 +40,7 @@ public final class Logging {
     appender.setName(CONSOLE);
     appender.setTarget("System.err");
     appender.setEncoder(encoder(context, json, Level.toLevel(level)));
+    appender.addFilter(new NetworkNoise());
     appender.start();
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.toLevel(level));
