@@ -82,6 +82,17 @@ class LargeInputAttackTest {
   }
 
   @Test
+  void tiny_headers_are_counted_for_each_request_before_its_head_ends() {
+    try (RawConnection connection = new RawConnection(node.port())) {
+      String most = "GET /node HTTP/1.1\r\nhost: localhost\r\n" + "a:b\r\n".repeat(99);
+      connection.tryWrite(most + "\r\n" + most + "\r\n" + most + "a:b\r\n");
+
+      assertThat(connection.readAll())
+          .containsSubsequence("HTTP/1.1 200", "HTTP/1.1 200", "HTTP/1.1 431");
+    }
+  }
+
+  @Test
   void a_path_has_a_limit() {
     try (RawConnection connection = new RawConnection(node.port())) {
       connection.tryWrite("GET /" + "y".repeat(20_000) + " HTTP/1.1\r\nhost: localhost\r\n\r\n");

@@ -1,6 +1,7 @@
 package dev.parley.http.events;
 
 import dev.parley.http.server.ConnectionSettings;
+import dev.parley.http.server.Http2Limits;
 import dev.parley.http.server.HttpExchange;
 import dev.parley.netty.Channels;
 import io.netty.buffer.ByteBuf;
@@ -51,7 +52,7 @@ final class StreamedResponse {
       return;
     }
     // The headers would stay in memory as long as the response lasts, and may have up to 8 KiB.
-    exchange.request().headers().clear();
+    Http2Limits.clearHeaders(exchange.request());
     if (exchange.ownsConnection()) {
       socket = ConnectionSettings.onlyWrite(exchange.request().connection());
       chunked = exchange.response().isChunked();

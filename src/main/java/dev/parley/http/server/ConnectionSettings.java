@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.netty.Channels;
+import dev.parley.netty.RequestDecoder;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -11,6 +12,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
+import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.HttpConnection;
 
 /** Settings of every connection that Vert.x has no options for. */
@@ -37,6 +39,11 @@ public final class ConnectionSettings {
     if (!connection.isSsl()) {
       accepted(channel);
     }
+    RequestDecoder.install(
+        connection,
+        new Http1ServerConfig()
+            .setMaxHeaderSize(limits.headerBytes())
+            .setMaxInitialLineLength(limits.uriBytes()));
     Channels.addBeforeVertx(channel.pipeline(), new StrictHead());
     return RequestTimeoutHandler.watch(
         channel.pipeline(),

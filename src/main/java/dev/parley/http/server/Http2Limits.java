@@ -60,6 +60,7 @@ public final class Http2Limits implements ConnectionActivity {
   private long unsentAtCheck;
   private boolean isClosing;
   private Future<?> check;
+  private Http2Heads heads;
 
   private Http2Limits(ChannelHandlerContext context, Object ip, HttpLimits limits) {
     this.context = context;
@@ -100,11 +101,22 @@ public final class Http2Limits implements ConnectionActivity {
     return Channels.of(request.connection()).attr(KEY).get();
   }
 
+  /** Frees the headers of a request to the node's own server, whose response may last long. */
+  public static void clearHeaders(HttpServerRequest request) {
+    request.headers().clear();
+    Http2Limits connection = of(request);
+    if (connection != null) {
+      connection.heads.cleared((int) request.streamId());
+    }
+  }
+
   private void start(OpenStreams all) {
     context.channel().attr(KEY).set(this);
     // Also for a client that never acknowledges the settings.
     codec.connection().remote().maxActiveStreams(MAX_STREAMS);
     codec.connection().addListener(new Streams(all));
+    heads = new Http2Heads(codec, this, all);
+    codec.decoder().frameListener(heads);
     codec.decoder().frameListener(new SmallFrames());
     schedule(idleNanos);
     context.channel().closeFuture().addListener(closed -> check.cancel(false));
@@ -118,6 +130,10 @@ public final class Http2Limits implements ConnectionActivity {
   @Override
   public long lastStart() {
     return lastStart;
+  }
+
+  boolean isClosing() {
+    return isClosing;
   }
 
   Object ip() {
@@ -182,6 +198,7 @@ public final class Http2Limits implements ConnectionActivity {
     @Override
     public void onStreamClosed(Http2Stream stream) {
       lastEnd = System.nanoTime();
+      heads.closed(stream);
       all.closed(Http2Limits.this);
     }
   }

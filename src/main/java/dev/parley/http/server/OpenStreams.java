@@ -6,49 +6,97 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the HTTP/2 streams of one event loop. A stream whose client does not take its error stays
- * open, and no other limit counts it. At the limit, the IP address with the most streams loses its
- * connection with the most.
+ * Limits the HTTP/2 streams of one event loop, and the memory of their request heads. No other
+ * limit counts a stream whose client does not take its error, or the head of a request that waits.
+ * At a limit, the IP address with the most loses its connection with the most.
  */
 public final class OpenStreams {
 
-  private final int max;
+  /** Enough for a browser that loads the page, however small the heap is. */
+  private static final long MIN_HEAD_BYTES = 1024 * 1024;
+
   private final HttpMetrics metrics;
-  private final Map<Http2Limits, Integer> streams = new HashMap<>();
-  private int total;
+  private final Shares streams;
+  private final Shares heads;
+
+  /** Also those of closing connections: many more heads can arrive before their memory is free. */
+  private long allHeadBytes;
 
   /**
    * @param limits the share of this event loop
    */
   public OpenStreams(HttpLimits limits, HttpMetrics metrics) {
     // Room for the event streams, the requests in flight, and those that wait for memory.
-    this.max = limits.connections() + 2 * limits.inFlight();
+    this.streams = new Shares(limits.connections() + 2L * limits.inFlight());
+    this.heads = new Shares(Math.max(MIN_HEAD_BYTES, limits.memoryBytes() / 2));
     this.metrics = metrics;
   }
 
   void opened(Http2Limits connection) {
-    streams.merge(connection, 1, Integer::sum);
-    if (++total > max) {
-      Http2Limits greediest = greediest();
-      total -= streams.remove(greediest);
-      metrics.connectionRefused();
-      greediest.close();
-    }
+    streams.add(connection, 1);
   }
 
   void closed(Http2Limits connection) {
-    if (streams.containsKey(connection)) {
-      total--;
-      streams.compute(connection, (same, count) -> count == 1 ? null : count - 1);
-    }
+    streams.subtract(connection, 1);
   }
 
-  private Http2Limits greediest() {
-    Map<Object, Integer> byIp = new HashMap<>();
-    streams.forEach((connection, count) -> byIp.merge(connection.ip(), count, Integer::sum));
-    return Collections.max(
-        streams.keySet(),
-        Comparator.<Http2Limits, Integer>comparing(connection -> byIp.get(connection.ip()))
-            .thenComparing(streams::get));
+  /** Counts a head, or returns false if there is no room for it now. */
+  boolean keepHead(Http2Limits connection, long bytes) {
+    if (allHeadBytes + bytes > heads.max + heads.max / 2) {
+      return false;
+    }
+    allHeadBytes += bytes;
+    heads.add(connection, bytes);
+    return true;
+  }
+
+  void releaseHead(Http2Limits connection, long bytes) {
+    allHeadBytes -= bytes;
+    heads.subtract(connection, bytes);
+  }
+
+  /** How much of something each connection has. */
+  private final class Shares {
+
+    private final long max;
+    private final Map<Http2Limits, Long> shares = new HashMap<>();
+    private long total;
+
+    Shares(long max) {
+      this.max = max;
+    }
+
+    void add(Http2Limits connection, long amount) {
+      shares.merge(connection, amount, Long::sum);
+      total += amount;
+      while (total > max) {
+        Http2Limits greediest = greediest();
+        streams.remove(greediest);
+        heads.remove(greediest);
+        metrics.connectionRefused();
+        greediest.close();
+      }
+    }
+
+    void subtract(Http2Limits connection, long amount) {
+      if (shares.containsKey(connection)) {
+        total -= amount;
+        shares.compute(connection, (same, share) -> share == amount ? null : share - amount);
+      }
+    }
+
+    private void remove(Http2Limits connection) {
+      total -= shares.getOrDefault(connection, 0L);
+      shares.remove(connection);
+    }
+
+    private Http2Limits greediest() {
+      Map<Object, Long> byIp = new HashMap<>();
+      shares.forEach((connection, share) -> byIp.merge(connection.ip(), share, Long::sum));
+      return Collections.max(
+          shares.keySet(),
+          Comparator.<Http2Limits, Long>comparing(connection -> byIp.get(connection.ip()))
+              .thenComparing(shares::get));
+    }
   }
 }

@@ -85,7 +85,7 @@ public final class ResponseWriter {
     send(request, content, memory);
     if (isOwnHttp2(request)) {
       // A client that takes no response could make each of its streams keep 12 KiB.
-      request.headers().clear();
+      Http2Limits.clearHeaders(request);
     }
   }
 

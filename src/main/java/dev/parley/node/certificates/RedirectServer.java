@@ -1,7 +1,11 @@
 package dev.parley.node.certificates;
 
+import dev.parley.http.server.ConnectionSettings;
+import dev.parley.netty.Channels;
+import dev.parley.netty.RequestDecoder;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerOptions;
@@ -55,6 +59,8 @@ final class RedirectServer {
    * Closes the oldest connection for a new one, so that idle ones cannot keep the authority out.
    */
   private void admit(HttpConnection connection) {
+    ConnectionSettings.accepted(Channels.of(connection));
+    RequestDecoder.install(connection, new Http1ServerConfig());
     if (connections.size() >= MAX_CONNECTIONS) {
       HttpConnection oldest = connections.iterator().next();
       connections.remove(oldest);

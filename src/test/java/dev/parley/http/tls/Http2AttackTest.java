@@ -217,6 +217,34 @@ class Http2AttackTest {
     }
   }
 
+  @Test
+  void heads_that_wait_cost_the_greediest_address_its_connection(@TempDir Path directory)
+      throws IOException {
+    Duration minute = Duration.ofMinutes(1);
+    HttpLimits small = HttpLimits.defaults().withMemoryBytes(512 * 1024).withTimes(minute, minute);
+    Map<String, String> tiny = new HashMap<>();
+    for (int i = 0; i < 200; i++) {
+      tiny.put("a" + i, "b");
+    }
+    try (TestNode node = node(directory, small);
+        RawHttp2 attacker = new RawHttp2(node, ATTACKER, 0);
+        RawHttp2 user = new RawHttp2(node)) {
+      // Together they are far above the limit, but each is freed in time.
+      for (int i = 0; i < 50; i++) {
+        user.request("GET", "/health/live", tiny, END_HEADERS | END_STREAM);
+        assertThat(user.status()).isEqualTo(200);
+      }
+      beginPost(node, attacker, 200_000);
+      for (int i = 0; i < 50; i++) {
+        attacker.request("GET", "/node", tiny, END_HEADERS | END_STREAM);
+      }
+
+      attacker.awaitClose();
+      user.get("/node");
+      assertThat(user.status()).isEqualTo(200);
+    }
+  }
+
   /** Opens streams whose errors the client does not take. */
   private static void hold(RawHttp2 client, int streams) {
     for (int i = 0; i < streams; i++) {

@@ -50,6 +50,11 @@ class RedirectServerTest {
     }
   }
 
+  @Test
+  void many_tiny_headers_are_refused() throws IOException {
+    assertThat(get("/ HTTP/1.1\r\n" + "a:b\r\n".repeat(100) + "a:")).startsWith("HTTP/1.1 431");
+  }
+
   private String get(String target) throws IOException {
     try (Socket socket = new Socket("127.0.0.1", port)) {
       String request = "GET " + target + " HTTP/1.1\r\nHost: evil.example\r\n\r\n";
