@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.export.SampleRecords;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.keys.HostKeyFile;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Export and import in processes that are killed, or that root runs. */
+/** Export, import and backup in processes that are killed, or that root runs. */
 @Tag("slow")
 class ExportIT {
 
@@ -104,6 +107,19 @@ class ExportIT {
     assertThat(Programs.run(asRoot("compact"))).contains("freed");
     assertThat(digests(data)).isEqualTo(digests(complete));
     assertThat(files(data, "unix:uid")).allMatch(line -> line.endsWith(" " + NOBODY));
+
+    HostKeyFile.loadOrCreate(data.resolve("node.key"), KeyType.SECP256K1, new SecureRandom());
+    Path backups = Files.createDirectory(directory.resolve("backups"));
+    Programs.run(
+        new ProcessBuilder("chown", NOBODY, "backups", "data/node.key")
+            .directory(directory.toFile()));
+    assertThat(Programs.run(asRoot("backup", "--to", "backups/new"))).contains("Made and verified");
+    assertThat(files(backups, "unix:uid")).allMatch(line -> line.endsWith(" " + NOBODY));
+
+    Path ofRoot = Files.createDirectory(directory.resolve("of-root"));
+    Files.createSymbolicLink(backups.resolve("bait"), ofRoot);
+    assertThat(asRoot("backup", "--to", "backups/bait").start().waitFor()).isOne();
+    assertThat(ofRoot).isEmptyDirectory();
   }
 
   private static ProcessBuilder asRoot(String... words) {

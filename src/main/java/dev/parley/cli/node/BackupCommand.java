@@ -11,12 +11,16 @@ import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** {@code parley backup}: makes a backup of a running or a stopped node. */
-public final class BackupCommand extends Command implements Runnable {
+public final class BackupCommand extends Command implements Callable<Integer> {
 
   private final Argument<Path> data =
       option("--data", "DIR", Path.class, DataDirectory.HELP)
@@ -44,9 +48,13 @@ public final class BackupCommand extends Command implements Runnable {
   }
 
   @Override
-  public void run() {
+  public Integer call() throws IOException, InterruptedException {
     if (keep.get() != null && (keep.get() < 1 || keep.get() > BackupOptions.MAX_KEPT_BACKUPS)) {
       throw wrongUsage("--keep must be from 1 to " + BackupOptions.MAX_KEPT_BACKUPS);
+    }
+    Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data.get());
+    if (owner.isPresent() && owner.get().controls(to.get())) {
+      return owner.get().run(this, Redirect.INHERIT);
     }
     BackupJob job =
         new BackupJob(
@@ -63,6 +71,7 @@ public final class BackupCommand extends Command implements Runnable {
     result.notes().forEach(note -> err().println("warning: " + Printable.of(note)));
     err().flush();
     print(result);
+    return 0;
   }
 
   private Path keyFile() {

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Lets root run a command as the user who owns a data directory. The node could not write the files
- * that root creates there, and giving them away afterwards would not survive a kill.
+ * that root creates there, and giving them away afterwards would not survive a kill. And that user
+ * could redirect root's writes with links.
  */
 final class DirectoryOwner {
 
@@ -44,6 +45,16 @@ final class DirectoryOwner {
     return id(THIS_PROCESS, "uid") == ROOT && user != ROOT
         ? Optional.of(new DirectoryOwner(data, user, id(data, "gid")))
         : Optional.empty();
+  }
+
+  /** Whether the owner has this path, or a directory above it. */
+  boolean controls(Path path) throws IOException {
+    for (Path part = path.toAbsolutePath(); part != null; part = part.getParent()) {
+      if (Files.exists(part) && id(part, "uid") == user) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static int id(Path file, String name) throws IOException {

@@ -44,11 +44,20 @@ public record BackupDirectory(Path path) {
     return path.resolve(".parley-unfinished");
   }
 
-  /** Deletes all but the newest backups, and returns the names of the deleted ones. */
+  /**
+   * Deletes all but the newest backups, and returns the names of the deleted ones. A folder without
+   * a sound manifest does not count as a kept backup.
+   */
   List<String> prune(int keep) throws IOException {
     List<Backup> backups = backups();
+    int oldestKept = backups.size();
+    for (int kept = 0; kept < keep && oldestKept > 0; ) {
+      if (backups.get(--oldestKept).manifestIfSound().isPresent()) {
+        kept++;
+      }
+    }
     List<String> deleted = new ArrayList<>();
-    for (Backup old : backups.subList(0, Math.max(0, backups.size() - keep))) {
+    for (Backup old : backups.subList(0, oldestKept)) {
       Files.move(old.folder(), unfinished(), StandardCopyOption.ATOMIC_MOVE);
       Directories.sync(path);
       Directories.delete(unfinished());

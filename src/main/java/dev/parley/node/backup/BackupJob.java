@@ -51,7 +51,7 @@ public record BackupJob(
       if (!Files.exists(target.path()) && Files.isDirectory(parent)) {
         requireOutside(parent);
         peerId();
-        Owner.THIS_PROCESS.createDirectory(target.path());
+        PrivateFiles.createDirectory(target.path());
       }
     } catch (IOException e) {
       throw new BackupException("cannot create the directory for backups", e);
@@ -67,13 +67,11 @@ public record BackupJob(
             "there is no directory " + target.path() + ": create it, or mount its disk");
       }
       requireOutside(target.path());
-      // The node must be able to use and prune what root puts into the node's own backups.
-      Owner owner = Owner.of(data).owns(target.path()) ? Owner.of(data) : Owner.THIS_PROCESS;
-      try (FileChannel lock = Directories.tryLock(target.lock(), owner)) {
+      try (FileChannel lock = Directories.tryLock(target.lock())) {
         if (lock == null) {
           throw new BackupException.Busy("another backup is being written to " + target.path());
         }
-        return runLocked(node, owner, keep, progress);
+        return runLocked(node, keep, progress);
       }
     } catch (IOException e) {
       throw new BackupException("cannot back up to " + target.path(), e);
@@ -98,8 +96,7 @@ public record BackupJob(
     }
   }
 
-  private Result runLocked(String node, Owner owner, int wanted, Progress progress)
-      throws IOException {
+  private Result runLocked(String node, int wanted, Progress progress) throws IOException {
     Backup previous = target.newestReadable().orElse(null);
     Manifest before = previous == null ? null : previous.manifest();
     if (before != null && !before.node().equals(node)) {
@@ -114,11 +111,11 @@ public record BackupJob(
     Transfer transfer = new Transfer(progress);
     Directories.delete(target.unfinished());
     try {
-      Draft draft = new Draft(target, owner, transfer, reserveBytes(), previous, notes);
+      Draft draft = new Draft(target, transfer, reserveBytes(), previous, notes);
       copyAll(draft, transfer, notes);
       Manifest manifest =
           new Manifest(node, time, Parley.version(), Owner.of(data).name(), keep, draft.files());
-      Backup backup = publish(manifest, owner, notes);
+      Backup backup = publish(manifest, notes);
       return new Result(backup, manifest, draft.newBytes(), prune(keep, notes), notes);
     } catch (IOException | RuntimeException failure) {
       try {
@@ -170,8 +167,8 @@ public record BackupJob(
     }
   }
 
-  private Backup publish(Manifest manifest, Owner owner, List<String> notes) throws IOException {
-    manifest.write(target.unfinished(), owner);
+  private Backup publish(Manifest manifest, List<String> notes) throws IOException {
+    manifest.write(target.unfinished());
     if (SecretFile.isOpenToOthers(Manifest.in(target.unfinished()))) {
       notes.add(
           "the file system of %s ignores permissions: other users may be able to read the keys"
@@ -183,7 +180,7 @@ public record BackupJob(
     Files.move(target.unfinished(), backup.folder(), StandardCopyOption.ATOMIC_MOVE);
     Directories.sync(target.path());
     try {
-      LastBackup.write(data, manifest.time(), Owner.of(data));
+      LastBackup.write(data, manifest.time());
     } catch (IOException e) {
       notes.add("the node cannot show the age of this backup: " + BackupException.describe(e));
     }

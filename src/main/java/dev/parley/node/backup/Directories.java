@@ -51,8 +51,8 @@ final class Directories {
   }
 
   /** Takes a lock, which ends with the channel or the process. Null if somebody else has it. */
-  static FileChannel tryLock(Path file, Owner owner) throws IOException {
-    FileChannel channel = owner.open(file, StandardOpenOption.CREATE);
+  static FileChannel tryLock(Path file) throws IOException {
+    FileChannel channel = PrivateFiles.open(file, StandardOpenOption.CREATE);
     boolean isLocked = false;
     try {
       isLocked = channel.tryLock() != null;

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 final class Draft {
 
   private final BackupDirectory target;
-  private final Owner owner;
   private final Transfer transfer;
   private final long reserveBytes;
   private final Backup previous;
@@ -35,13 +34,11 @@ final class Draft {
    */
   Draft(
       BackupDirectory target,
-      Owner owner,
       Transfer transfer,
       long reserveBytes,
       Backup previous,
       List<String> notes) {
     this.target = target;
-    this.owner = owner;
     this.transfer = transfer;
     this.reserveBytes = reserveBytes;
     this.previous = previous;
@@ -100,7 +97,7 @@ final class Draft {
     }
     Entry entry = previousFiles.remove(path);
     remove(path);
-    owner.createDirectory(resolve(path).getParent());
+    PrivateFiles.createDirectory(resolve(path).getParent());
     try {
       previous.require(entry, read(entry));
     } catch (BackupException damage) {
@@ -133,7 +130,7 @@ final class Draft {
   void copy(String path, Version version, FileChannel from) throws IOException {
     remove(path);
     requireSpace(version.size());
-    Content content = transfer.copy(from, version.size(), resolve(path), owner);
+    Content content = transfer.copy(from, version.size(), resolve(path));
     put(path, content, version.modifiedNanos());
     // The checksums inside of a table verify it better, once it is known to be finished.
     if (!version.isTable() && !content.equals(readBack(path))) {

@@ -26,10 +26,11 @@ public final class LastBackup {
     }
   }
 
-  static void write(Path data, Instant time, Owner owner) throws IOException {
+  static void write(Path data, Instant time) throws IOException {
     Path temporary = data.resolve("." + NAME + ".new");
     Files.deleteIfExists(temporary);
-    owner.write(temporary, (time + "\n").getBytes(StandardCharsets.US_ASCII));
+    PrivateFiles.write(temporary, (time + "\n").getBytes(StandardCharsets.US_ASCII));
+    Owner.of(data).give(temporary);
     Files.move(temporary, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
   }
 }

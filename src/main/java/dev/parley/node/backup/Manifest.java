@@ -6,9 +6,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -74,7 +73,7 @@ public record Manifest(
   }
 
   private static byte[] bytesOf(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+    try (InputStream in = Channels.newInputStream(Transfer.open(file))) {
       return in.readNBytes(MAX_BACKUP_MANIFEST_BYTES);
     }
   }
@@ -105,7 +104,7 @@ public record Manifest(
         path, json.getLong("size"), json.getString("sha256"), json.getLong("modified_ns"));
   }
 
-  void write(Path folder, Owner writer) throws IOException {
+  void write(Path folder) throws IOException {
     JsonArray entries = new JsonArray();
     for (Entry file : files) {
       JsonObject entry = new JsonObject().put("path", file.path()).put("size", file.size());
@@ -114,7 +113,7 @@ public record Manifest(
     JsonObject json = new JsonObject().put("node", node).put("time", time.toString());
     json.put("version", version).put("owner", owner).put("keep", keep).put("files", entries);
     byte[] bytes = (json.encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8);
-    writer.write(in(folder), bytes);
-    writer.write(folder.resolve(CHECKSUM), checksum(bytes));
+    PrivateFiles.write(in(folder), bytes);
+    PrivateFiles.write(folder.resolve(CHECKSUM), checksum(bytes));
   }
 }

@@ -1,35 +1,27 @@
 package dev.parley.node.backup;
 
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
-import java.util.Set;
 
 /**
- * Creates files that only their owner can read, and gives them to a user. So a command that root
- * runs leaves nothing that the node cannot read or delete.
+ * The user and the group of a file.
  *
  * @param user null to leave the files to the user of this process
  */
 record Owner(UserPrincipal user, GroupPrincipal group) {
 
-  static final Owner THIS_PROCESS = new Owner(null, null);
+  private static final Owner THIS_PROCESS = new Owner(null, null);
 
   static Owner of(Path path) throws IOException {
-    if (!isPosix(path)) {
+    if (!PrivateFiles.isPosix(path)) {
       return THIS_PROCESS;
     }
     PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class);
@@ -39,7 +31,7 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
   /** Reads what {@link #name} wrote; this process if the machine has no such user. */
   static Owner named(String name, Path path) {
     String[] parts = name.split(":");
-    if (parts.length != 2 || !isPosix(path)) {
+    if (parts.length != 2 || !PrivateFiles.isPosix(path)) {
       return THIS_PROCESS;
     }
     try {
@@ -55,45 +47,22 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
     return user == null ? "" : user.getName() + ":" + group.getName();
   }
 
-  boolean owns(Path path) throws IOException {
-    return user == null || user.equals(Files.getOwner(path));
+  boolean owns(Path path, LinkOption... options) throws IOException {
+    return user == null || user.equals(Files.getOwner(path, options));
   }
 
-  /** Also creates missing parents. */
-  void createDirectory(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      createDirectory(directory.toAbsolutePath().getParent());
-      give(Files.createDirectory(directory, only("rwx------", directory)));
+  /** Gives away a whole tree, which nobody else must be able to change meanwhile. */
+  void giveAll(Path path) throws IOException {
+    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+      for (Path entry : Directories.list(path)) {
+        giveAll(entry);
+      }
     }
-  }
-
-  FileChannel createFile(Path file) throws IOException {
-    createDirectory(file.toAbsolutePath().getParent());
-    return open(file, StandardOpenOption.CREATE_NEW);
-  }
-
-  void write(Path file, byte[] content) throws IOException {
-    try (FileChannel channel = createFile(file)) {
-      Channels.newOutputStream(channel).write(content);
-      channel.force(true);
-    }
-  }
-
-  /** Opens a file for writing. */
-  FileChannel open(Path file, OpenOption creation) throws IOException {
-    Set<OpenOption> options = Set.of(creation, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
-    FileChannel channel = FileChannel.open(file, options, only("rw-------", file));
-    try {
-      give(file);
-      return channel;
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
+    give(path);
   }
 
   void give(Path path) throws IOException {
-    if (user == null || !isPosix(path)) {
+    if (user == null || !PrivateFiles.isPosix(path)) {
       return;
     }
     PosixFileAttributeView view =
@@ -106,17 +75,5 @@ record Owner(UserPrincipal user, GroupPrincipal group) {
     } catch (FileSystemException notPermitted) {
       // Only root may give files away, and not on every file system.
     }
-  }
-
-  private static FileAttribute<?>[] only(String permissions, Path path) {
-    return isPosix(path)
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
-  }
-
-  private static boolean isPosix(Path path) {
-    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 }

@@ -5,16 +5,23 @@ import dev.parley.base.Sizes;
 import dev.parley.node.backup.Manifest.Entry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
  * Restores a backup into a new or empty data directory. The files are collected in a folder inside
  * of it, because a mount point cannot be replaced. No node starts while that folder exists.
+ *
+ * <p>Root cannot do this as the directory's owner, who may not be allowed to read the backup. It
+ * takes the directory until the end, so that the owner cannot redirect its writes with links.
  */
 public final class Restore {
 
+  private static final String ROOT = "root";
   private static final String UNFINISHED = "restoring";
   private static final Set<String> IGNORED = Set.of(UNFINISHED, "lost+found");
 
@@ -53,16 +60,20 @@ public final class Restore {
         throw new BackupException(
             "there is no directory " + parent + ": create it, or mount its disk");
       }
-      Owner.THIS_PROCESS.createDirectory(data);
+      PrivateFiles.createDirectory(data);
     }
     requireEmpty();
-    if (Owner.of(data).name().startsWith("root:")) {
-      // Every new mount point belongs to root, but few nodes run as root.
-      Owner.named(manifest.owner(), data).give(data.toRealPath());
+    Owner original = Owner.of(data);
+    boolean isRoot = ROOT.equals(System.getProperty("user.name"));
+    if (isRoot) {
+      takeDirectory(original);
     }
-    Owner owner = Owner.of(data);
-    owner.createDirectory(unfinished);
-    try (FileChannel lock = Directories.tryLock(unfinished.resolve("lock"), owner)) {
+    // Every new mount point belongs to root, but few nodes run as root.
+    boolean wasRoots = isRoot && original.name().startsWith(ROOT + ":");
+    Owner heir = wasRoots ? Owner.named(manifest.owner(), data) : original;
+    PrivateFiles.createDirectory(unfinished);
+    Path lockFile = unfinished.resolve("lock");
+    try (FileChannel lock = Directories.tryLock(lockFile)) {
       if (lock == null) {
         throw new BackupException("another restore is being written to " + data);
       }
@@ -70,19 +81,39 @@ public final class Restore {
       try {
         Directories.sync(data);
         Directories.delete(files);
-        copy(files, owner, progress);
+        copy(files, progress);
         requireEmpty();
       } catch (IOException | RuntimeException failure) {
         Directories.delete(unfinished);
+        original.give(data.toRealPath());
         throw failure;
       }
+      heir.giveAll(files);
       for (Path entry : Directories.list(files)) {
         Files.move(entry, data.resolve(entry.getFileName()));
       }
+      Files.delete(files);
       Directories.sync(data);
     }
-    Directories.delete(unfinished);
+    Files.delete(lockFile);
+    heir.give(data.toRealPath());
+    Files.delete(unfinished);
     Directories.sync(data);
+  }
+
+  private void takeDirectory(Owner original) throws IOException {
+    Owner.named("0:0", data).give(data.toRealPath());
+    try {
+      Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
+    } catch (FileSystemException | UnsupportedOperationException e) {
+      // This file system has no permissions.
+    }
+    if (Files.exists(unfinished, LinkOption.NOFOLLOW_LINKS)
+        && !Owner.of(data).owns(unfinished, LinkOption.NOFOLLOW_LINKS)) {
+      original.give(data.toRealPath());
+      throw new BackupException(
+          unfinished + " belongs to another user: delete it, and run this again");
+    }
   }
 
   private void requireEmpty() throws IOException {
@@ -96,7 +127,7 @@ public final class Restore {
     }
   }
 
-  private void copy(Path files, Owner owner, Progress progress) throws IOException {
+  private void copy(Path files, Progress progress) throws IOException {
     if (DiskSpace.isBelow(data, manifest.bytes())) {
       throw new BackupException(
           "not enough space in %s: the backup has %s, and %s are free"
@@ -107,10 +138,10 @@ public final class Restore {
     transfer.expect(manifest.bytes());
     for (Entry entry : manifest.files()) {
       try (FileChannel from = open(entry)) {
-        backup.require(entry, transfer.copy(from, from.size(), files.resolve(entry.path()), owner));
+        backup.require(entry, transfer.copy(from, from.size(), files.resolve(entry.path())));
       }
     }
-    LastBackup.write(files, manifest.time(), owner);
+    LastBackup.write(files, manifest.time());
     Directories.syncAll(files);
   }
 

@@ -3,10 +3,12 @@ package dev.parley.node.backup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -27,6 +29,11 @@ final class Transfer {
   }
 
   static FileChannel open(Path file) throws IOException {
+    // Opening a named pipe would wait for ever.
+    if (!Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+        .isRegularFile()) {
+      throw new FileSystemException(file.toString(), null, "not a regular file");
+    }
     return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
   }
 
@@ -51,8 +58,8 @@ final class Transfer {
   }
 
   /** Copies at most {@code length} bytes into a new file, and syncs it. */
-  Content copy(FileChannel from, long length, Path to, Owner owner) throws IOException {
-    try (FileChannel out = owner.createFile(to)) {
+  Content copy(FileChannel from, long length, Path to) throws IOException {
+    try (FileChannel out = PrivateFiles.create(to)) {
       Content content = pump(from, length, out);
       out.force(true);
       return content;

@@ -233,13 +233,15 @@ class BackupTest {
     }
   }
 
-  @Test
-  void root_gives_all_files_to_the_node_and_follows_no_link_to_its_own() throws IOException {
+  private UserPrincipal otherUser() throws IOException {
     assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
-    UserPrincipal user =
-        directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("12345");
+    return directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("12345");
+  }
+
+  @Test
+  void root_restores_all_files_for_the_node_and_follows_no_link_to_its_own() throws IOException {
+    UserPrincipal user = otherUser();
     Files.setOwner(node.data, user);
-    Files.setOwner(target, user);
     Path secret = Files.writeString(directory.resolve("shadow"), "secret");
     Files.createSymbolicLink(node.data.resolve("bait"), secret);
 
@@ -249,9 +251,50 @@ class BackupTest {
     assertThat(result.notes()).singleElement().asString().contains("bait", "another user");
     assertThat(restored.resolve("bait")).doesNotExist();
     assertThat(Files.getOwner(node.data.resolve(LastBackup.NAME))).isEqualTo(user);
-    try (Stream<Path> all = Stream.concat(Files.walk(target), Files.walk(restored))) {
+    try (Stream<Path> all = Files.walk(restored)) {
       assertThat(all).allSatisfy(path -> assertThat(Files.getOwner(path)).isEqualTo(user));
     }
+  }
+
+  @Test
+  void the_owner_of_the_directory_cannot_redirect_a_restore_by_root() throws IOException {
+    UserPrincipal user = otherUser();
+    Backup backup = backUp().backup();
+    Path data = Files.setOwner(Files.createDirectory(directory.resolve("theirs")), user);
+    Path bait = Files.setOwner(Files.createDirectory(data.resolve("restoring")), user);
+    assertThatThrownBy(() -> Restore.run(backup, data, Progress.NONE))
+        .hasMessageContaining("belongs to another user");
+    Files.delete(bait);
+
+    Restore.run(
+        backup,
+        data,
+        (done, total) ->
+            assertThat(data).satisfies(it -> assertThat(Files.getOwner(it)).isNotEqualTo(user)));
+
+    assertThat(Files.getOwner(data)).isEqualTo(user);
+    assertThat(Files.getOwner(data.resolve("db/CURRENT"))).isEqualTo(user);
+  }
+
+  @Test
+  void a_named_pipe_in_a_backup_is_not_waited_for() throws Exception {
+    Backup backup = backUp().backup();
+    Path key = Backup.data(backup.folder()).resolve("node.key");
+    Files.delete(key);
+    assumeTrue(new ProcessBuilder("mkfifo", key.toString()).start().waitFor() == 0);
+
+    assertThatThrownBy(() -> restore(backup)).hasMessageContaining("node.key: not a regular file");
+  }
+
+  @Test
+  void a_folder_without_a_manifest_does_not_displace_a_sound_backup() throws IOException {
+    backUp();
+    backUp();
+    Files.delete(Manifest.in(backUp().backup().folder()));
+
+    job.run(2, Progress.NONE);
+
+    assertThat(job.target().backups()).extracting(Backup::number).containsExactly(2, 3, 4);
   }
 
   @Test
@@ -322,7 +365,7 @@ class BackupTest {
       Backup forged = Backup.in(target, 9, Instant.EPOCH);
       Directories.delete(forged.folder());
       new Manifest("node", Instant.EPOCH, "1", "", 1, List.of(new Entry(path, 0, "", 0)))
-          .write(forged.folder(), Owner.THIS_PROCESS);
+          .write(forged.folder());
 
       assertThatThrownBy(() -> restore(forged)).hasMessageContaining("outside of the data");
     }
