@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -34,8 +35,7 @@ public final class SecretFile {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
     }
-    // On POSIX systems only the owner can read a temporary file.
-    Path temporary = Files.createTempFile(directory, "." + file.getFileName(), ".new");
+    Path temporary = createTemporary(file);
     try {
       write(temporary, bytes(content));
       publish(temporary, file);
@@ -55,13 +55,31 @@ public final class SecretFile {
     // The name is fixed, so that crashes leave at most one such file.
     Path temporary = file.resolveSibling("." + file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
+    replaceWith(createEmpty(temporary), file, content);
+  }
+
+  /** The same for any number of writers: the last one to finish wins. */
+  public static void replaceConcurrently(Path file, Content content) throws IOException {
+    Path temporary = createTemporary(file);
+    // After Ctrl-C, no later writer would delete it.
+    temporary.toFile().deleteOnExit();
+    replaceWith(temporary, file, content);
+  }
+
+  private static void replaceWith(Path temporary, Path file, Content content) throws IOException {
     try {
-      write(createEmpty(temporary), content);
+      write(temporary, content);
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(temporary);
     }
     makeNameDurable(file.toAbsolutePath().getParent());
+  }
+
+  /** On POSIX systems only the owner can read a temporary file. */
+  private static Path createTemporary(Path file) throws IOException {
+    return Files.createTempFile(
+        file.toAbsolutePath().getParent(), "." + file.getFileName(), ".new");
   }
 
   private static Path createEmpty(Path file) throws IOException {
@@ -75,7 +93,8 @@ public final class SecretFile {
   }
 
   private static void write(Path file, Content content) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
       content.writeTo(channel);
       channel.force(true);
     }

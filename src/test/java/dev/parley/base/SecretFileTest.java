@@ -41,4 +41,19 @@ class SecretFileTest {
     assertThat(file).hasBinaryContent(new byte[] {7});
     assertThat(SecretFile.isOpenToOthers(file)).isFalse();
   }
+
+  @Test
+  void concurrent_writers_do_not_share_a_temporary_file() throws IOException {
+    Path file = directory.resolve("file");
+
+    SecretFile.replaceConcurrently(
+        file,
+        outer -> {
+          SecretFile.replaceConcurrently(file, inner -> inner.write(ByteBuffer.allocate(1)));
+          assertThat(file).hasSize(1);
+          outer.write(ByteBuffer.allocate(2));
+        });
+
+    assertThat(file).hasSize(2);
+  }
 }

@@ -98,7 +98,10 @@ public final class ExportCommand extends Command implements Runnable {
       throw new Failure(file + " is not a regular file: name one, or redirect the output");
     }
     try {
-      SecretFile.replace(
+      if (file.toAbsolutePath().getParent().toRealPath().startsWith(data.get().toRealPath())) {
+        throw new Failure(file + " is inside of the data directory: choose a file outside of it");
+      }
+      SecretFile.replaceConcurrently(
           file,
           channel -> {
             OutputStream bytes =

@@ -78,10 +78,7 @@ public final class DatabaseCopy {
       try (RocksDB rocks = RocksDB.openReadOnly(options, copy.toString(), columns, handles)) {
         handles.forEach(ColumnFamilyHandle::close);
         if (rocks.getLatestSequenceNumber() < acknowledged) {
-          throw new StoreException(
-              ("the database in %s lacks writes that it has acknowledged. Restart the node, which"
-                      + " recovers what it can, and try again")
-                  .formatted(source));
+          throw DatabaseFiles.lacksWrites(source);
         }
         return tables(rocks);
       }

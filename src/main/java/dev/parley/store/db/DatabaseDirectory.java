@@ -47,6 +47,17 @@ public final class DatabaseDirectory {
   public static Database openSnapshot(StoreOptions options, DatabaseLayout layout) {
     Path directory = options.directory();
     requireDatabase(directory);
+    long acknowledged = HighWaterMark.read(directory).sequence();
+    Database database = openWhileRunning(options, layout);
+    if (database.newest() < acknowledged) {
+      database.close();
+      throw DatabaseFiles.lacksWrites(directory);
+    }
+    return database;
+  }
+
+  private static Database openWhileRunning(StoreOptions options, DatabaseLayout layout) {
+    Path directory = options.directory();
     for (int attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt++) {
       List<Path> logs = DatabaseFiles.of(directory, DatabaseFiles.LOG);
       List<Path> tables = DatabaseFiles.of(directory, DatabaseFiles.TABLE);

@@ -143,4 +143,11 @@ final class DatabaseFiles {
     }
     return bytes;
   }
+
+  static StoreException lacksWrites(Path directory) {
+    return new StoreException(
+        ("the database in %s lacks writes that it has acknowledged. Restart the node, which"
+                + " recovers what it can, and try again")
+            .formatted(directory));
+  }
 }

@@ -100,6 +100,34 @@ class ExportImportTest {
   }
 
   @Test
+  void export_replaces_no_file_of_the_node() throws IOException {
+    Path source = filled(samples.messages(1));
+    Path key = Files.writeString(source.resolve("node.key"), "key");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), source);
+
+    assertThat(run("export", source, "--to", link.resolve("node.key")).err())
+        .contains("inside of the data directory");
+    assertThat(key).hasContent("key");
+  }
+
+  @Test
+  void export_fails_if_a_damaged_log_hides_acknowledged_records() throws IOException {
+    Path data = directory.resolve("source");
+    try (InlineStore store = open(data);
+        var logs = Files.newDirectoryStream(ParleyOptions.database(data), "*.log")) {
+      store.apply(samples.messages(3), Source.REPLICA);
+      for (Path log : logs) {
+        Files.write(log, new byte[100]);
+      }
+
+      Result result = run("export", data);
+
+      assertThat(result.code()).isOne();
+      assertThat(result.err()).contains("lacks writes");
+    }
+  }
+
+  @Test
   void export_fails_without_a_database_or_a_place_for_the_file() {
     Path source = filled(samples.messages(1));
 
