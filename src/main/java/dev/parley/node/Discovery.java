@@ -27,6 +27,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -188,6 +189,11 @@ final class Discovery implements PeerListener {
             connection ->
                 !Reach.isLoopback(connection.remoteAddress())
                     && !bootstrap.contains(connection.remotePeer()));
+  }
+
+  /** For a private node: the argument tells whether dials to another node of its network fail. */
+  void watchRoster(BooleanSupplier missesNode) {
+    isolation.watchRoster(missesNode);
   }
 
   /** Problems that an operator must solve. */

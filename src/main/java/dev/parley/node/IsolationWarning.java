@@ -12,12 +12,14 @@ import dev.parley.libp2p.PeerListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when a node has lost its network: no bootstrap peer can be reached or accepts it, or peers
- * connect and leave at once, because they expect another peer id at its address.
+ * Warns when a node has lost its network: no bootstrap peer and no node of its private network can
+ * be reached or accepts it, or peers connect and leave at once, because they expect another peer id
+ * at its address.
  */
 final class IsolationWarning implements PeerListener {
 
@@ -33,6 +35,7 @@ final class IsolationWarning implements PeerListener {
   private final BootstrapPeers bootstrap;
   private final long delayMillis;
   private final Loop.Timer timer;
+  private BooleanSupplier missesRosterNode = () -> false;
   private long aloneSince;
   private boolean hadPeer;
 
@@ -53,6 +56,11 @@ final class IsolationWarning implements PeerListener {
     IsolationWarning isolation = new IsolationWarning(host, bootstrap, delayMillis);
     host.addListener(isolation);
     return isolation;
+  }
+
+  /** For a private node: the argument tells whether dials to another node of its network fail. */
+  void watchRoster(BooleanSupplier missesNode) {
+    missesRosterNode = missesNode;
   }
 
   List<Warning> warnings() {
@@ -98,6 +106,12 @@ final class IsolationWarning implements PeerListener {
         found.add(new Warning(Code.NO_PEERS, unexpected()));
       } else if (bootstrap.size() > 0) {
         found.add(new Warning(Code.NO_PEERS, unreached()));
+      } else if (missesRosterNode.getAsBoolean()) {
+        found.add(
+            new Warning(
+                Code.NO_PEERS,
+                "no other node of the network can be reached, so this node exchanges no"
+                    + " messages with them"));
       }
     }
     Map<PeerId, PeerId> replaced = bootstrap.replaced();

@@ -182,6 +182,9 @@ final class P2pVerticle extends VerticleBase {
 
   private Future<?> answerQueries() {
     discovery = Discovery.start(host, options.network(), options.data(), vertx);
+    if (privatePeers != null) {
+      discovery.watchRoster(privatePeers::missesNode);
+    }
     commands =
         new PeerCommands(vertx, host, peers.sync(), discovery.bootstrap(), options, operatorPeers);
     return Future.all(

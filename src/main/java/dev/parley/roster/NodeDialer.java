@@ -82,6 +82,10 @@ final class NodeDialer implements PeerListener {
         .forEach(entry -> dial(entry.getKey(), entry.getValue()));
   }
 
+  boolean anyFails() {
+    return targets.values().stream().anyMatch(target -> target.failures > 0);
+  }
+
   /** Makes all nodes due. */
   void reset() {
     targets.values().forEach(NodeDialer::reset);

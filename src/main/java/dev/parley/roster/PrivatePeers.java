@@ -99,6 +99,11 @@ public final class PrivatePeers implements Reception {
     return removed;
   }
 
+  /** Whether the last dial to another node of the roster has failed. */
+  public boolean missesNode() {
+    return dialer.anyFails();
+  }
+
   private void changed() {
     for (Connection connection : host.connections()) {
       if (!connection.isClosed() && !nodes.accepts(connection.remotePeer())) {

@@ -111,6 +111,17 @@ class DiscoveryOnTcpTest {
   }
 
   @Test
+  @Tag("slow")
+  void a_private_node_that_reaches_no_other_node_says_so() throws Exception {
+    Host host = host();
+    IsolationWarning isolation = watch(host, List.of());
+
+    host.loop().execute(() -> isolation.watchRoster(() -> true));
+
+    awaitWarning(host, isolation, Code.NO_PEERS, "no other node of the network");
+  }
+
+  @Test
   void reached_peers_are_saved_on_close() throws Exception {
     Host first = host();
     Host second = host();

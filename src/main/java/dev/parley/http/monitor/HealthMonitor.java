@@ -135,7 +135,7 @@ public final class HealthMonitor {
     int all = connected.size();
     long same = connected.stream().filter(peer -> peer.state() == State.SAME).count();
     if (all == 0) {
-      return "No other nodes.";
+      return "No other node is connected.";
     } else if (same == all) {
       return all == 1
           ? "Another node holds the same."

@@ -129,7 +129,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     NO_PEERS(
         Level.WARNING,
         "This node has lost its network",
-        "Check the addresses of the bootstrap peers, and the network and firewall on both sides.",
+        "Check that the other nodes run, their addresses, and the network and firewall on both"
+            + " sides. The log says why a node cannot be reached.",
         "run/network"),
     WRONG_PEER(
         Level.WARNING,

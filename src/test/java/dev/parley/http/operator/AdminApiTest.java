@@ -67,7 +67,8 @@ class AdminApiTest {
     new TestUser(node).send(operator.address(), "hello");
     JsonObject seen = overview();
     assertThat(seen.getString("state")).isEqualTo("well");
-    assertThat(seen.getString("summary")).startsWith("This node is well. No other nodes. ");
+    assertThat(seen.getString("summary"))
+        .startsWith("This node is well. No other node is connected. ");
     assertThat(seen.getJsonArray("problems")).isEmpty();
     assertThat(seen.getJsonObject("messages").getInteger("total")).isEqualTo(1);
     assertThat(seen.getJsonObject("commit_ms").getDouble("median")).isPositive();
@@ -92,7 +93,7 @@ class AdminApiTest {
     node.network().says(null);
     JsonObject seen = operator.get("/operator").json();
     assertThat(seen.getString("state")).isEqualTo("attention");
-    assertThat(seen.encode()).contains("p2p_silent").doesNotContain("No other nodes");
+    assertThat(seen.encode()).contains("p2p_silent").doesNotContain("No other node");
   }
 
   @Test
