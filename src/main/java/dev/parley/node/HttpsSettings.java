@@ -129,7 +129,8 @@ final class HttpsSettings {
       reason =
           ("another program uses the port; `sudo ss -ltnp sport = %d` names it. Stop that program."
                   + " Or, if it is a web server that must stay, let it forward to this node, and"
-                  + " set http.url and http.trust_forwarded_for in place of domain")
+                  + " set http.url and http.trust_forwarded_for in place of domain: see"
+                  + " \"Behind a web server\" in the documentation")
               .formatted(https.port());
     }
     return new CannotStart(

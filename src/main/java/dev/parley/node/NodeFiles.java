@@ -7,6 +7,7 @@ import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.backup.Restore;
 import dev.parley.store.db.Repair;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -90,6 +91,11 @@ public final class NodeFiles {
       throw new CannotStart(
           "cannot use the node's key: %s; restore it from a backup, or delete it to get a new one"
               .formatted(e.getMessage()),
+          e);
+    } catch (AccessDeniedException e) {
+      throw new CannotStart(
+          "cannot use the node's key %s: %s; give it to the node's user with chown"
+              .formatted(file, FailureText.of(e)),
           e);
     } catch (IOException e) {
       String hint =

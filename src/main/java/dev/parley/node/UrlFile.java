@@ -47,6 +47,15 @@ public final class UrlFile {
     }
   }
 
+  /** Explains why {@link #read} has found nothing. */
+  public static String whyUnknown(Path data) {
+    return Files.isDirectory(data) && Files.notExists(data.resolve(NAME))
+        ? ("the node of %s has not saved its address. Probably it is not running, or is still"
+                + " starting: see its log")
+            .formatted(data)
+        : "cannot read the node's address from " + data + ": name it with --node";
+  }
+
   /** The node's URL; empty if the file is missing or damaged. */
   public static Optional<URI> read(Path data) {
     try {

@@ -140,6 +140,32 @@ class BackupCommandsTest {
   }
 
   @Test
+  void among_backups_of_different_nodes_only_a_named_one_is_restored(Vertx vertx)
+      throws IOException {
+    String other = directory.resolve("other").toString();
+    Path elsewhere = directory.resolve("elsewhere");
+    String wanted = backUpNewNode(vertx, data, backups);
+    String stray = backUpNewNode(vertx, other, elsewhere.toString());
+    String renamed = stray.replace("_20", "_21");
+    Files.move(elsewhere.resolve(stray), Path.of(backups, renamed));
+    String to = restored.toString();
+
+    assertThat(fails(1, "restore", "--from", backups, "--data", to))
+        .contains("different nodes", wanted, renamed);
+    fails(1, "restore", "--from", backups, "--backup", "1", "--data", to);
+    succeeds("restore", "--from", backups, "--backup", wanted, "--data", to);
+
+    assertThat(restored.resolve("node.key")).hasSameBinaryContentAs(Path.of(data, "node.key"));
+    assertThat(fails(1, "doctor", "--data", to)).contains("not running, or is still starting");
+  }
+
+  private static String backUpNewNode(Vertx vertx, String data, String to) {
+    await(await(Parley.create(vertx, PrivateNetwork.options(Path.of(data)))).close());
+    return new JsonObject(succeeds("backup", "--data", data, "--to", to, "--json"))
+        .getString("backup");
+  }
+
+  @Test
   void mistakes_are_explained_and_create_nothing() {
     assertThat(fails(1, "backup", "--data", data, "--to", backups)).contains("no data directory");
     assertThat(fails(1, "backup", "--data", directory.toString(), "--to", backups))

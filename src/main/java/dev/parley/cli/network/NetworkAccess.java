@@ -99,10 +99,6 @@ final class NetworkAccess {
     if (data.get() == null) {
       return UrlFile.read(DataDirectory.byDefault()).orElse(DEFAULT_NODE);
     }
-    return UrlFile.read(data.get())
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "cannot read the node's address from " + data.get() + ": name it with --node"));
+    return UrlFile.read(data.get()).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data.get())));
   }
 }

@@ -57,11 +57,7 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
       return DEFAULT_NODE;
     }
     Path data = operator.data() == null ? DataDirectory.byDefault() : operator.data();
-    return UrlFile.read(data)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    "cannot read the node's address from " + data + ": name it with --node"));
+    return UrlFile.read(data).orElseThrow(() -> new Failure(UrlFile.whyUnknown(data)));
   }
 
   private JsonObject ask(URI url, SigningKey key) {

@@ -52,7 +52,10 @@ final class HealthFormat {
       String at = TIME.format(Instant.ofEpochMilli(time));
       wrapped("", "Last backup: %s ago (%s).".formatted(age(Duration.ofMillis(now - time)), at));
     } else if (seen.containsKey("last_backup")) {
-      wrapped("", "No backup yet: run `parley backup`, or set backup.directory.");
+      wrapped(
+          "",
+          "No backup yet. If backup.directory is set, the node makes one a minute after it starts."
+              + " To make one now: parley backup --to DIR");
     }
   }
 

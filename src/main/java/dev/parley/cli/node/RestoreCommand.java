@@ -14,7 +14,9 @@ import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -58,6 +60,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
   public Integer call() {
     List<Backup> backups = backups();
     if (data.get() != null) {
+      requireOneNode(backups);
       restore(backups.get(backups.size() - 1));
       return 0;
     }
@@ -95,6 +98,25 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
   private boolean isChosen(Backup backup) {
     String name = chosen.get();
     return name == null || name.equals(backup.name()) || name.matches("0*" + backup.number());
+  }
+
+  /** A new server may have backed up its own empty network before the old backups were copied. */
+  private void requireOneNode(List<Backup> backups) {
+    Map<String, String> newest = new LinkedHashMap<>();
+    for (Backup backup : backups) {
+      backup
+          .manifestIfSound()
+          .ifPresent(
+              manifest ->
+                  newest.put(
+                      manifest.node(),
+                      "%s (%s)".formatted(backup.name(), Sizes.text(manifest.bytes()))));
+    }
+    if (newest.size() > 1) {
+      throw new Failure(
+          "%s holds backups of different nodes: %s. Nothing was restored. Name one with --backup"
+              .formatted(from.get(), String.join(", ", newest.values())));
+    }
   }
 
   private void restore(Backup backup) {
