@@ -11,6 +11,8 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,12 @@ import java.util.concurrent.TimeUnit;
  * request only when its head is complete. So this class watches the bytes themselves.
  */
 public final class RequestTimeoutHandler implements ConnectionActivity {
+
+  /**
+   * Pipelined requests that wait on the HTTPS port, which no proxy protects. One read can bring
+   * hundreds, and browsers send none.
+   */
+  private static final int MAX_UNANSWERED = 3;
 
   private final long limitNanos;
   private final Runnable onTimeout;
@@ -126,8 +134,17 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
   /** The handler after the decoder; it sees requests and responses. */
   private final class Messages extends ChannelDuplexHandler {
 
+    private boolean isRefusing;
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+      if (isRefusing
+          || unanswered >= MAX_UNANSWERED && context.pipeline().get(SslHandler.class) != null) {
+        ReferenceCountUtil.release(message);
+        isRefusing = true;
+        context.close();
+        return;
+      }
       if (message instanceof LastHttpContent) {
         receiving = false;
         unanswered++;

@@ -1,6 +1,7 @@
 package dev.parley.http.tls;
 
 import dev.parley.http.server.ConnectionSettings;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -24,12 +25,15 @@ final class TlsConnection extends SslHandler {
   /** The messages that TLS itself may send. A handshake needs fewer than ten. */
   private static final int MAX_TLS_MESSAGES = 64;
 
+  private static final int HALF_A_RECORD = 8 * 1024;
+
   /** How long a closed connection waits for a client that does not read. */
   private static final long CLOSE_MS = 200;
 
   private final Handshakes handshakes;
   private final Steps steps;
   private boolean isFlushing;
+  private int messages;
 
   TlsConnection(SSLEngine engine, Handshakes handshakes) {
     this(engine, handshakes, new Steps(handshakes));
@@ -64,6 +68,16 @@ final class TlsConnection extends SslHandler {
     if (actualReadableBytes() > MAX_UNDECRYPTED_BYTES) {
       context.close();
     }
+  }
+
+  @Override
+  public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
+      throws Exception {
+    if (message instanceof ByteBuf data) {
+      // Netty also encrypts waiting data while it reads, and MessageLimit counts those records.
+      messages = Math.max(0, messages - 1 - data.readableBytes() / HALF_A_RECORD);
+    }
+    super.write(context, message, promise);
   }
 
   @Override
@@ -114,8 +128,6 @@ final class TlsConnection extends SslHandler {
    * key, so a client that asks without end and never reads could fill the memory.
    */
   private final class MessageLimit extends ChannelOutboundHandlerAdapter {
-
-    private int messages;
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {

@@ -17,6 +17,8 @@ import dev.parley.http.TestUser;
 import dev.parley.http.server.HttpLimits;
 import io.netty.handler.codec.http2.Http2Error;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -60,6 +62,20 @@ class Http2AttackTest {
   void requireRecovery() {
     await().until(() -> memory(patient) == 0 && memory(hasty) == 0);
     assertThat(new TestUser(patient).get("/conversations").status()).isEqualTo(200);
+  }
+
+  @Test
+  void a_busy_client_is_not_taken_for_a_flood_of_tls_messages() throws IOException {
+    try (RawHttp2 user = new RawHttp2(patient)) {
+      for (int round = 0; round < 20; round++) {
+        for (int i = 0; i < 40; i++) {
+          user.request("HEAD", "/health/live", Map.of(), END_HEADERS | END_STREAM);
+        }
+        for (int i = 0; i < 40; i++) {
+          assertThat(user.next(HEADERS)).isNotNull();
+        }
+      }
+    }
   }
 
   @Test
@@ -242,6 +258,23 @@ class Http2AttackTest {
       attacker.awaitClose();
       user.get("/node");
       assertThat(user.status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void http1_requests_cannot_pile_up_instead(@TempDir Path directory) throws IOException {
+    Duration minute = Duration.ofMinutes(1);
+    HttpLimits small = HttpLimits.defaults().withMemoryBytes(512 * 1024).withTimes(minute, minute);
+    try (TestNode node = node(directory, small);
+        RawHttp2 holder = new RawHttp2(node);
+        Socket attacker = TestTls.secure(TestTls.plain(node, ATTACKER), "TLSv1.3", "http/1.1")) {
+      beginPost(node, holder, 200_000);
+      await().until(() -> memory(node) > 0);
+      String request = "GET /node HTTP/1.1\r\nhost: 127.0.0.1\r\n\r\n";
+
+      attacker.getOutputStream().write(request.repeat(100).getBytes(StandardCharsets.US_ASCII));
+
+      assertThat(attacker.getInputStream().readAllBytes()).isEmpty();
     }
   }
 
