@@ -145,6 +145,10 @@ class DebianPackageTest {
             + " $DPKG_ROOT/var/lib/dpkg/info/parley.postinst configure 1.0";
     assertThat(run(reconfigure, "203.0.113.7\n")).doesNotContain("Link for a node");
     assertThat(settings).hasContent(mine.formatted("domain = \"203.0.113.7\""));
+    assertThat(run(reconfigure, "\n")).contains("It is 203.0.113.7 now");
+    assertThat(settings).hasContent(mine.formatted("domain = \"203.0.113.7\""));
+    run(reconfigure, "none\n");
+    assertThat(settings).hasContent(mine.formatted("domain = \"\""));
   }
 
   @Test
