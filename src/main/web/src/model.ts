@@ -71,9 +71,11 @@ export interface Parley {
   setPush(on: boolean): Promise<void>;
   /**
    * Calls `listener` for each incoming live message, only in the tab that should announce it. Not for
-   * requests, and for a muted chat only while it is open.
+   * requests. For a muted chat only while it is open, or if the message mentions the user.
    */
   onArrival(listener: (arrival: Arrival) => void): () => void;
+  /** Calls `listener` for messages that were edited, deleted or have disappeared, so that their notifications can go. */
+  onOutdated(listener: (chat: ChatId, messages: readonly MessageId[]) => void): () => void;
   /** Text of a bug report, without contents, names and keys. */
   report(): string;
 }
@@ -233,6 +235,10 @@ export interface Conversation {
   readonly unread: number;
   /** There are more than `unread`. */
   readonly unreadCapped: boolean;
+  /** An unread message mentions the user. */
+  readonly mentioned: boolean;
+  /** After how many seconds new messages disappear; 0 if they stay. */
+  readonly timer: number;
   readonly encryption: Encryption;
   readonly pinned: boolean;
   readonly archived: boolean;
@@ -322,6 +328,21 @@ export interface Chat {
   retry(message: MessageId, plain?: boolean): Promise<void>;
   /** Deletes a message of the user that failed, or whose file is still being sent. */
   discard(message: MessageId): Promise<void>;
+
+  /** What the user may do with a message now. It reads signals, so it is reactive. */
+  can(message: Message): { react: boolean; edit: boolean; delete: boolean; forward: boolean };
+  /** Sets the user's reaction; an empty `emoji` takes it back. Like all changes it shows at once, also offline. */
+  react(message: MessageId, emoji: string): Promise<void>;
+  /** Who has reacted to a message, and how. */
+  reactors(message: MessageId): Promise<readonly { person: Person; emoji: string }[]>;
+  edit(message: MessageId, to: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void>;
+  /** Deletes messages for everybody: the user's own, or as an admin those of others. */
+  delete(messages: readonly MessageId[]): Promise<void>;
+  /** Sends a copy of a message to other chats, without its author. Rejects if its file cannot be loaded. */
+  forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
+  /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
+  setTimer(seconds: number): Promise<void>;
+
   /** The people who ask for the keys of earlier messages of this conversation. */
   readonly asking: ReadonlySignal<readonly Person[]>;
   /** Asks somebody for the keys of all messages here that this device cannot decrypt. */
@@ -348,6 +369,9 @@ export interface KeyOffer {
 export interface Draft {
   /** May be empty if there is a file. */
   readonly text: string;
+  readonly markdown?: boolean;
+  /** In UTF-16 indexes of `text`; `@all` has no address. */
+  readonly mentions?: readonly { readonly start: number; readonly end: number; readonly address?: Address }[];
   readonly file?: NewFile;
   readonly replyTo?: MessageId;
   /** The user agreed to send it without encryption. */
@@ -391,10 +415,47 @@ export interface Message {
   /** Set only for the user's own messages. */
   readonly delivery?: Delivery;
   readonly warning?: Warning;
+  /** When it was last edited. */
+  readonly edited?: Time;
+  /** At most 20, the most used first. */
+  readonly reactions?: readonly Reaction[];
+  /** When it is erased from this device. */
+  readonly disappears?: Time;
+}
+
+export interface Reaction {
+  readonly emoji: string;
+  readonly count: number;
+  /** The user is among those who chose it. */
+  readonly own: boolean;
+}
+
+/** A part of a text that names somebody, in UTF-16 indexes. */
+export interface Mention {
+  readonly start: number;
+  readonly end: number;
+  /** Absent for `@all`. */
+  readonly person?: Person;
+  /** It names the user, or everybody. */
+  readonly me: boolean;
 }
 
 export type Content =
-  | { readonly type: 'text'; readonly text: string; readonly replyTo?: Quote; readonly file?: Attachment }
+  | {
+      readonly type: 'text';
+      readonly text: string;
+      readonly replyTo?: Quote;
+      readonly file?: Attachment;
+      readonly markdown?: true;
+      readonly mentions?: readonly Mention[];
+      readonly forwarded?: true;
+    }
+  /** The author has deleted the message, or `admin` has. */
+  | { readonly type: 'deleted'; readonly admin?: Person }
+  /** The author has set the timer for disappearing messages; 0 turns it off. */
+  | { readonly type: 'timer'; readonly seconds: number }
+  /** The author wrote a message here that this device cannot get. */
+  | { readonly type: 'missing' }
   /**
    * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have.
    * `before_joining`: the same, because it was written before the user joined the group. `ask`: a person who may have the

@@ -72,6 +72,8 @@ export function scene(
       time: last?.time ?? Date.now(),
       unread: 0,
       unreadCapped: false,
+      mentioned: false,
+      timer: 0,
       encryption: { state: 'encrypted', without: [] },
       pinned: false,
       archived: false,

@@ -290,6 +290,17 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           {},
           scenes.get(id)!.messages.filter(one => one.id !== which),
         ),
+      can: ({ own, content }) => {
+        const isText = content.type === 'text';
+        const isAdmin = shown.conversation.value.role === 'admin';
+        return { react: isText, edit: isText && own, delete: isText && (own || isAdmin), forward: isText };
+      },
+      react: async (which, emoji) => called('react', which, emoji),
+      reactors: async () => [],
+      edit: async (which, { text: words }) => called('edit', which, words),
+      delete: async which => called('deleteMessages', ...which),
+      forward: async (which, to) => called('forward', which, ...to),
+      setTimer: async timer => (called('setTimer', timer), change(id, { timer })),
       excess: words => Math.max(0, words.length - 1000),
       saveDraft: draft => change(id, { draft }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
@@ -573,6 +584,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
+    onOutdated: () => () => undefined,
     report: () => 'Parley 0.1.0',
     arrive: (author, id, words, more) => {
       const next = message(author, Date.now(), words, more);

@@ -97,6 +97,13 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
+    onOutdated: listener =>
+      device.store.onMessages((chat, messages) =>
+        listener(
+          chat,
+          messages.map(({ id }) => id),
+        ),
+      ),
     report: () =>
       JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(base) }, undefined, 2),
   };

@@ -135,6 +135,10 @@ export interface Chat {
   readonly time: Time;
   readonly unread: number;
   readonly unreadCapped: boolean;
+  /** The hlc of the newest message that mentions the user. */
+  readonly mentionedAt?: string | undefined;
+  /** The timer for disappearing messages. */
+  readonly timer?: { readonly seconds: number } | undefined;
   /** The hlc up to which the user has read. */
   readonly position: string;
   /** Whether the read position still has to be sent to the node. */

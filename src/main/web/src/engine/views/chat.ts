@@ -15,7 +15,7 @@ import type {
   Quote,
 } from '../../model';
 import type { Search } from '../actions/search';
-import { hex, random, unbase64, utf8 } from '../bytes';
+import { base64, concat, hex, random, uint, unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
 import { backInList, isClosedToNewcomer, isDeleted, isHeld, unreadAfter } from '../chat-state';
 import { type Chats, isShown } from '../chats';
@@ -85,7 +85,7 @@ export class ChatView implements Chat {
     );
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
-      .filter(one => one.chat === this.id && !sent.has(one.id) && !isHeld(chat, one));
+      .filter(one => one.chat === this.id && isShown(one) && !sent.has(one.id) && !isHeld(chat, one));
     const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
@@ -312,6 +312,43 @@ export class ChatView implements Chat {
     await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
     await this.chats.change(this.id, old => old && { ...backInList(old), accepted: true, plain: old.plain || plain });
     return id;
+  }
+
+  can({ own, content }: Message): ReturnType<Chat['can']> {
+    const isText = content.type === 'text';
+    return { react: isText, edit: isText && own, delete: isText && own, forward: isText && !content.file };
+  }
+
+  react(id: MessageId, emoji: string): Promise<void> {
+    return this.enqueue({ type: 11, text: emoji, replyTo: id });
+  }
+
+  async reactors(): ReturnType<Chat['reactors']> {
+    return [];
+  }
+
+  edit(id: MessageId, { text }: Draft): Promise<void> {
+    return this.enqueue({ type: 12, text, replyTo: id });
+  }
+
+  async delete(ids: readonly MessageId[]): Promise<void> {
+    for (const id of ids) await this.enqueue({ type: 13, replyTo: id });
+  }
+
+  async forward(id: MessageId, to: readonly string[]): Promise<void> {
+    const content = this.messages.peek().find(message => message.id === id)?.content;
+    if (content?.type !== 'text') return;
+    for (const chat of to) await this.enqueue({ chat, text: content.text, control: base64(Uint8Array.of(8, 0)) });
+  }
+
+  setTimer(seconds: number): Promise<void> {
+    return this.enqueue({ type: 14, control: base64(concat(Uint8Array.of(5, 4), uint(seconds, 4))) });
+  }
+
+  private async enqueue(fields: Partial<Outgoing>): Promise<void> {
+    const id = hex(random(32));
+    const outgoing = { id, chat: this.id, type: 0, text: '', control: '', plain: false, time: Date.now(), ...fields };
+    await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
   }
 
   search(text: string): void {

@@ -2,6 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line } from '../../model';
 import { isBeforeJoining, isClosedToNewcomer, isHeld, mutedUntil } from '../chat-state';
+import { isShown } from '../chats';
 import { computedFor } from '../signals';
 import type { Deletions } from '../deletions';
 import { MAX_READERS } from '../e2ee/sealed';
@@ -10,7 +11,7 @@ import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import type { Status } from '../node/status';
 import { identityOf, type People } from '../people';
-import { timeOf } from '../records';
+import { compareHlc, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
 import type { Clock } from './clock';
@@ -57,7 +58,7 @@ export class Conversations {
     const { outgoing } = this.session.store.tables;
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
-      .filter(one => !isHeld(this.chats.get(one.chat), one));
+      .filter(one => isShown(one) && !isHeld(this.chats.get(one.chat), one));
     return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
 
@@ -112,6 +113,8 @@ export class Conversations {
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
       unread,
       unreadCapped,
+      mentioned: chat.mentionedAt !== undefined && compareHlc(chat.mentionedAt, chat.position) > 0,
+      timer: chat.timer?.seconds ?? 0,
       encryption: this.encryptionOf(chat),
       pinned: chat.pinned !== undefined,
       archived: chat.archived === true,
