@@ -5,6 +5,7 @@ import { type GroupState, MAX_HEADS, membershipsOf, type Op } from './group';
 import type { Groups } from './groups';
 import { type Change, sendOps } from './op-sender';
 import type { Session } from './session';
+import { type TermValues, writeTerms } from './terms';
 
 export class GroupWriter {
   constructor(
@@ -33,6 +34,18 @@ export class GroupWriter {
         if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
       }
     }
+  }
+
+  /**
+   * Changes the title or some of its terms, and keeps the rest. The timer is not repeated. It stays in effect anyway,
+   * and repeating it could undo the change that another admin makes at the same time.
+   */
+  retitle(chat: ChatId, { title, ...values }: { readonly title?: string } & TermValues): Promise<void> {
+    return this.change(chat, ({ create: { kind }, titled, title: same }) => {
+      const terms = writeTerms({ timer: undefined, ...values }, titled.terms);
+      const target = this.session.self;
+      return [{ op: 'set_title', target, role: 'member', kind, title: title ?? same, ...(terms && { terms }) }];
+    });
   }
 
   /**

@@ -29,6 +29,8 @@ export interface Membership extends Grant {
 export interface GroupState {
   readonly create: Op;
   readonly title: string;
+  /** The op that gives the title and the picture. */
+  readonly titled: Op;
   /** The ids of the admins' newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly grants: readonly Grant[];

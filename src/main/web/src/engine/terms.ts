@@ -6,6 +6,8 @@ export const Term = {
   uses: 2,
   forNodes: 3,
   inviter: 4,
+  picture: 7,
+  timer: 8,
   group: 9,
   messageDays: 16,
   fileDays: 17,
@@ -35,11 +37,14 @@ export function readTerms(terms = ''): Map<number, Uint8Array> {
   return values;
 }
 
-/** Encodes terms in base64, without those that have no value. */
-export function writeTerms(values: { readonly [name in keyof typeof Term]?: Uint8Array | undefined }): string {
-  const items = Object.entries(Term).flatMap(([name, type]) => {
-    const value = values[name as keyof typeof Term];
-    return value ? [uint(type, 1), uint(value.length, 2), value] : [];
-  });
+export type TermValues = { readonly [name in keyof typeof Term]?: Uint8Array | undefined };
+
+/** Encodes terms in base64. They replace those of `others`; one without a value is left out. */
+export function writeTerms(values: TermValues, others = ''): string {
+  const all = new Map<number, Uint8Array | undefined>(readTerms(others));
+  for (const [name, value] of Object.entries(values)) all.set(Term[name as keyof typeof Term], value);
+  const items = [...all]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([type, value]) => (value ? [uint(type, 1), uint(value.length, 2), value] : []));
   return base64(concat(...items));
 }

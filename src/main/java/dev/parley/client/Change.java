@@ -8,6 +8,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +32,23 @@ public record Change(OpType type, Address target, Role role, String title, Terms
 
   public static Change title(String title) {
     return new Change(OpType.SET_TITLE, null, Role.MEMBER, title, Terms.NONE);
+  }
+
+  /**
+   * A set_title that changes nothing: it repeats the title and the terms of the op that gives the
+   * title now. The timer is left out. It stays in effect anyway, and repeating it could undo the
+   * change that another admin makes at the same time.
+   */
+  static Change sameTitle(MemberOp titled) {
+    return title(titled.title()).withTerms(titled.terms().without(Term.TIMER));
+  }
+
+  public Change withTitle(String newTitle) {
+    return new Change(type, target, role, newTitle, terms);
+  }
+
+  public Change withTerms(Terms newTerms) {
+    return new Change(type, target, role, title, newTerms);
   }
 
   public static Change invite(Address link, Terms terms) {

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -154,8 +155,25 @@ public final class GroupClient {
     return sender.send(chat, Change.remove(target, Role.MEMBER));
   }
 
+  /** Changes the title. The picture and the timer stay. */
   public Future<Receipt> setTitle(Hash chat, String title) {
-    return sender.send(chat, Change.title(title));
+    return retitle(chat, same -> same.withTitle(title));
+  }
+
+  /**
+   * Sends a set_title, which also carries the picture and the timer.
+   *
+   * @param edit gets one that changes nothing
+   */
+  @Internal
+  public Future<Receipt> retitle(Hash chat, UnaryOperator<Change> edit) {
+    return ops(chat)
+        .map(
+            ops ->
+                GroupState.of(ops)
+                    .titleOp(ops)
+                    .orElseThrow(() -> new UntrustedAnswerException("it withholds the group")))
+        .compose(titled -> sender.send(chat, edit.apply(Change.sameTitle(titled))));
   }
 
   /** Removes the user from the group. */

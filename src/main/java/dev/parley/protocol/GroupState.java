@@ -3,6 +3,7 @@ package dev.parley.protocol;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -41,6 +42,11 @@ public record GroupState(
   public static GroupState of(GroupGraph graph) {
     boolean exists = graph.size() > 0 && graph.op(0).isCreate();
     return exists ? new GroupResolver(graph).resolve() : NOTHING;
+  }
+
+  /** The op that gives the title and the picture, among the ops of this state. */
+  public Optional<MemberOp> titleOp(Collection<MemberOp> ops) {
+    return ops.stream().filter(op -> titled != null && op.key().equals(titled.op())).findFirst();
   }
 
   /** A user's current and past roles in the group. */

@@ -13,6 +13,10 @@ public enum Term {
   FOR_NODES(3, 0),
   /** Of an invitation that a node signed: the member who asked for it. */
   INVITER(4, Address.LENGTH),
+  /** Of the op that gives the title: the group's picture, as a list of bytes. */
+  PICTURE(7, 1),
+  /** Of a create or set_title: the seconds after which messages disappear, 0 for never. */
+  TIMER(8, 4),
   /** Of an invitation in the roster: the group that the link leads to. */
   GROUP(9, Hash.LENGTH),
 

@@ -61,6 +61,12 @@ public record Terms(Bytes bytes) {
     return value == null ? null : Hash.of(value);
   }
 
+  /** A value of any length, empty if it is absent. */
+  public Bytes bytes(Term term) {
+    byte[] value = items(bytes).get(term.type());
+    return value == null ? Bytes.EMPTY : Bytes.of(value);
+  }
+
   public List<Address> addresses(Term term) {
     return list(term, Address::of);
   }
@@ -91,6 +97,16 @@ public record Terms(Bytes bytes) {
     entries.forEach(entry -> value.put(entry.view()));
     SortedMap<Integer, byte[]> items = items(bytes);
     items.put(term.type(), value.array());
+    return of(items);
+  }
+
+  public Terms without(Term term) {
+    SortedMap<Integer, byte[]> items = items(bytes);
+    items.remove(term.type());
+    return of(items);
+  }
+
+  private static Terms of(SortedMap<Integer, byte[]> items) {
     int length = items.values().stream().mapToInt(item -> HEAD + item.length).sum();
     ByteBuffer out = ByteBuffer.allocate(length);
     items.forEach(

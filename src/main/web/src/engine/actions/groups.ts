@@ -66,9 +66,7 @@ export class GroupActions implements Groups {
   }
 
   rename(chat: ChatId, title: string): Promise<void> {
-    return this.change(chat, kind => [
-      { op: 'set_title', target: this.present.session.self, role: 'member', kind, title: clean(title) },
-    ]);
+    return this.write(chat, () => this.writer.retitle(chat, { title: clean(title) }));
   }
 
   async leave(chat: ChatId): Promise<void> {

@@ -33,9 +33,11 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
   memberships.forEach(one => append(byUser, one.user, one));
   const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
   const covered = graph.pastOf(byAdmins);
+  const titled = ops[byAdmins.findLast(i => ops[i]!.op === 'set_title') ?? 0]!;
   return {
     create: ops[0]!,
-    title: ops[byAdmins.findLast(i => ops[i]!.op === 'set_title') ?? 0]!.title ?? '',
+    title: titled.title ?? '',
+    titled,
     heads: byAdmins
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)
