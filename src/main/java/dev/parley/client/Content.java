@@ -1,9 +1,13 @@
 package dev.parley.client;
 
+import dev.parley.base.Emoji;
+import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
+import java.time.Duration;
+import java.util.List;
 
 /**
  * What a message says. Switch over its {@link #type}, so that the compiler finds every place that a
@@ -12,6 +16,9 @@ import dev.parley.protocol.Message;
 @Stable
 public sealed interface Content {
 
+  /** The longest text, in bytes of UTF-8, that can be encrypted whatever items it has. */
+  int MAX_TEXT_BYTES = 42 * 1024;
+
   /** The types of content, with their {@code msg_type}. */
   enum Type {
     TEXT(0, true),
@@ -19,6 +26,10 @@ public sealed interface Content {
     ASKS_FOR_KEYS(3, true),
     FILE_PART(Message.PART, false),
     MOVED(10, true),
+    REACTION(11, false),
+    EDIT(12, false),
+    DELETE(13, false),
+    TIMER(14, true),
     UNKNOWN(-1, true),
     UNREADABLE(-1, true);
 
@@ -62,6 +73,11 @@ public sealed interface Content {
     public boolean isShown() {
       return isShown;
     }
+
+    /** Whether it changes other messages: a reaction, an edit or a delete. */
+    public boolean isChange() {
+      return this == REACTION || this == EDIT || this == DELETE;
+    }
   }
 
   Type type();
@@ -74,6 +90,11 @@ public sealed interface Content {
   /** The id of the message that it refers to, which is then quoted; null for none. */
   default Hash refersTo() {
     return null;
+  }
+
+  /** The ids of the messages that it changes; empty unless it is a reaction, edit or delete. */
+  default List<Hash> targets() {
+    return List.of();
   }
 
   /** A short description for a list of conversations; may be empty. */
@@ -109,11 +130,58 @@ public sealed interface Content {
    *
    * @param replyTo the id of the message that this one answers, or null
    * @param file null for none
+   * @param forwarded whether the author took it from another chat
+   * @param timer how long after its signed time it disappears, in whole seconds; zero for never
+   * @param previous null for none
    */
-  record Text(String text, Hash replyTo, Attachment file) implements Content {
+  record Text(
+      String text,
+      Hash replyTo,
+      Attachment file,
+      Markup markup,
+      boolean forwarded,
+      Duration timer,
+      Previous previous)
+      implements Content {
+
+    public Text {
+      ContentCodec.checkTimer(timer);
+    }
+
+    public Text(String text, Hash replyTo, Attachment file) {
+      this(text, replyTo, file, Markup.NONE, false, Duration.ZERO, null);
+    }
 
     public static Text of(String text) {
       return new Text(text, null, null);
+    }
+
+    public Text withText(String newText) {
+      return new Text(newText, replyTo, file, markup, forwarded, timer, previous);
+    }
+
+    public Text withReplyTo(Hash newReplyTo) {
+      return new Text(text, newReplyTo, file, markup, forwarded, timer, previous);
+    }
+
+    public Text withFile(Attachment newFile) {
+      return new Text(text, replyTo, newFile, markup, forwarded, timer, previous);
+    }
+
+    public Text withMarkup(Markup newMarkup) {
+      return new Text(text, replyTo, file, newMarkup, forwarded, timer, previous);
+    }
+
+    public Text withForwarded(boolean newForwarded) {
+      return new Text(text, replyTo, file, markup, newForwarded, timer, previous);
+    }
+
+    public Text withTimer(Duration newTimer) {
+      return new Text(text, replyTo, file, markup, forwarded, newTimer, previous);
+    }
+
+    public Text withPrevious(Previous newPrevious) {
+      return new Text(text, replyTo, file, markup, forwarded, timer, newPrevious);
     }
 
     @Override
@@ -134,6 +202,105 @@ public sealed interface Content {
     @Override
     public String searchText() {
       return file == null ? text : text + ' ' + file.name();
+    }
+  }
+
+  /**
+   * The author's last text in the same chat. With it, readers notice that a message is missing.
+   *
+   * @param ts its signed time, in Unix milliseconds
+   */
+  record Previous(Hash id, long ts) {}
+
+  /**
+   * The author's reaction to a text. It replaces the author's earlier one.
+   *
+   * @param emoji one emoji, or empty to take the reaction back
+   */
+  record Reaction(Hash target, String emoji) implements Content {
+
+    public Reaction {
+      if (!isValid(emoji)) {
+        throw new Malformed("emoji", "must be one emoji");
+      }
+    }
+
+    /** Whether a text is one emoji, or empty. */
+    public static boolean isValid(String emoji) {
+      return emoji.isEmpty() || Emoji.isOne(emoji);
+    }
+
+    @Override
+    public Type type() {
+      return Type.REACTION;
+    }
+
+    @Override
+    public String text() {
+      return emoji;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
+    }
+
+    @Override
+    public String searchText() {
+      return "";
+    }
+  }
+
+  /**
+   * New words for a text of the same author.
+   *
+   * @param target the original text, never an earlier edit
+   */
+  record Edit(Hash target, String text, Markup markup) implements Content {
+
+    @Override
+    public Type type() {
+      return Type.EDIT;
+    }
+
+    @Override
+    public List<Hash> targets() {
+      return List.of(target);
+    }
+  }
+
+  /** Deletes texts for everybody: those of the author or, if an admin sends it, anybody's. */
+  record Delete(List<Hash> targets) implements Content {
+
+    public static final int MAX_TARGETS = 256;
+
+    public Delete {
+      if (targets.isEmpty() || targets.size() > MAX_TARGETS) {
+        throw new Malformed("targets", "must be 1 to " + MAX_TARGETS + " messages");
+      }
+      targets = List.copyOf(targets);
+    }
+
+    @Override
+    public Type type() {
+      return Type.DELETE;
+    }
+  }
+
+  /**
+   * Sets the time after which new texts in a dialog disappear. A group's timer is in its ops.
+   *
+   * @param duration whole seconds; zero turns the timer off
+   */
+  record Timer(Duration duration) implements Content {
+
+    public Timer {
+      ContentCodec.checkTimer(duration);
+    }
+
+    @Override
+    public Type type() {
+      return Type.TIMER;
     }
   }
 

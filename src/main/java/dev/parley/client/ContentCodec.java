@@ -1,17 +1,18 @@
 package dev.parley.client;
 
-import dev.parley.client.IdentityBlob.Item;
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Converts between {@link Content} and the type, text and control of a message. */
 final class ContentCodec {
 
-  private static final int REPLY_ITEM = 1;
+  private static final long MAX_TIMER_SECONDS = 0xffff_ffffL;
   private static final int PERIOD_BYTES = 2 * Long.BYTES;
 
   private ContentCodec() {}
@@ -25,6 +26,10 @@ final class ContentCodec {
       case ASKS_FOR_KEYS -> wasEncrypted ? period(control).orElse(unknown) : unknown;
       case FILE_PART -> new Content.FilePart(control);
       case MOVED -> control.length() == Hash.LENGTH ? new Content.Moved(hash(control)) : unknown;
+      case REACTION -> reaction(fields).orElse(unknown);
+      case EDIT -> edit(fields).orElse(unknown);
+      case DELETE -> delete(fields).orElse(unknown);
+      case TIMER -> timer(fields).orElse(unknown);
       case UNKNOWN, UNREADABLE -> unknown;
     };
   }
@@ -37,6 +42,9 @@ final class ContentCodec {
           case ASKS_FOR_KEYS -> period((Content.AsksForKeys) content);
           case FILE_PART -> ((Content.FilePart) content).sealed();
           case MOVED -> Bytes.of(((Content.Moved) content).chat().toArray());
+          case REACTION, DELETE -> new ContentItems().addTargets(content.targets()).encode();
+          case EDIT -> items((Content.Edit) content);
+          case TIMER -> new ContentItems().addTimer(((Content.Timer) content).duration()).encode();
           case UNKNOWN -> ((Content.Unknown) content).fields().control();
           case UNREADABLE -> throw new IllegalArgumentException("unreadable content can't be sent");
         };
@@ -51,30 +59,76 @@ final class ContentCodec {
       return Optional.of(Content.Text.of(fields.text()));
     }
     Attachment file = Attachment.in(fields.control()).orElse(null);
-    return fields.text().isEmpty() && file == null
-        ? Optional.empty()
-        : Optional.of(new Content.Text(fields.text(), replyTo(fields.control()), file));
+    if (fields.text().isEmpty() && file == null) {
+      return Optional.empty();
+    }
+    ContentItems items = new ContentItems(fields.control());
+    return Optional.of(
+        new Content.Text(
+            fields.text(),
+            items.target().orElse(null),
+            file,
+            items.markup(fields.text()),
+            items.isForwarded(),
+            items.timer().orElse(Duration.ZERO),
+            items.previous().orElse(null)));
   }
 
-  /** Only the first item of its type counts, even if it is malformed. */
-  private static Hash replyTo(Bytes control) {
-    for (Item item : Item.all(control)) {
-      if (item.type() == REPLY_ITEM) {
-        return item.value().length() == Hash.LENGTH ? hash(item.value()) : null;
-      }
+  private static Optional<Content> reaction(Draft fields) {
+    return new ContentItems(fields.control())
+        .target()
+        .filter(target -> Content.Reaction.isValid(fields.text()))
+        .map(target -> new Content.Reaction(target, fields.text()));
+  }
+
+  private static Optional<Content> edit(Draft fields) {
+    ContentItems items = new ContentItems(fields.control());
+    return items
+        .target()
+        .map(target -> new Content.Edit(target, fields.text(), items.markup(fields.text())));
+  }
+
+  private static Optional<Content> delete(Draft fields) {
+    List<Hash> targets = new ContentItems(fields.control()).targets();
+    return targets.isEmpty() ? Optional.empty() : Optional.of(new Content.Delete(targets));
+  }
+
+  private static Optional<Content> timer(Draft fields) {
+    return new ContentItems(fields.control()).timer().map(Content.Timer::new);
+  }
+
+  static void checkTimer(Duration timer) {
+    if (timer.isNegative() || timer.getNano() != 0 || timer.toSeconds() > MAX_TIMER_SECONDS) {
+      throw new Malformed("timer", "must be 0 to " + MAX_TIMER_SECONDS + " whole seconds");
     }
-    return null;
   }
 
   private static Bytes items(Content.Text text) {
-    ByteArrayOutputStream items = new ByteArrayOutputStream();
+    ContentItems items = new ContentItems();
     if (text.replyTo() != null) {
-      items.writeBytes(new Item(REPLY_ITEM, text.replyTo()).encode().view());
+      items.addTargets(List.of(text.replyTo()));
     }
     if (text.file() != null) {
-      items.writeBytes(text.file().toControl().view());
+      items.addFile(text.file());
     }
-    return Bytes.of(items.toByteArray());
+    if (!text.timer().isZero()) {
+      items.addTimer(text.timer());
+    }
+    items.addMarkup(text.text(), text.markup());
+    if (text.forwarded()) {
+      items.addForwarded();
+    }
+    if (text.previous() != null) {
+      items.addPrevious(text.previous());
+    }
+    return items.encode();
+  }
+
+  private static Bytes items(Content.Edit edit) {
+    return new ContentItems()
+        .addTargets(edit.targets())
+        .addMarkup(edit.text(), edit.markup())
+        .encode();
   }
 
   private static Optional<Content> period(Bytes control) {

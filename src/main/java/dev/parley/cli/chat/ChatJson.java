@@ -44,7 +44,17 @@ final class ChatJson {
         message.file().ifPresent(file -> json.put("file", file(file)));
         yield message.quote() == null ? json : json.put("reply_to", quote(message.quote()));
       }
-      case GIVES_KEYS, ASKS_FOR_KEYS, FILE_PART, MOVED, UNKNOWN, UNREADABLE -> json;
+      case GIVES_KEYS,
+          ASKS_FOR_KEYS,
+          FILE_PART,
+          MOVED,
+          REACTION,
+          EDIT,
+          DELETE,
+          TIMER,
+          UNKNOWN,
+          UNREADABLE ->
+          json;
     };
   }
 

@@ -22,8 +22,8 @@ public record ReadMessage(Message message, Message record, Protection protection
   }
 
   /**
-   * Whether to hide the message from the user: it is a control message between clients, a part of a
-   * file, or a non-text message for other readers.
+   * Whether to hide the message from the user: it is a control message between clients, a change of
+   * another message, a part of a file, or a non-text message for other readers.
    */
   public boolean isSilent() {
     Content.Type type = content().type();
@@ -33,7 +33,9 @@ public record ReadMessage(Message message, Message record, Protection protection
         type == Content.Type.UNKNOWN
             && protection instanceof Protection.Encrypted
             && Content.Type.isReserved(message.type());
-    return !type.isShown() || isForOthers || isReserved;
+    boolean isMalformedChange =
+        type == Content.Type.UNKNOWN && Content.Type.of(message.type()).isChange();
+    return !type.isShown() || isForOthers || isReserved || isMalformedChange;
   }
 
   /** Whether the message can be decrypted once its key arrives. */

@@ -29,12 +29,13 @@ public final class ContentText {
               ? "[asked for the keys of earlier messages]"
               : "[asks for the keys of earlier messages: " + give + "]";
       case MOVED -> content.text();
+      case TIMER -> "[changed the timer for disappearing messages]";
       case UNKNOWN -> {
         Draft fields = ((Content.Unknown) content).fields();
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case GIVES_KEYS, FILE_PART, UNREADABLE -> "";
+      case GIVES_KEYS, FILE_PART, REACTION, EDIT, DELETE, UNREADABLE -> "";
     };
   }
 
