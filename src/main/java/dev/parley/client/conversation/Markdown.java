@@ -1,0 +1,92 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The small Markdown of messages. Its grammar is in {@code docs/protocol/conversation.md}.
+ *
+ * <p>The result is flat: a list of blocks, each a list of runs. It has no links: a client finds
+ * URLs in the text of a run, so a link always shows its target.
+ */
+public final class Markdown {
+
+  /** A text that would have more blocks and runs than this is shown as typed. */
+  public static final int MAX_ELEMENTS = 500;
+
+  public enum Kind {
+    TEXT,
+    QUOTE,
+    ITEM,
+    CODE
+  }
+
+  public enum Style {
+    BOLD,
+    ITALIC,
+    STRIKE,
+    CODE
+  }
+
+  /**
+   * One or more whole lines. A blank line between two other blocks is a text without runs.
+   *
+   * @param label "•" or a number such as "2." for an item, the language for code, else empty
+   */
+  public record Block(Kind kind, String label, List<Run> runs) {}
+
+  /**
+   * Text in one style. It may contain line breaks and control characters.
+   *
+   * @param mention the mention that covers exactly this text, or null
+   */
+  public record Run(String text, Set<Style> styles, Mention mention) {}
+
+  private Markdown() {}
+
+  /** Parses a text as Markdown. Markers inside a mention are ordinary characters. */
+  public static List<Block> parse(String text, List<Mention> mentions) {
+    List<Block> blocks = new MarkdownParser(text, mentions).parse();
+    int elements = blocks.stream().mapToInt(block -> 1 + block.runs().size()).sum();
+    return elements <= MAX_ELEMENTS ? blocks : asTyped(text, mentions);
+  }
+
+  /** The blocks of any message: parsed if it says that it is Markdown, else as typed. */
+  public static List<Block> blocksOf(String text, Markup markup) {
+    return markup.markdown() ? parse(text, markup.mentions()) : asTyped(text, markup.mentions());
+  }
+
+  /** Whether parsing changes how the text is shown. Only then is it sent as Markdown. */
+  public static boolean isUsedIn(String text) {
+    return !parse(text, List.of()).equals(asTyped(text, List.of()));
+  }
+
+  /** The text without markers, for previews, quotes and search. Mentions stay as typed. */
+  public static String plain(String text, Markup markup) {
+    return markup.markdown() ? join(parse(text, markup.mentions()), Run::text) : text;
+  }
+
+  /** The text without markers, and with each mention replaced by what {@code label} returns. */
+  public static String plain(String text, Markup markup, Function<Mention, String> label) {
+    return join(
+        blocksOf(text, markup),
+        run -> run.mention() == null ? run.text() : label.apply(run.mention()));
+  }
+
+  private static List<Block> asTyped(String text, List<Mention> mentions) {
+    return List.of(new MarkdownParser(text, mentions).asTyped());
+  }
+
+  private static String join(List<Block> blocks, Function<Run, String> textOf) {
+    return blocks.stream()
+        .map(
+            block ->
+                (block.kind() == Kind.ITEM ? block.label() + " " : "")
+                    + block.runs().stream().map(textOf).collect(Collectors.joining()))
+        .collect(Collectors.joining("\n"));
+  }
+}
