@@ -247,6 +247,7 @@ export interface Conversation {
   /** Set while it is muted; `Infinity` for always. */
   readonly mutedUntil?: Time;
   readonly draft: string;
+  readonly draftMentions?: readonly DraftMention[];
 }
 
 /** A conversation's last message, shortened for the list. In a group without one to show, how the user joined. */
@@ -351,7 +352,7 @@ export interface Chat {
   offerKeys(askedBy?: Address): Promise<KeyOffer>;
   /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
-  saveDraft(text: string): void;
+  saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
 }
@@ -370,12 +371,18 @@ export interface Draft {
   /** May be empty if there is a file. */
   readonly text: string;
   readonly markdown?: boolean;
-  /** In UTF-16 indexes of `text`; `@all` has no address. */
-  readonly mentions?: readonly { readonly start: number; readonly end: number; readonly address?: Address }[];
+  readonly mentions?: readonly DraftMention[];
   readonly file?: NewFile;
   readonly replyTo?: MessageId;
   /** The user agreed to send it without encryption. */
   readonly plain?: boolean;
+}
+
+/** In UTF-16 indexes of the draft's text; `@all` has no address. */
+export interface DraftMention {
+  readonly start: number;
+  readonly end: number;
+  readonly address?: Address;
 }
 
 /** A file attached to a message. */

@@ -12,6 +12,7 @@ import './interface/list.test.mjs';
 import './interface/log.test.mjs';
 import './interface/notifications.test.mjs';
 import './interface/settings.test.mjs';
+import './interface/text.test.mjs';
 import './interface/viewer.test.mjs';
 import './interface/welcome.test.mjs';
 import './interface/layers.test.mjs';

@@ -8,6 +8,7 @@ import {
   type Connection,
   type Content,
   type Conversation,
+  type Draft,
   type FileState,
   type Found,
   type Me,
@@ -88,6 +89,16 @@ const view = (file: Attachment | undefined): Signal<FileState> =>
       ? { state: 'here', file: paintPhoto(file), picture: file }
       : { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) },
   );
+
+const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>) => ({
+  markdown: markdown || undefined,
+  mentions: mentions?.map(({ start, end, address }) => ({
+    start,
+    end,
+    person: PEOPLE.find(person => person.address === address),
+    me: !address,
+  })),
+});
 
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
@@ -264,7 +275,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       },
       photos: async () =>
         scenes.get(id)!.messages.filter(({ content }) => content.type === 'text' && content.file?.width),
-      send: async ({ text: words, replyTo, file }) => {
+      send: async ({ text: words, replyTo, file, ...markup }) => {
         if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
         called(
           'send',
@@ -275,6 +286,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         const content: Content = {
           type: 'text',
           text: words,
+          ...markupOf(markup),
           ...(file && { file: { ...file, size: file.bytes.length } }),
         };
         const next = message(mara, Date.now(), content, {
@@ -302,7 +314,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       forward: async (which, to) => called('forward', which, ...to),
       setTimer: async timer => (called('setTimer', timer), change(id, { timer })),
       excess: words => Math.max(0, words.length - 1000),
-      saveDraft: draft => change(id, { draft }),
+      saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
       asking,
       found: foundHere,

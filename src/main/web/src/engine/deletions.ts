@@ -11,7 +11,7 @@ import { orderAfter } from './store/database';
 import type { Chat, Deleted } from './store/documents';
 
 function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat {
-  const { unlisted, last, unread, unreadCapped, untold, draft, pinned, archived } = chat;
+  const { unlisted, last, unread, unreadCapped, untold, draft, draftMentions, pinned, archived } = chat;
   // It has arrived since the user deleted the chat.
   const newer = last && !isDeleted({ deleted }, last) ? last : undefined;
   const unreadSince = newer ? Math.min(unread, 1) : 0;
@@ -27,6 +27,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
         unreadCapped,
         untold,
         draft,
+        draftMentions,
         pinned,
         archived,
       },
@@ -38,6 +39,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
     unreadCapped: false,
     untold: untold && chat.accepted,
     draft: '',
+    draftMentions: undefined,
     pinned: undefined,
     archived: false,
   };
@@ -57,7 +59,7 @@ function restored({ deleting, ...chat }: Chat): Chat {
     time: last ? timeOf(last.hlc) : chat.time,
     ...(!hasReadSince && { unread: before.unread + chat.unread, unreadCapped: before.unreadCapped }),
     untold: before.untold || chat.untold,
-    draft: chat.draft || before.draft,
+    ...(!chat.draft && { draft: before.draft, draftMentions: before.draftMentions }),
     pinned: before.pinned,
     archived: before.archived && chat.unlisted,
     // Older messages that were fetched meanwhile were not stored.

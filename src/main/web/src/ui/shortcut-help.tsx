@@ -17,21 +17,43 @@ const KEYS: readonly (readonly [keys: readonly string[], does: Key])[] = [
   [['?'], 'keys.help'],
 ];
 
+/** What to type in a message, and the key that does the same with the selection. */
+const FORMATS: typeof KEYS = [
+  [['**…**', 'Ctrl B'], 'format.bold'],
+  [['_…_', 'Ctrl I'], 'format.italic'],
+  [['~~…~~'], 'format.strike'],
+  [['`…`', 'Ctrl E'], 'format.code'],
+  [['```'], 'format.codeBlock'],
+  [['> …'], 'format.quote'],
+  [['- …', '1. …'], 'format.list'],
+  [['@'], 'format.mention'],
+];
+
 export function ShortcutHelp({ onClose }: { onClose: () => void }): JSX.Element {
   return (
     <Sheet title={t('keys')} onClose={onClose}>
-      <dl class="shortcuts">
-        {KEYS.map(([keys, does]) => (
-          <div key={does}>
-            <dt>
-              {keys.map(key => (
-                <kbd key={key}>{key}</kbd>
-              ))}
-            </dt>
-            <dd>{t(does)}</dd>
-          </div>
-        ))}
-      </dl>
+      <Shortcuts list={KEYS} />
+      <h3 class="name">{t('format')}</h3>
+      <Shortcuts list={FORMATS} />
     </Sheet>
+  );
+}
+
+function Shortcuts({ list }: { list: typeof KEYS }): JSX.Element {
+  return (
+    <dl class="shortcuts">
+      {list.map(([keys, does]) => (
+        <div key={does}>
+          <dt>
+            {keys.map(key => (
+              <kbd key={key} dir="ltr">
+                {key}
+              </kbd>
+            ))}
+          </dt>
+          <dd>{t(does)}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }

@@ -8,9 +8,10 @@ import list from './list.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
 import settings from './settings.mjs';
+import text from './text.mjs';
 import welcome from './welcome.mjs';
 
-const AREAS = { welcome, links, list, chat, files, details, settings, notifications, operator, admin };
+const AREAS = { welcome, links, list, chat, text, files, details, settings, notifications, operator, admin };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
 export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>

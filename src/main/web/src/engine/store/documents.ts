@@ -1,5 +1,15 @@
 /** The documents that a device stores. Everything is JSON: bytes are hex or base64. */
-import type { Access, Address, Attachment, ChatId, MessageId, Problem, Settings, Time } from '../../model';
+import type {
+  DraftMention,
+  Access,
+  Address,
+  Attachment,
+  ChatId,
+  MessageId,
+  Problem,
+  Settings,
+  Time,
+} from '../../model';
 import type { Network } from '../../network';
 import type { Offer } from '../network/offer';
 import type { SignedWrite } from '../node/api';
@@ -159,6 +169,7 @@ export interface Chat {
   /** The chat was deleted, and nothing new has happened in it since. */
   readonly unlisted?: boolean | undefined;
   readonly draft: string;
+  readonly draftMentions?: readonly DraftMention[] | undefined;
   /** The user agreed to write here without encryption. */
   readonly plain: boolean;
   /** Message keys that others shared with this device, for this chat only, with their expiry times. */
@@ -182,7 +193,16 @@ export interface Deleting {
   /** What an undo restores. */
   readonly before: Pick<
     Chat,
-    'deleted' | 'unlisted' | 'last' | 'unread' | 'unreadCapped' | 'untold' | 'draft' | 'pinned' | 'archived'
+    | 'deleted'
+    | 'unlisted'
+    | 'last'
+    | 'unread'
+    | 'unreadCapped'
+    | 'untold'
+    | 'draft'
+    | 'draftMentions'
+    | 'pinned'
+    | 'archived'
   >;
   /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
   readonly outgoing: readonly string[];

@@ -372,9 +372,14 @@ export class ChatView implements Chat {
     );
   }
 
-  saveDraft(draft: string): void {
+  saveDraft(draft: string, mentions?: Draft['mentions']): void {
+    const draftMentions = mentions?.length ? mentions : undefined;
     // A text field that closes because its chat was deleted must not store the draft again.
-    this.change(old => (old.draft === draft || old.unlisted ? old : { ...old, draft }));
+    this.change(old =>
+      (old.draft === draft && old.draftMentions === draftMentions) || old.unlisted
+        ? old
+        : { ...old, draft, draftMentions },
+    );
   }
 
   markRead(id: MessageId): void {

@@ -121,6 +121,7 @@ export class Conversations {
       muted,
       ...(muted && { mutedUntil: mutedUntil(chat) }),
       draft,
+      ...(chat.draftMentions && { draftMentions: chat.draftMentions }),
     };
   }
 

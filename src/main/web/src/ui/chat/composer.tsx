@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import type { Chat, Message, Person } from '../../model';
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
@@ -13,6 +13,9 @@ import { lazy } from '../shared/lazy';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { hasMouse } from '../shared/viewport';
+import { MentionList, MentionMarks } from '../text/mention-list';
+import { useWriting } from '../text/use-writing';
+import { joined, NOTHING } from '../text/written';
 import { QuoteOf } from './quote';
 import { whyReadOnly } from './read-only';
 import { replyTarget } from './reply-target';
@@ -51,8 +54,9 @@ const cannotReach = (peer: Person): string =>
 
 function Form({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
-  const [text, setText] = useState(chat.conversation.peek().draft);
-  const typed = useRef(text);
+  const writing = useWriting(chat, ({ text, mentions }) => chat.saveDraft(text, mentions));
+  const { written, write } = writing;
+  const { text } = written;
   const files = useFiles();
   const answered = replyTarget.value?.chat === chat.id ? replyTarget.value.message : null;
   const excess = chat.excess(text);
@@ -64,23 +68,20 @@ function Form({ chat, onSend }: Props): JSX.Element {
     if (hasMouse && !document.activeElement?.closest('.message')) focusComposer();
   }, []);
 
-  const write = (next: string): void => {
-    setText((typed.current = next));
-    chat.saveDraft(next);
-  };
   const { problem, add } = useSendQueue(chat, unsent => {
     // The user may have typed on in the meantime.
-    write([...unsent.texts, typed.current].filter(Boolean).join('\n'));
+    write(joined([...unsent.texts, writing.latest()]));
     files.putBack(unsent.files);
   });
   const send = (): void => {
     if (!canSend) return;
-    add(text, answered?.id, files.take());
-    write('');
+    add(written, answered?.id, files.take());
+    write(NOTHING);
     replyTarget.value = null;
     onSend();
   };
   const press = (event: KeyboardEvent): void => {
+    if (writing.handleKey(event)) return;
     const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
     if (event.key === 'ArrowUp' && !text && !hasModifier) {
       event.preventDefault();
@@ -106,6 +107,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
         send();
       }}
     >
+      <MentionList writing={writing} />
       {answered && <ReplyBar message={answered} />}
       {files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
       <DropTarget onDrop={files.add} />
@@ -131,8 +133,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
             placeholder={t('composer')}
             enterkeyhint={enterSends ? 'send' : 'enter'}
             rows={1}
-            value={text}
-            onInput={event => write(event.currentTarget.value)}
+            {...writing.attributes}
             onKeyDown={press}
             onPaste={event => {
               const pasted = event.clipboardData?.files;
@@ -142,6 +143,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
               files.add(pasted);
             }}
           />
+          {written.mentions.length > 0 && <MentionMarks written={written} />}
         </div>
         {/* A tap must not take the focus: a phone would close its keyboard. */}
         <IconButton

@@ -12,6 +12,7 @@ import { focusComposer } from '../shared/focus';
 import { lazy } from '../shared/lazy';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
+import { textToCopy } from '../text/plain-text';
 import { QuoteOf } from './quote';
 import { whyReadOnly } from './read-only';
 import { replyTarget } from './reply-target';
@@ -53,7 +54,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       icon: 'copy',
       label: t('message.copy'),
       key: shortcut('C'),
-      select: () => void copyText(content.text),
+      select: () => void copyText(textToCopy(content)),
     },
     ...fileActions(chat, message),
     {

@@ -12,8 +12,8 @@ import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
+import { messageText } from '../text/message-text';
 import { canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
-import { messageText } from './message-text';
 import { Quote } from './quote';
 import { SendFailure } from './send-failure';
 
@@ -70,7 +70,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
         {file && <File chat={chat} message={message} file={file} text={text} />}
         {text ? (
           <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
-            <span class="text">{messageText(text, searched)}</span>
+            <span class="text">{messageText(content, searched)}</span>
             {meta}
           </p>
         ) : (

@@ -1,10 +1,11 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Chat, MessageId, NewFile, Problem } from '../../model';
 import { problemOf } from '../shared/action';
+import { NOTHING, toDraft, type Written } from '../text/written';
 
 /** What did not get into the outbox, in the order in which it was written. */
 interface Unsent {
-  readonly texts: string[];
+  readonly texts: Written[];
   readonly files: NewFile[];
 }
 
@@ -12,7 +13,7 @@ interface SendQueue {
   /** Set after a failure, until the next message. */
   readonly problem: Problem | null;
   /** Sends the text with the first file, and each other file as a message of its own. */
-  add(text: string, replyTo: MessageId | undefined, files: Promise<readonly NewFile[]>): void;
+  add(written: Written, replyTo: MessageId | undefined, files: Promise<readonly NewFile[]>): void;
 }
 
 /**
@@ -21,25 +22,25 @@ interface SendQueue {
  */
 export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): SendQueue {
   const [problem, setProblem] = useState<Problem | null>(null);
-  const queue = useRef({ last: Promise.resolve(), texts: [] as string[], files: [] as NewFile[] }).current;
+  const queue = useRef({ last: Promise.resolve(), texts: [] as Written[], files: [] as NewFile[] }).current;
 
-  const send = async (text: string, replyTo: MessageId | undefined, files: NewFile[]): Promise<void> => {
+  const send = async (written: Written, replyTo: MessageId | undefined, files: NewFile[]): Promise<void> => {
     // The chosen files could not be read.
-    if (!text.trim() && files.length === 0) return;
+    if (!written.text.trim() && files.length === 0) return;
     try {
-      await chat.send({ text, ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
-      text = '';
+      await chat.send({ ...toDraft(written), ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
+      written = NOTHING;
       for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });
     } catch (error) {
       setProblem(problemOf(error));
-      if (text) queue.texts.push(text);
+      if (written.text) queue.texts.push(written);
       queue.files.push(...files);
     }
   };
-  const add: SendQueue['add'] = (text, replyTo, files) => {
+  const add: SendQueue['add'] = (written, replyTo, files) => {
     if (queue.texts.length + queue.files.length === 0) setProblem(null);
     const turn = queue.last.then(async () => {
-      await send(text, replyTo, [...(await files)]);
+      await send(written, replyTo, [...(await files)]);
       const failed = queue.texts.length + queue.files.length > 0;
       if (failed && queue.last === turn) giveBack({ texts: queue.texts.splice(0), files: queue.files.splice(0) });
     });

@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
 
 interface Props {
-  /** Yellow asks for attention, grey counts what is muted, and `tag` names a property such as "Admin". */
-  look?: 'unread' | 'muted' | 'tag';
+  /** Yellow asks for attention, grey counts what is muted, blue marks a mention, and `tag` names a property such as "Admin". */
+  look?: 'unread' | 'muted' | 'mentioned' | 'tag';
   /** What a screen reader says in place of the text. */
   label?: string;
   children: ComponentChildren;

@@ -4,12 +4,13 @@ import type { FileState, Message } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
+import { plainText } from '../text/plain-text';
 import { describeFailure, fileOf } from './file-state';
 import { useObjectUrl } from './use-object-url';
 
 /** What a screen reader says for a photo. */
 export const labelOf = (message: Message): string =>
-  (message.content.type === 'text' && message.content.text) || fileOf(message)?.name || t('picture');
+  (message.content.type === 'text' && plainText(message.content)) || fileOf(message)?.name || t('picture');
 
 /** An image that the browser decodes. Only pass files whose first bytes say that they are pictures. */
 export function Picture({ file, label }: { file: Blob; label: string }): JSX.Element {

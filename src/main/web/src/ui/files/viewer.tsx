@@ -10,6 +10,7 @@ import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { clock, day } from '../shared/time';
 import { columns } from '../shared/viewport';
+import { plainText } from '../text/plain-text';
 import { canSharePhotos, saveFile, sharePhoto } from './file-actions';
 import { Film, Slides } from './slides';
 import { Stage, type StageActions, type Step, stepTo } from './stage';
@@ -66,7 +67,7 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   const isWide = columns.value > 1;
   const tools = <Tools chat={chat} message={current} stage={stage} onClose={onClose} />;
   const when = t('viewer.time', { day: day(current.time), time: clock(current.time) });
-  const caption = current.content.type === 'text' && current.content.text;
+  const caption = current.content.type === 'text' && plainText(current.content);
   return (
     <Modal class={hidesBars ? 'viewer without-bars' : 'viewer'} label={t('viewer')} onClose={onClose}>
       <Slides chat={chat} photos={photos} index={index} stage={stage} />

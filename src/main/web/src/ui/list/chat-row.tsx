@@ -38,6 +38,11 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
         </span>
         <span class="chat-row-preview">
           {preview(chat, me)}
+          {chat.mentioned && (
+            <Badge look="mentioned" label={t('mention.unread')}>
+              <Icon name="at" />
+            </Badge>
+          )}
           {chat.unread > 0 && unreadBadge(chat)}
           {chat.pinned && <Icon name="pin" inline label={t('list.pinned')} />}
         </span>

@@ -3,6 +3,7 @@ import { fold } from '../../fold';
 import type { Message } from '../../model';
 import { findWords } from '../shared/find-words';
 import { brief } from '../shared/time';
+import { plainText } from '../text/plain-text';
 
 /** The number of characters shown before and after the match. */
 const BEFORE = 16;
@@ -22,7 +23,7 @@ interface Props {
 /** A message that was found, with the match marked. */
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
   const folded = fold(wanted.trim());
-  const texts = content.type === 'text' ? [content.text, content.file?.name ?? ''] : [];
+  const texts = content.type === 'text' ? [plainText(content), content.file?.name ?? ''] : [];
   const text = texts.find(one => fold(one).includes(folded)) ?? texts.join(' ');
   return (
     <li>

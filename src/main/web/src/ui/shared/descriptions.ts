@@ -1,4 +1,5 @@
 import type { Address, Content, Conversation, Delivery, Person, Problem } from '../../model';
+import { plainText } from '../text/plain-text';
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
@@ -57,7 +58,7 @@ export function event(content: Content, author: string, own: boolean, { me, kind
 export function line(content: Content, author: string, own: boolean, reader?: Reader): string {
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
   if (content.type !== 'text') return event(content, author, own, reader);
-  return content.text || (content.file?.width ? t('message.photo') : content.file?.name || t('message.file'));
+  return plainText(content) || (content.file?.width ? t('message.photo') : content.file?.name || t('message.file'));
 }
 
 export function describeDelivery(delivery: Delivery, inGroup: boolean): string {

@@ -1,0 +1,72 @@
+/** Finds the members whose name the user is typing after an `@`. */
+import { MAX_MENTIONS } from '../../engine/content';
+import { endsInCodeBlock } from '../../engine/conversation/markdown';
+import { fold } from '../../fold';
+import type { Address, Chat, Person } from '../../model';
+import { filterPeople } from '../shared/filter-people';
+import { nameOf } from '../shared/person';
+import { ALL } from './plain-text';
+import type { Written } from './written';
+
+export const MENTION_LIST = 'mention-list';
+export const optionId = (index: number): string => `${MENTION_LIST}-${index}`;
+
+const MAX_OPTIONS = 5;
+/** An `@` inside a word belongs to an e-mail address. */
+const BEFORE_AT = /[\s([{"“„«*_~]/;
+/** The list closes when more than this was typed after the `@`. */
+const TYPED_LENGTH = 64;
+
+export interface Completion {
+  /** What an option replaces: the `@` and the letters after it. */
+  readonly start: number;
+  readonly end: number;
+  /** The option without a person is `@all`. */
+  readonly options: readonly { readonly text: string; readonly person?: Person }[];
+}
+
+/** The index of the `@` at which a new mention would start, or -1. */
+function startOfMention({ text, mentions }: Written, caret: number): number {
+  const start = text.slice(0, caret).lastIndexOf('@');
+  const canStart =
+    start >= 0 &&
+    caret - start <= TYPED_LENGTH &&
+    BEFORE_AT.test(text[start - 1] ?? ' ') &&
+    !/^@\s|\n/.test(text.slice(start, caret)) &&
+    mentions.length < MAX_MENTIONS &&
+    mentions.every(mention => mention.end <= start || mention.start >= caret) &&
+    !endsInCodeBlock(text.slice(0, start));
+  return canStart ? start : -1;
+}
+
+const isAdmin = (chat: Chat): boolean => chat.conversation.peek().role === 'admin';
+
+export function completionAt(
+  chat: Chat,
+  me: Address | undefined,
+  written: Written,
+  end: number,
+): Completion | undefined {
+  const start = startOfMention(written, end);
+  if (start < 0) return undefined;
+  const typed = fold(written.text.slice(start + 1, end));
+  const others = chat.members.value.map(({ person }) => person).filter(one => one.address !== me && !one.blocked);
+  const all = isAdmin(chat) && ALL.startsWith(`@${typed}`) ? [{ text: ALL }] : [];
+  const people: Completion['options'][number][] = [];
+  for (const person of filterPeople(others, typed)) {
+    if (people.length + all.length === MAX_OPTIONS) break;
+    if (` ${fold(person.name)}`.includes(` ${typed}`)) people.push({ text: `@${nameOf(person)}`, person });
+  }
+  // Enter must not notify everybody by accident.
+  const options = `@${typed}` === ALL ? [...all, ...people] : [...people, ...all];
+  return options.length > 0 ? { start, end, options } : undefined;
+}
+
+/** An admin who types `@all` and goes on with a space or a comma need not choose it from the list. */
+export function withTypedAll(chat: Chat, written: Written, caret: number): Written {
+  const end = caret - 1;
+  const start = end - ALL.length;
+  const isTyped = start >= 0 && written.text.startsWith(ALL, start) && /[\s,:!]/.test(written.text[end]!);
+  if (!isTyped || !isAdmin(chat) || startOfMention(written, end) !== start) return written;
+  return { ...written, mentions: [...written.mentions, { start, end }].sort((a, b) => a.start - b.start) };
+}

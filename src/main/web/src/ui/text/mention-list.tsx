@@ -1,0 +1,53 @@
+/** What the composer shows of mentions. */
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { FlagOf } from '../components/flag';
+import { Icon } from '../components/icon';
+import { Name } from '../shared/person';
+import { t } from '../shared/texts';
+import { MENTION_LIST, optionId } from './completion';
+import type { Writing } from './use-writing';
+import type { Written } from './written';
+
+/** The focus stays in the field, so that the user can type on and a phone keeps its keyboard. */
+export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
+  if (!completion) return null;
+  return (
+    <ul
+      id={MENTION_LIST}
+      class="mention-list"
+      role="listbox"
+      aria-label={t('mention.list')}
+      onMouseDown={event => event.preventDefault()}
+    >
+      {completion.options.map(({ text, person }, index) => (
+        <li id={optionId(index)} role="option" aria-selected={index === active} onClick={() => choose(index)}>
+          {person ? <FlagOf address={person.address} size={28} /> : <Icon name="group" />}
+          {person ? <Name person={person} /> : <bdi class="name">{text}</bdi>}
+          {!person && <small class="quiet truncated">{t('mention.all')}</small>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Tints the mentions in the field before it. It is a transparent copy of the text that lies on top. */
+export function MentionMarks({ written: { text, mentions } }: { written: Written }): JSX.Element {
+  const copy = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const field = copy.current!.previousElementSibling!;
+    const follow = (): void => void (copy.current!.scrollTop = field.scrollTop);
+    follow();
+    field.addEventListener('scroll', follow);
+    return () => field.removeEventListener('scroll', follow);
+  }, [text]);
+  return (
+    <div ref={copy} class="mention-marks" dir="auto" aria-hidden="true">
+      {mentions.map(({ start, end }, index) => [
+        text.slice(mentions[index - 1]?.end, start),
+        <span>{text.slice(start, end)}</span>,
+      ])}
+      {text.slice(mentions.at(-1)?.end)}{' '}
+    </div>
+  );
+}

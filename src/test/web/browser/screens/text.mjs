@@ -1,0 +1,62 @@
+import { chat, see, steps } from './steps.mjs';
+
+/** Somebody writes Markdown in the open chat. `{ada}` mentions Ada, as "@you" in the author's text. */
+export const write =
+  (text, author = 'ada') =>
+  page =>
+    page.evaluate(
+      ([template, author]) => {
+        const { parley, people } = window;
+        const mentions = [];
+        let text = '';
+        template.split(/\{(\w+)\}/).forEach((part, index) => {
+          const person = people[part];
+          if (index % 2)
+            mentions.push({ start: text.length, end: text.length + 4, person, me: !person || person === people.mara });
+          text += index % 2 ? '@you' : part;
+        });
+        return parley.arrive(people[author], parley.opened.value.id, { type: 'text', text, markdown: true, mentions });
+      },
+      [text, author],
+    );
+
+export const fenced = (code, language = '') => `\`\`\`${language}\n${code}\n\`\`\``;
+
+const type = text => page => page.locator('#composer').pressSequentially(text);
+
+export default [
+  [
+    'formatting',
+    '',
+    steps(
+      chat('Rowing club'),
+      write('{mara} Welcome! Ask {ken} about **boats**, _oars_ and ~~sails~~ `gate 4`.'),
+      write(
+        `Times from Tuesday:\n${fenced('boat    500m   2000m\nHeron   1:44   7:02.4\nOtter   1:47   7:15.9')}`,
+        'ken',
+      ),
+      write('> What shall I bring?\n- dry clothes, and a towel that is large enough\n- water\n\nThanks, {all}'),
+      write(`{ada} try \`row\`:\n${fenced('row --boat heron --distance 2000 --rate 32 --cox lena', 'sh')}`, 'mara'),
+      see('--boat'),
+    ),
+  ],
+  [
+    'hostile',
+    '',
+    steps(chat('Harbour crew'), write(`{long}{imitator}\n999. ${'W'.repeat(64)}\n> שלום **עולם**`), see('עולם')),
+  ],
+  ['mentioning', '', steps(chat('Rowing club'), type('Ask @Pr\nor @'), see('Notify everyone'))],
+  [
+    'badge',
+    '',
+    page =>
+      page.evaluate(() => {
+        const content = {
+          type: 'text',
+          text: '@you hello',
+          mentions: [{ start: 0, end: 4, person: window.people.mara, me: true }],
+        };
+        window.parley.arrive(window.people.ada, window.chatNamed('Rowing club'), content);
+      }),
+  ],
+];
