@@ -31,6 +31,8 @@ export interface GroupState {
   readonly title: string;
   /** The op that gives the title and the picture. */
   readonly titled: Op;
+  /** The seconds after which new texts disappear; 0 for never. */
+  readonly timer: number;
   /** The ids of the admins' newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly grants: readonly Grant[];

@@ -130,6 +130,7 @@ class LayersTest {
             "client",
             "client.network",
             "client.media",
+            "client.conversation",
             "client.e2ee",
             "client.history",
             "client.chat")) {

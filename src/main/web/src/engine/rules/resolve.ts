@@ -1,5 +1,6 @@
 /** Group membership: a pure function of the set of a group's signed ops, by the rules of the protocol. */
 import type { Address } from '../../model';
+import { groupTimer } from '../conversation/chat-timer';
 import type { Grant, GroupState, Membership, Op } from '../group';
 import { isLimited, type OpRole } from '../records';
 import { countAdminOps, isAdd, type Powers } from './admins';
@@ -38,6 +39,7 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     create: ops[0]!,
     title: titled.title ?? '',
     titled,
+    timer: groupTimer(byAdmins.map(i => ops[i]!)),
     heads: byAdmins
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)

@@ -1,0 +1,68 @@
+package dev.parley.client.conversation;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.Role;
+import java.util.function.Predicate;
+
+/**
+ * What the rules need to know about a chat and its reader.
+ *
+ * @param self the reader
+ * @param peer the other user of a dialog; null in a group
+ * @param group null in a dialog, and while the group's ops are unknown: then nobody is an admin
+ * @param blocked whether the reader has blocked a user
+ */
+public record ChatFacts(Address self, Address peer, GroupState group, Predicate<Address> blocked) {
+
+  public static ChatFacts ofDialog(Address self, Address peer, Predicate<Address> blocked) {
+    return new ChatFacts(self, peer, null, blocked);
+  }
+
+  public static ChatFacts ofGroup(Address self, GroupState group, Predicate<Address> blocked) {
+    return new ChatFacts(
+        self, null, group == null || group.group() == null ? null : group, blocked);
+  }
+
+  /**
+   * Whether a user is an admin now, and has been one since a stamp. A former admin could backdate a
+   * stamp, and a new admin's earlier deletes must not begin to count.
+   */
+  public boolean isAdminSince(Address user, long hlc) {
+    return group != null
+        && group.membership(user).grants().stream()
+            .anyMatch(grant -> grant.isOpen() && grant.isAdmin() && grant.from() <= hlc);
+  }
+
+  boolean isMember(Address user) {
+    return group == null ? isInDialog(user) : group.membership(user).isMember();
+  }
+
+  boolean wasMember(Address user, long hlc) {
+    return group == null ? isInDialog(user) : group.membership(user).roleAt(hlc) != null;
+  }
+
+  /** Whether a user may write now, or might at a stamp. */
+  boolean mayWrite(Address user, long hlc) {
+    if (group == null) {
+      return peer == null || isInDialog(user);
+    }
+    Membership membership = group.membership(user);
+    return mayWrite(membership.role()) || mayWrite(membership.roleAt(hlc));
+  }
+
+  private boolean mayWrite(Role role) {
+    return role == Role.ADMIN || role == Role.MEMBER && group.group().kind() == ChatKind.GROUP;
+  }
+
+  /** Blocking hides what a user writes in groups. A dialog keeps what it has. */
+  boolean isHidden(Address user) {
+    return peer == null && blocked.test(user);
+  }
+
+  private boolean isInDialog(Address user) {
+    return peer != null && (user.equals(self) || user.equals(peer));
+  }
+}

@@ -1,0 +1,46 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.Content;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Finds messages that the reader should have, and does not. */
+public final class Gaps {
+
+  private Gaps() {}
+
+  /**
+   * The text that is missing before a message. A client tries to fetch it before it says so.
+   *
+   * @param has whether the device has a message of this chat, also an unreadable or erased one
+   * @param changes the changes that target a message
+   */
+  public static Optional<Content.Previous> before(
+      Posted message,
+      MessageView view,
+      Predicate<Hash> has,
+      Function<Hash, ? extends Collection<Posted>> changes,
+      ChatFacts facts,
+      long now) {
+    if (!(view.content() instanceof Content.Text text) || text.previous() == null) {
+      return Optional.empty();
+    }
+    Content.Previous previous = text.previous();
+    boolean hasDisappeared =
+        !text.timer().isZero() && previous.ts() + text.timer().toMillis() <= now;
+    if (previous.ts() > message.ts()
+        || hasDisappeared
+        || has.test(previous.id())
+        || !facts.wasMember(facts.self(), Hlc.of(previous.ts(), 0))) {
+      return Optional.empty();
+    }
+    List<Posted> deletes =
+        MessageView.deletes(previous.id(), message.author(), changes.apply(previous.id()), facts);
+    return deletes.isEmpty() ? Optional.of(previous) : Optional.empty();
+  }
+}

@@ -1,0 +1,173 @@
+package dev.parley.client.conversation;
+
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * What is shown of one message, after its changes. Times are Unix milliseconds, 0 for none.
+ *
+ * @param content after edits, and with the mentions that count; an empty text unless it is shown
+ * @param admin the admin who hid or deleted it; null otherwise
+ * @param editedAt the signed time of the edit that counts
+ * @param mentionsUser whether it is by somebody else and mentions the reader
+ * @param disappearsAt when its timer runs out
+ * @param eraseAt when this view ends by itself: ask again then, and erase
+ */
+public record MessageView(
+    State state,
+    Content content,
+    Address admin,
+    long editedAt,
+    Reactions reactions,
+    boolean mentionsUser,
+    long disappearsAt,
+    long eraseAt) {
+
+  /** How long a device keeps a text that an admin has deleted. */
+  public static final Duration ADMIN_DELAY = Duration.ofDays(7);
+
+  private static final Content NOTHING = Content.Text.of("");
+
+  /** What has become of a message. */
+  public enum State {
+    SHOWN,
+    /** An admin has deleted it. It looks deleted, but returns if the admin loses the role. */
+    HIDDEN,
+    /** A line says that there was a message. */
+    DELETED,
+    /** Nothing is shown. */
+    DISAPPEARED
+  }
+
+  /**
+   * Applies the rules, in time linear in the number of changes.
+   *
+   * @param changes messages of the same chat, in any order; those that do not target it are ignored
+   */
+  public static MessageView of(
+      Posted message, Collection<Posted> changes, ChatFacts facts, long now) {
+    if (!message.isText()) {
+      return new MessageView(State.SHOWN, message.content(), null, 0, Reactions.NONE, false, 0, 0);
+    }
+    Posted.Erased erased = message.erased();
+    long disappearsAt = disappearsAt(message);
+    if (erased != null && erased.hasDisappeared() || disappearsAt != 0 && disappearsAt <= now) {
+      return gone(State.DISAPPEARED, null, disappearsAt, 0);
+    }
+    List<Posted> deletes = deletes(message.id(), message.author(), changes, facts);
+    if (deletes.isEmpty() && erased == null) {
+      return shown(message, changes, facts, disappearsAt);
+    }
+    if (erased != null && erased.admin() == null
+        || deletes.stream().anyMatch(delete -> delete.author().equals(message.author()))) {
+      return gone(State.DELETED, null, disappearsAt, disappearsAt);
+    }
+    Address admin =
+        deletes.stream()
+            .min(Posted.BY_SIGNED_TIME)
+            .map(Posted::author)
+            .orElseGet(() -> erased.admin());
+    long finalAt =
+        deletes.stream().mapToLong(Posted::receivedAt).min().orElse(0) + ADMIN_DELAY.toMillis();
+    if (erased != null || finalAt <= now) {
+      return gone(State.DELETED, admin, disappearsAt, disappearsAt);
+    }
+    long eraseAt = disappearsAt == 0 ? finalAt : Math.min(finalAt, disappearsAt);
+    return gone(State.HIDDEN, admin, disappearsAt, eraseAt);
+  }
+
+  /**
+   * What to keep of the message once it must be erased, with its edits and reactions; else null.
+   */
+  public Posted.Erased erased() {
+    return state == State.DELETED || state == State.DISAPPEARED
+        ? new Posted.Erased(state == State.DISAPPEARED, admin, disappearsAt)
+        : null;
+  }
+
+  /** The deletes that count for a text. */
+  static List<Posted> deletes(
+      Hash id, Address author, Collection<Posted> changes, ChatFacts facts) {
+    if (changes.isEmpty()) {
+      return List.of();
+    }
+    return changes.stream()
+        .filter(
+            change ->
+                change.content() instanceof Content.Delete delete && delete.targets().contains(id))
+        .filter(
+            delete ->
+                delete.author().equals(author) || facts.isAdminSince(delete.author(), delete.hlc()))
+        .toList();
+  }
+
+  private static long disappearsAt(Posted message) {
+    if (message.erased() != null) {
+      return message.erased().disappearsAt();
+    }
+    return message.content() instanceof Content.Text text && !text.timer().isZero()
+        ? message.ts() + text.timer().toMillis()
+        : 0;
+  }
+
+  private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {
+    return new MessageView(state, NOTHING, admin, 0, Reactions.NONE, false, disappearsAt, eraseAt);
+  }
+
+  private static MessageView shown(
+      Posted message, Collection<Posted> changes, ChatFacts facts, long disappearsAt) {
+    if (!(message.content() instanceof Content.Text text)) {
+      return new MessageView(State.SHOWN, message.content(), null, 0, Reactions.NONE, false, 0, 0);
+    }
+    Posted edit = latestEdit(message, text, changes, facts);
+    if (edit != null) {
+      text =
+          text.withText(edit.content().text()).withMarkup(((Content.Edit) edit.content()).markup());
+    }
+    if (!text.markup().mentions().isEmpty()) {
+      text = text.withMarkup(validMentions(text.markup(), edit == null ? message : edit, facts));
+    }
+    boolean mentionsUser =
+        !message.author().equals(facts.self()) && text.markup().mentions(facts.self());
+    Reactions reactions = Reactions.of(message, changes, facts);
+    long editedAt = edit == null ? 0 : edit.ts();
+    return new MessageView(
+        State.SHOWN, text, null, editedAt, reactions, mentionsUser, disappearsAt, disappearsAt);
+  }
+
+  /** A plain edit of an encrypted text is ignored: the result would look as if it were secret. */
+  private static Posted latestEdit(
+      Posted message, Content.Text text, Collection<Posted> changes, ChatFacts facts) {
+    Posted latest = null;
+    for (Posted change : changes) {
+      if (change.content() instanceof Content.Edit edit
+          && edit.target().equals(message.id())
+          && change.author().equals(message.author())
+          && (change.isEncrypted() || !message.isEncrypted())
+          && (!edit.text().isEmpty() || text.file() != null)
+          && facts.mayWrite(change.author(), change.hlc())
+          && (latest == null || Posted.BY_SIGNED_TIME.compare(change, latest) > 0)) {
+        latest = change;
+      }
+    }
+    return latest;
+  }
+
+  private static Markup validMentions(Markup markup, Posted source, ChatFacts facts) {
+    return new Markup(
+        markup.markdown(),
+        markup.mentions().stream().filter(one -> counts(one, source, facts)).toList());
+  }
+
+  private static boolean counts(Mention mention, Posted source, ChatFacts facts) {
+    return mention.isAll()
+        ? facts.isAdminSince(source.author(), source.hlc())
+        : facts.isMember(mention.user()) || facts.wasMember(mention.user(), source.hlc());
+  }
+}
