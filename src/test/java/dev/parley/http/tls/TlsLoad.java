@@ -56,6 +56,13 @@ public final class TlsLoad {
   public static void main(String[] arguments) throws Exception {
     int sends = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 32_000;
     TlsLoad load = new TlsLoad(TestTls.node(Files.createTempDirectory("load"), TestTls.options()));
+    // The node's threads would keep the process alive.
+    Thread.currentThread()
+        .setUncaughtExceptionHandler(
+            (thread, failure) -> {
+              failure.printStackTrace();
+              System.exit(1);
+            });
     for (int round = 0; round < ROUNDS; round++) {
       for (Way way : Way.values()) {
         System.out.printf("%s %.0f us  ", way, load.measure(way, sends / CONNECTIONS));
