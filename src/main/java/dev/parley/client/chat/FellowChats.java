@@ -3,6 +3,7 @@ package dev.parley.client.chat;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
@@ -32,15 +33,39 @@ record FellowChats(EncryptedClient client) {
         .compose(
             groups ->
                 all(chats.stream().map(this::starter).toList())
-                    .map(starters -> select(chats, starters, groups)));
+                    .compose(
+                        starters ->
+                            fellows(starters, groups)
+                                .map(fellows -> select(chats, starters, fellows))));
+  }
+
+  /** Those who are in one of the groups, or in the user's private network. */
+  private Future<Set<Address>> fellows(List<Address> starters, List<GroupState> groups) {
+    Set<Address> fellows = new HashSet<>();
+    Set<Address> others = new HashSet<>();
+    for (Address starter : starters) {
+      if (starter != null) {
+        boolean inGroup = groups.stream().anyMatch(one -> one.membership(starter).isMember());
+        (inGroup ? fellows : others).add(starter);
+      }
+    }
+    if (others.isEmpty()) {
+      return Future.succeededFuture(fellows);
+    }
+    return NetworkClient.of(client.plain())
+        .peopleAmong(others)
+        .map(
+            colleagues -> {
+              fellows.addAll(colleagues);
+              return fellows;
+            });
   }
 
   private static Set<Recipient> select(
-      List<Recipient> chats, List<Address> starters, List<GroupState> groups) {
+      List<Recipient> chats, List<Address> starters, Set<Address> fellows) {
     Set<Recipient> found = new HashSet<>();
     for (int i = 0; i < chats.size(); i++) {
-      Address starter = starters.get(i);
-      if (starter != null && groups.stream().anyMatch(one -> one.membership(starter).isMember())) {
+      if (fellows.contains(starters.get(i))) {
         found.add(chats.get(i));
       }
     }

@@ -13,11 +13,16 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.math.BigInteger;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -88,6 +93,39 @@ final class Lists {
                 .members(chat, PAGE, after)
                 .map(page -> new Page<>(page.members(), page.next())),
         wanted);
+  }
+
+  /**
+   * Those of the candidates who are members. The list is ordered by address, so each request starts
+   * at the next candidate, and a large group costs at most one request for each of them.
+   */
+  Future<Set<Address>> membersAmong(Hash chat, NavigableSet<Address> candidates) {
+    if (candidates.isEmpty()) {
+      return Future.succeededFuture(new HashSet<>());
+    }
+    Address first = candidates.first();
+    return client
+        .groups()
+        .members(chat, candidates.size() == 1 ? 1 : PAGE, cursorBefore(first))
+        .compose(
+            page -> {
+              List<Address> listed = page.members().stream().map(Member::address).toList();
+              Address reached =
+                  page.next() == null
+                      ? candidates.last()
+                      : listed.stream().reduce(first, (a, b) -> a.compareTo(b) < 0 ? b : a);
+              return membersAmong(chat, new TreeSet<>(candidates.tailSet(reached, false)))
+                  .map(
+                      found -> {
+                        listed.stream().filter(candidates::contains).forEach(found::add);
+                        return found;
+                      });
+            });
+  }
+
+  private static String cursorBefore(Address address) {
+    BigInteger number = new BigInteger(address.toString().substring(2), 16);
+    return number.signum() == 0 ? null : "0x%040x".formatted(number.subtract(BigInteger.ONE));
   }
 
   /** The groups that these keys have created and that nobody else uses, up to a limit. */

@@ -19,8 +19,11 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -113,8 +116,20 @@ public final class NetworkClient {
   @Internal
   public Future<Boolean> isPerson(Address address) {
     return get()
-        .compose(network -> lists.members(network.id(), member -> member.address().equals(address)))
+        .compose(network -> lists.membersAmong(network.id(), new TreeSet<>(Set.of(address))))
         .map(found -> !found.isEmpty());
+  }
+
+  /** Those of the keys who are people of the network; none at a local or open node. */
+  @Internal
+  public Future<Set<Address>> peopleAmong(Collection<Address> keys) {
+    NavigableSet<Address> sorted = new TreeSet<>(keys);
+    return find()
+        .compose(
+            network ->
+                network.isEmpty()
+                    ? Future.succeededFuture(Set.of())
+                    : lists.membersAmong(network.get().id(), sorted));
   }
 
   /** Adds a person or a node without a link, or gives a person another role. */

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notifies users whose page is closed of messages in conversations that they have accepted, or that
- * a fellow member of one of their groups has begun. Messages from strangers cause no notification.
+ * a fellow member of one of their groups or of their private network has begun. Messages from
+ * strangers cause no notification.
  */
 public final class PushVerticle extends VerticleBase {
 

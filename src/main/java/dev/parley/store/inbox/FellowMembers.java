@@ -19,8 +19,8 @@ import org.rocksdb.RocksIterator;
 
 /**
  * Finds a user's fellow members: the current members of the groups that the user has accepted and
- * is in. Channels don't count. Strangers can't make it read more groups, since only the user can
- * accept one.
+ * is in, and the people of the user's private network. Channels don't count. Strangers can't make
+ * it read more groups, since only the user can accept one.
  */
 final class FellowMembers {
 
@@ -47,6 +47,10 @@ final class FellowMembers {
     }
     NavigableSet<Address> sorted = new TreeSet<>(candidates);
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      Hash network = database.options().network();
+      if (network != null && groups.member(network, user).isMember()) {
+        addMembers(rows, network, sorted, found);
+      }
       for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
         Group group = groups.group(chat);
         if (group != null

@@ -57,6 +57,16 @@ class NetworkClientTest {
   }
 
   @Test
+  void a_dialog_with_a_colleague_is_no_request() {
+    Recipient colleague = new Recipient.Peer(ben.address());
+    Recipient outsider = new Recipient.Peer(SigningKey.random().address());
+
+    assertThat(await(ada.fromFellowMembers(List.of(colleague, outsider)))).containsOnly(colleague);
+    assertThat(await(ada.fromFellowMembers(List.of(colleague)))).containsOnly(colleague);
+    assertThat(await(ada.fromFellowMembers(List.of(outsider)))).isEmpty();
+  }
+
+  @Test
   void colleagues_have_names_and_roles_and_the_root_key_is_none() {
     await(admin.add(ben.address(), Role.ADMIN));
 

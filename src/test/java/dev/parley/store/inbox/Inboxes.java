@@ -16,6 +16,7 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.store.Records;
 import dev.parley.store.TestStore;
+import dev.parley.store.db.StoreOptions;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,12 @@ final class Inboxes implements AutoCloseable {
 
   Inboxes(Path directory) {
     store = new TestStore(directory);
+  }
+
+  /** The store of a private node. The first group that {@code root} creates is its roster. */
+  Inboxes(Path directory, Address root) {
+    Hash network = Ids.groupChat(root, ChatKind.NETWORK, Bytes.of(new byte[16]));
+    store = new TestStore(StoreOptions.at(directory).withNetwork(network), Records.NOW);
   }
 
   Hash group(Address creator, Address... members) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.News;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.store.Records;
 import java.nio.file.Path;
@@ -53,6 +55,19 @@ class NotificationReadsTest {
 
     inboxes.writesIn(alice, group);
     assertThat(inboxes.notifies(alice, news)).isTrue();
+  }
+
+  @Test
+  void people_of_the_private_network_notify_and_other_keys_do_not(@TempDir Path directory) {
+    Address root = user(4);
+    try (Inboxes club = new Inboxes(directory, root)) {
+      club.create(ChatKind.NETWORK, root, alice, bob);
+      Message fromOutside = Records.dialog(carol, alice, "hi", club.store.nowMs);
+      club.store.replica(fromOutside);
+
+      assertThat(club.notifies(alice, club.writes(bob, alice))).isTrue();
+      assertThat(club.notifies(alice, new News(fromOutside.chat(), carol, false))).isFalse();
+    }
   }
 
   @Test
