@@ -64,8 +64,11 @@ export interface Parley {
 
   open(chat: ChatId): Promise<void>;
   close(): void;
-  /** Searches names, titles and messages on this device. The answer is `found`; an empty text ends the search. */
-  search(text: string): void;
+  /**
+   * Searches names, titles and messages on this device; with a filter, only messages. The answer is `found`. An empty
+   * text without a filter ends the search.
+   */
+  search(text: string, filter?: SearchFilter): void;
   change(settings: Partial<Settings>): void;
   /** Turns notifications on or off for the time when no page is open; `me.push` is set while they are on. */
   setPush(on: boolean): Promise<void>;
@@ -305,8 +308,13 @@ export interface Chat {
   showEarlier(): Promise<void>;
   showLater(): Promise<void>;
   showNewest(): Promise<void>;
-  /** Moves the window to a message, such as a search result or a quoted message. */
+  /** Moves the window to a message on this device, such as a search result. */
   show(message: MessageId): Promise<void>;
+  /**
+   * Moves the window to a quoted message. If this device lacks it, earlier messages are fetched until it comes or
+   * `signal` is aborted. `progress` is called before each request, with the time that was reached so far.
+   */
+  showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
   /** Loads the file of a message, or retries after a failure. */
   file(message: MessageId): ReadonlySignal<FileState>;
   /**
@@ -315,10 +323,8 @@ export interface Chat {
    */
   photos(around: MessageId): Promise<readonly Message[]>;
 
-  /**
-   * Searches the messages of this conversation on this device. The answer is `found`; an empty text ends the search.
-   */
-  search(text: string): void;
+  /** Like `Parley.search`, for the messages of this conversation. */
+  search(text: string, filter?: SearchFilter): void;
   readonly found: ReadonlySignal<Found | undefined>;
 
   /** Resolves when the message is stored on this device; its `delivery` shows the further progress. */
@@ -497,6 +503,12 @@ export interface Quote {
   readonly text: string;
 }
 
+/**
+ * `unreadable`: it is on this device, but cannot be shown. `gone`: the node does not have it either. `further_back`: it
+ * was not among the messages that one call fetches; another call continues.
+ */
+export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
+
 export type Delivery =
   /** In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer. */
   | { readonly state: 'waiting'; readonly offline: boolean }
@@ -526,13 +538,23 @@ export interface Member {
   readonly can: { readonly remove: boolean; readonly changeRole: boolean; readonly undo: boolean };
 }
 
+/** Narrows a search. Without a text, the search lists all messages that pass it. */
+export interface SearchFilter {
+  readonly author?: Person | undefined;
+  readonly chat?: Conversation | undefined;
+}
+
 export interface Found {
   readonly text: string;
+  readonly filter: SearchFilter;
   readonly searching: boolean;
   readonly conversations: readonly Conversation[];
   /** Matching contacts whose dialog is not among `conversations`. */
   readonly people: readonly Person[];
+  /** The newest first. */
   readonly messages: readonly { readonly chat: Conversation; readonly message: Message }[];
+  /** There are older matches than `messages`. */
+  readonly capped?: boolean;
   /** The time of the oldest message on this device. */
   readonly since?: Time;
 }

@@ -5,6 +5,7 @@ import './interface/chat.test.mjs';
 import './interface/cost.test.mjs';
 import './interface/details.test.mjs';
 import './interface/files.test.mjs';
+import './interface/finding.test.mjs';
 import './interface/keyboard.test.mjs';
 import './interface/large-text.test.mjs';
 import './interface/links.test.mjs';

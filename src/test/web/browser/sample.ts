@@ -21,6 +21,7 @@ import {
   type Problem,
   type Groups,
   Refusal,
+  type SearchFilter,
   type Settings,
 } from 'model';
 import { club, ROWERS } from './club';
@@ -99,6 +100,20 @@ const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>) 
     me: !address,
   })),
 });
+
+function findMessages(scenes: readonly Scene[], text: string, filter: SearchFilter): Found | undefined {
+  if (!text && !filter.author && !filter.chat) return undefined;
+  const messages = scenes
+    .filter(({ conversation }) => !filter.chat || conversation.id === filter.chat.id)
+    .flatMap(({ conversation, messages }) => messages.map(message => ({ chat: conversation, message })))
+    .filter(({ message }) => !filter.author || message.author.address === filter.author.address)
+    .filter(
+      ({ message: { content } }) => content.type === 'text' && content.text.toLowerCase().includes(text.toLowerCase()),
+    )
+    .reverse()
+    .sort((a, b) => b.message.time - a.message.time);
+  return { text, filter, searching: false, since: Date.UTC(2026, 10, 17), conversations: [], people: [], messages };
+}
 
 export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   const { known, strangers } = harbour(Date.now());
@@ -267,6 +282,15 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         const index = scenes.get(id)!.messages.findIndex(one => one.id === which);
         if (!shown.messages.value.some(one => one.id === which)) await move(index - STEP / 2, index + STEP / 2);
       },
+      showQuoted: async (which, signal, progress) => {
+        if (which === 'far back') {
+          progress(Date.now() - 9 * DAY);
+          return new Promise(resolve => (signal.onabort = () => resolve('further_back')));
+        }
+        if (!scenes.get(id)!.messages.some(one => one.id === which)) return 'gone';
+        await chat.show(which);
+        return 'shown';
+      },
       file: which => {
         called('file', which);
         const { content } = scenes.get(id)!.messages.find(one => one.id === which)!;
@@ -318,24 +342,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
       asking,
       found: foundHere,
-      search: words => {
-        const hits = scenes
-          .get(id)!
-          .messages.filter(
-            ({ content }) => content.type === 'text' && content.text.toLowerCase().includes(words.toLowerCase()),
-          );
-        const all = hits.reverse().map(hit => ({ chat: conversation, message: hit }));
-        foundHere.value = words
-          ? {
-              text: words,
-              searching: false,
-              since: Date.UTC(2026, 10, 17),
-              conversations: [],
-              people: [],
-              messages: all,
-            }
-          : undefined;
-      },
+      search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),
       askForKeys: async of => called('askForKeys', of),
       offerKeys: async () => ({
         messages: messages.some(({ content }) => content.type === 'text') ? 12 : 0,
@@ -563,28 +570,23 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       if (scenes.has(id)) await open(id);
     },
     close: () => void (opened.value = undefined),
-    search: words => {
+    search: (words, filter = {}) => {
       const wanted = words.toLowerCase();
       const all = [...scenes.values()].filter(one => !deleted.has(one.conversation.id));
-      found.value = wanted
-        ? {
-            text: words,
-            searching: false,
-            since: Date.UTC(2026, 10, 17),
-            conversations: all
-              .map(one => one.conversation)
-              .filter(one => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
-            people: contacts.value.filter(
-              ({ name, address }) =>
-                name.toLowerCase().includes(wanted) && !all.some(one => one.conversation.peer?.address === address),
-            ),
-            messages: all.flatMap(({ conversation, messages }) =>
-              messages
-                .filter(({ content }) => content.type === 'text' && content.text.toLowerCase().includes(wanted))
-                .map(hit => ({ chat: conversation, message: hit })),
-            ),
-          }
-        : undefined;
+      const hits = findMessages(all, words, filter);
+      found.value =
+        !hits || filter.author || filter.chat
+          ? hits
+          : {
+              ...hits,
+              conversations: all
+                .map(one => one.conversation)
+                .filter(one => (one.peer?.name ?? one.title).toLowerCase().includes(wanted)),
+              people: contacts.value.filter(
+                ({ name, address }) =>
+                  name.toLowerCase().includes(wanted) && !all.some(one => one.conversation.peer?.address === address),
+              ),
+            };
     },
     change: changed => void (settings.value = { ...settings.value, ...changed }),
     update: signal(undefined),

@@ -90,7 +90,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
-    search: text => search.search(text),
+    search: (text, filter) => search.search(text, filter),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULTS, ...old, ...settings })),
     setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
     onArrival(listener) {

@@ -3,6 +3,7 @@ import admin from './admin.mjs';
 import chat from './chat.mjs';
 import details from './details.mjs';
 import files from './files.mjs';
+import finding from './finding.mjs';
 import links from './links.mjs';
 import list from './list.mjs';
 import notifications from './notifications.mjs';
@@ -11,7 +12,7 @@ import settings from './settings.mjs';
 import text from './text.mjs';
 import welcome from './welcome.mjs';
 
-const AREAS = { welcome, links, list, chat, text, files, details, settings, notifications, operator, admin };
+const AREAS = { welcome, links, list, chat, text, files, finding, details, settings, notifications, operator, admin };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
 export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>

@@ -15,7 +15,7 @@ const MAX_MESSAGES = 100;
 const wordsOf = ({ text, control }: Message): string =>
   control ? `${text} ${attachmentIn(control)?.name ?? ''}` : text;
 
-/** Adds the stored messages that contain a text to `result`, as long as this search is the current one. */
+/** Adds the newest stored messages that match to `result`, as long as this search is the current one. */
 export async function searchMessages(
   user: User,
   chats: readonly Conversation[],
@@ -24,8 +24,10 @@ export async function searchMessages(
   isCurrent: () => boolean,
 ): Promise<void> {
   const { store } = user.session;
+  const { author } = result.peek()!.filter;
   let oldest: Time = Date.now();
   for (const chat of chats) {
+    if (author && chat.peer && ![chat.peer.address, user.session.self].includes(author.address)) continue;
     const number = store.tables.chat.numberOf(chat.id)!;
     const stored = store.tables.chat.at(chat.id).peek()!;
     for await (const messages of store.db.pagesBack(number)) {
@@ -35,14 +37,18 @@ export async function searchMessages(
         message =>
           isShown(message) && !isDeleted(stored, message) && (chat.peer || !user.people.isBlocked(message.author)),
       );
-      const hits = shown.filter(message => !message.closed && fold(wordsOf(message)).includes(wanted));
+      const hits = shown
+        .filter(message => !author || message.author === author.address)
+        .filter(message => message.type === 0 && !message.closed && fold(wordsOf(message)).includes(wanted));
       const { messages: before, ...found } = result.peek()!;
       const all = [
         ...before,
         ...hits.reverse().map(message => ({ chat, message: messageOf(message, user.people, user.session.self) })),
-      ];
-      if (hits.length > 0) result.value = { ...found, messages: all.slice(0, MAX_MESSAGES) };
-      if (all.length >= MAX_MESSAGES) break;
+      ].sort((a, b) => b.message.time - a.message.time);
+      const capped = found.capped || all.length > MAX_MESSAGES;
+      if (hits.length > 0) result.value = { ...found, capped, messages: all.slice(0, MAX_MESSAGES) };
+      // The rest of this chat is older than all results.
+      if (capped && timeOf(messages[0]!.hlc) <= all[MAX_MESSAGES - 1]!.message.time) break;
     }
   }
   if (isCurrent()) result.value = { ...result.peek()!, searching: false, since: oldest };

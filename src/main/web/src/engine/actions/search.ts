@@ -1,6 +1,6 @@
 import { type Signal, signal } from '@preact/signals';
 import { fold } from '../../fold';
-import type { ChatId, Conversation, Found, Person } from '../../model';
+import type { ChatId, Conversation, Found, Person, SearchFilter } from '../../model';
 import type { User } from '../user';
 
 const PAUSE_MS = 150;
@@ -17,42 +17,44 @@ export class Search {
     private readonly only?: ChatId,
   ) {}
 
-  private among({ conversations }: User): Conversation[] {
-    return this.only
-      ? [conversations.at(this.only).peek()]
-      : [...conversations.accepted.peek(), ...conversations.requests.peek()];
+  private among({ conversations }: User, { chat }: SearchFilter): Conversation[] {
+    if (this.only) return [conversations.at(this.only).peek()];
+    return [...conversations.accepted.peek(), ...conversations.requests.peek()].filter(
+      ({ id }) => !chat || id === chat.id,
+    );
   }
 
-  search(text: string): void {
+  search(text: string, filter: SearchFilter = {}): void {
     this.stop();
     const user = this.user();
     const wanted = fold(text.trim());
-    if (wanted && user) {
+    if ((wanted || filter.author || filter.chat) && user) {
       // Searches again when a chat is deleted or restored.
-      this.stop = user.conversations.deletionMark.subscribe(() => this.start(user, text, wanted));
+      this.stop = user.conversations.deletionMark.subscribe(() => this.start(user, text, wanted, filter));
     } else {
       this.run++;
       this.found.value = undefined;
     }
   }
 
-  private start(user: User, text: string, wanted: string): void {
+  private start(user: User, text: string, wanted: string, filter: SearchFilter): void {
     const run = ++this.run;
+    const onlyMessages = this.only || filter.author || filter.chat;
     // Short words such as "ada" occur in many addresses.
     const matches = ({ name, address }: Person): boolean =>
       fold(name).includes(wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
-    const conversations = (this.only ? [] : this.among(user)).filter(({ title, peer }) =>
+    const conversations = (onlyMessages ? [] : this.among(user, filter)).filter(({ title, peer }) =>
       peer ? matches(peer) : fold(title).includes(wanted),
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
-    const people = this.only ? [] : user.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
-    this.found.value = { text, searching: true, conversations, people, messages: [] };
+    const people = onlyMessages ? [] : user.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
+    this.found.value = { text, filter, searching: true, conversations, people, messages: [] };
     const isCurrent = (): boolean => run === this.run;
     setTimeout(() => {
       if (!isCurrent()) return;
       user.session.background(
         import('./search-messages').then(part =>
-          part.searchMessages(user, this.among(user), wanted, this.found, isCurrent),
+          part.searchMessages(user, this.among(user, filter), wanted, this.found, isCurrent),
         ),
       );
     }, PAUSE_MS);

@@ -13,6 +13,9 @@ import type {
   MessageId,
   Person,
   Quote,
+  QuoteOutcome,
+  SearchFilter,
+  Time,
 } from '../../model';
 import type { Search } from '../actions/search';
 import { base64, concat, hex, random, uint, unbase64, utf8 } from '../bytes';
@@ -154,6 +157,19 @@ export class ChatView implements Chat {
 
   show(message: MessageId): Promise<void> {
     return this.window.show(message);
+  }
+
+  async showQuoted(id: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome> {
+    const isThere = (): boolean => this.messages.peek().some(one => one.id === id && one.content.type !== 'closed');
+    if (isThere()) return 'shown';
+    const { session, history } = this.parts;
+    const found =
+      (await this.window.find(id)) ??
+      (await (await import('./quoted')).fetchQuoted(session, history, this.id, id, signal, progress));
+    if (typeof found === 'string') return found;
+    if (found.closed || !this.isVisible(found)) return 'unreadable';
+    if (!signal.aborted) await this.window.show(found.id);
+    return 'shown';
   }
 
   /** A group hides blocked authors. The dialog with a blocked person is left out of the list instead. */
@@ -351,8 +367,8 @@ export class ChatView implements Chat {
     await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
   }
 
-  search(text: string): void {
-    this.finder.search(text);
+  search(text: string, filter?: SearchFilter): void {
+    this.finder.search(text, filter);
   }
 
   excess(text: string): number {

@@ -82,7 +82,7 @@ export class Window {
 
   async show(id: MessageId): Promise<void> {
     if (this.shown.peek().some(message => message.id === id || message.local === id)) return;
-    const message = (await this.session.store.db.message(this.number, id)) ?? (await this.sentAs(id));
+    const message = await this.find(id);
     if (!message) return;
     const place = orderAfter(message.hlc);
     const before = await this.session.store.db.messagesBefore(this.number, place, STEP);
@@ -90,6 +90,11 @@ export class Window {
     this.after.value = after.length === STEP;
     this.shown.value = merge(before, after);
     this.before.value = 'more';
+  }
+
+  /** A message on this device, by either of its ids. */
+  async find(id: MessageId): Promise<Message | undefined> {
+    return (await this.session.store.db.message(this.number, id)) ?? (await this.sentAs(id));
   }
 
   /** Finds a message of the user by the id that it had in the outbox, for which the database has no index. */

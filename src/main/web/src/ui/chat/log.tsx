@@ -16,6 +16,7 @@ import { FloatingDate, useFloatingDate } from './floating-date';
 import { Beginning, EventLine, ShowMore, StretchLine } from './lines';
 import { MessageRow } from './message';
 import { mark } from './message-actions';
+import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from './quote-jump';
 import { useMessageInput } from './use-message-input';
 import { useReading } from './use-reading';
 import { useScrollAnchor } from './use-scroll-anchor';
@@ -64,6 +65,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
     (row.querySelector('mark') ?? row).scrollIntoView({ block: 'center' });
     row.focus({ preventScroll: true });
     row.addEventListener('blur', mark(row, 'found'), { once: true });
+    forgetReachedReply(scroller.current!);
   }, [messages, messageToFocus.value, isCovered]);
   useEffect(() => () => void (chosenHit.peek()?.chat === chat.id && (chosenHit.value = null)), []);
   useReading(scroller, chat, { messages, entries, isCovered }, top =>
@@ -119,7 +121,10 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         tabIndex={0}
         role="group"
         aria-label={t('log')}
-        onScroll={event => (isAway.value = event.currentTarget.scrollTop < -AWAY_PX)}
+        onScroll={({ currentTarget }) => {
+          isAway.value = currentTarget.scrollTop < -AWAY_PX;
+          forgetReachedReply(currentTarget);
+        }}
         {...handlers}
       >
         <div>
@@ -129,12 +134,14 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         </div>
       </div>
       <FloatingDate date={floating.date} />
+      <QuoteProgress />
       <JumpButton chat={chat} scroller={scroller} isAway={isAway} />
     </div>
   );
 }
 
 export async function showNewest(chat: Chat, scroller: HTMLElement): Promise<void> {
+  repliesLeft.value = [];
   if (chat.later.peek()) {
     await chat.showNewest();
     await new Promise(requestAnimationFrame);
@@ -143,11 +150,13 @@ export async function showNewest(chat: Chat, scroller: HTMLElement): Promise<voi
 }
 
 function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isAway: Signal<boolean> }) {
-  if (!isAway.value && !chat.later.value) return null;
+  const returns = repliesLeft.value.length > 0;
+  if (!returns && !isAway.value && !chat.later.value) return null;
   const { unread, unreadCapped } = chat.conversation.value;
   const jump = (): void => {
     // The button is about to disappear.
     scroller.current!.focus();
+    if (returns) return void returnToReply(chat);
     if (hasMouse) focusComposer();
     void showNewest(chat, scroller.current!);
   };
@@ -155,7 +164,7 @@ function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isA
   return (
     <div class="jump">
       {unread > 0 && <Badge label={t('log.unread', { count: unread, number })}>{number}</Badge>}
-      <IconButton icon="down" label={t('log.newest')} onClick={jump} />
+      <IconButton icon="down" label={t(returns ? 'quote.back' : 'log.newest')} onClick={jump} />
     </div>
   );
 }

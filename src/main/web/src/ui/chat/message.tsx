@@ -6,7 +6,6 @@ import { FlagOf } from '../components/flag';
 import { Icon } from '../components/icon';
 import { File } from '../files/file';
 import { names } from '../shared/descriptions';
-import { messageToFocus } from '../shared/focus';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
@@ -15,6 +14,7 @@ import { hasMouse } from '../shared/viewport';
 import { messageText } from '../text/message-text';
 import { canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
 import { Quote } from './quote';
+import { jumpToQuoted } from './quote-jump';
 import { SendFailure } from './send-failure';
 
 /** Only such texts are clipped, since clipping makes a row more expensive to paint. */
@@ -66,7 +66,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
             <Name person={author} />
           </p>
         )}
-        {replyTo && <RepliedTo context={context} quote={replyTo} />}
+        {replyTo && <RepliedTo context={context} reply={id} quote={replyTo} />}
         {file && <File chat={chat} message={message} file={file} text={text} />}
         {text ? (
           <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
@@ -101,20 +101,25 @@ function describeWarning(warning: Warning): string {
   return `${tooMany} ${tooFew}`.trim();
 }
 
-function RepliedTo({ context: { parley, chat }, quote }: { context: MessageContext; quote: Quoted }): JSX.Element {
+function RepliedTo({
+  context: { parley, chat },
+  reply,
+  quote,
+}: {
+  context: MessageContext;
+  reply: string;
+  quote: Quoted;
+}): JSX.Element {
   const { id, author, text } = quote;
-  if (!author) return <Quote author={undefined} heading={null} text={t('message.quoteMissing')} />;
+  const jump = (): void => void jumpToQuoted(chat, reply, id);
+  if (!author) return <Quote author={undefined} heading={null} text={t('quote.show')} onClick={jump} />;
   const isOwn = author.address === parley.me.peek()?.address;
-  const show = async (): Promise<void> => {
-    await chat.show(id);
-    messageToFocus.value = id;
-  };
   return (
     <Quote
       author={isOwn ? undefined : author}
       heading={isOwn ? t('message.you') : <Name person={author} />}
       text={text || t('message.attachment')}
-      onClick={() => void show()}
+      onClick={jump}
     />
   );
 }

@@ -18,6 +18,7 @@ import { ConnectionStrip, Notices } from './strips';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('../search/results')).Results);
+const Filters = lazy(async () => (await import('../search/filters')).Filters);
 
 type Folder = 'requests' | 'archived';
 
@@ -33,10 +34,10 @@ export function List(): JSX.Element {
   const shown = view.value;
   const folder = shown === 'search' ? undefined : shown;
   const rememberOpener = useFocusReturn(pane);
-  useLayoutEffect(() => void (scroller.current!.scrollTop = 0), [shown, found?.text]);
-  const search = (text: string): void => {
+  useLayoutEffect(() => void (scroller.current!.scrollTop = 0), [shown, found?.text, found?.filter]);
+  const search = (text: string, filter = found?.filter): void => {
     openView('search');
-    parley.search(text);
+    parley.search(text, filter);
   };
   return (
     <section
@@ -59,6 +60,9 @@ export function List(): JSX.Element {
           onInput={search}
         />
       </div>
+      {(found || shown === 'search') && (
+        <Filters text={found?.text ?? ''} filter={found?.filter ?? {}} onSearch={search} />
+      )}
       <ConnectionStrip />
       <div ref={scroller} class="list-scroller">
         <div hidden={found !== undefined}>

@@ -23,7 +23,7 @@ export function closeView(): void {
 
 export function endSearch(parley: Parley): void {
   if (view.peek() === 'search') closeView();
-  else if (document.activeElement?.closest('.search-results')) focusSearch();
+  else if (document.activeElement?.closest('.search-results, .search-filters')) focusSearch();
   parley.search('');
 }
 

@@ -15,10 +15,11 @@ export interface Colleagues {
   readonly searching: boolean;
 }
 
-/** The people of the private network whose names contain `text`, without the user's contacts. None on other servers. */
-export function useColleagues(text: string): Colleagues {
+/** The people of the private network whose names contain `text`, without the user's contacts. None on other servers, or without a text. */
+export function useColleagues(wanted: string | undefined): Colleagues {
   const parley = useParley();
-  const size = parley.network.value?.people;
+  const text = wanted ?? '';
+  const size = wanted === undefined ? 0 : parley.network.value?.people;
   const contacts = parley.contacts.value;
   const me = parley.me.value?.address;
   const [paging, setPaging] = useState({ text, limit: STEP });

@@ -8,6 +8,7 @@ import { moveAmongRows } from '../list/focus';
 import { focusHit } from '../shared/focus';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
+import { Filters } from './filters';
 import { HitRow } from './hit-row';
 import { Outcome } from './outcome';
 
@@ -36,12 +37,18 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
           label={t('search.inChat')}
           enterkeyhint="search"
           value={found?.text ?? ''}
-          onInput={text => chat.search(text)}
+          onInput={text => chat.search(text, found?.filter)}
         />
         <Button compact onClick={onClose}>
           {t('cancel')}
         </Button>
       </div>
+      <Filters
+        text={found?.text ?? ''}
+        filter={found?.filter ?? {}}
+        within={chat.conversation.value}
+        onSearch={(text, filter) => chat.search(text, filter)}
+      />
       <div class="list-scroller">
         <ul>
           {found?.messages.map(({ message }) => (

@@ -24,7 +24,7 @@ interface Props {
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
   const folded = fold(wanted.trim());
   const texts = content.type === 'text' ? [plainText(content), content.file?.name ?? ''] : [];
-  const text = texts.find(one => fold(one).includes(folded)) ?? texts.join(' ');
+  const text = texts.find(one => one && fold(one).includes(folded)) ?? texts.join(' ');
   return (
     <li>
       <button type="button" class="chat-row search-hit" onClick={onClick}>

@@ -10,12 +10,14 @@ export function Outcome({ found }: { found: Found | undefined }): JSX.Element {
   const count = found.conversations.length + found.people.length + found.messages.length;
   return (
     <div role="status">
-      {count > 0 ? (
+      {found.capped ? (
+        <small class="card-hint">{t('search.capped', { number: found.messages.length })}</small>
+      ) : count > 0 ? (
         <p class="visually-hidden">{t('search.count', { count })}</p>
       ) : (
         <div class="no-results stack centered">
           <Icon name="search" />
-          <p>{t('search.nothing', { text: found.text })}</p>
+          <p>{found.text.trim() ? t('search.nothing', { text: found.text }) : t('search.noMessages')}</p>
           {found.since !== undefined && <small>{t('search.since', { date: date(found.since) })}</small>}
         </div>
       )}

@@ -24,10 +24,9 @@ export function Results({ found }: { found: Found }): JSX.Element {
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
     list.value.filter(({ id }) => ids.has(id)),
   );
-  const colleagues = useColleagues(found.text);
+  const colleagues = useColleagues(found.filter.author || found.filter.chat ? undefined : found.text);
   const peers = new Set(chats.map(({ peer }) => peer?.address));
   const people = [...found.people, ...colleagues.people.filter(({ address }) => !peers.has(address))];
-  const hits = [...found.messages].sort((a, b) => b.message.time - a.message.time);
   return (
     <div class="search-results">
       {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
@@ -39,9 +38,9 @@ export function Results({ found }: { found: Found }): JSX.Element {
       ) : (
         <Rest count={people.length - MAX_ROWS} />
       )}
-      {hits.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
+      {found.messages.length > 0 && <h2 class="card-label">{t('search.messages')}</h2>}
       <ul>
-        {hits.map(({ chat, message }) => (
+        {found.messages.map(({ chat, message }) => (
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>

@@ -6,7 +6,7 @@ export type Span = readonly [start: number, end: number];
 export function findWords(text: string, words: string): Span | undefined {
   const wanted = fold(words.trim());
   const at = fold(text).indexOf(wanted);
-  return at < 0 ? undefined : [unfoldedIndex(text, at), unfoldedIndex(text, at + wanted.length)];
+  return at < 0 || !wanted ? undefined : [unfoldedIndex(text, at), unfoldedIndex(text, at + wanted.length)];
 }
 
 /** Folding changes the length of a text. This finds the place in `text` that has the given index in `fold(text)`. */

@@ -1,0 +1,32 @@
+/** Fetches a quoted message. A quote names only an id, and the node lists messages only by time. */
+import { type ChatId, type MessageId, Refusal, type Time } from '../../model';
+import type { History } from '../history';
+import { problemOf } from '../outbox';
+import { timeOf } from '../records';
+import type { Session } from '../session';
+import type { Message } from '../store/documents';
+
+const PAGE = 200;
+/** A reply can name any id, so one tap must not download a whole chat. */
+const MAX_PAGES = 10;
+
+/** Goes back page by page, so that the edits and deletes of the message are here before it is shown. */
+export async function fetchQuoted(
+  { store: { db, tables } }: Session,
+  history: History,
+  chat: ChatId,
+  id: MessageId,
+  signal: AbortSignal,
+  progress: (reached?: Time) => void,
+): Promise<Message | 'gone' | 'further_back'> {
+  const isComplete = (): boolean => history.completeFrom(tables.chat.at(chat).peek()!) === null;
+  let reached: Time | undefined;
+  for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(); pages++) {
+    progress(reached);
+    const added = await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(e))));
+    const found = await db.message(tables.chat.numberOf(chat)!, id);
+    if (found) return found;
+    for (const { hlc } of added) reached = Math.min(reached ?? Infinity, timeOf(hlc));
+  }
+  return isComplete() ? 'gone' : 'further_back';
+}

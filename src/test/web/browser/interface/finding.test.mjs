@@ -1,0 +1,60 @@
+// The filters of the search, and jumping from a quote to its message.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { replyTo } from '../screens/finding.mjs';
+import { chat, press, see, steps } from '../screens/steps.mjs';
+import { visit } from './visit.mjs';
+
+const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
+
+test('a typed name becomes a filter, a chat is chosen from a list, and both can be removed', () =>
+  visit('', {}, async page => {
+    await page.locator('#search').fill('ada');
+    await press(/^From Ada/)(page);
+    assert.equal(await page.locator('#search:focus').inputValue(), '');
+    assert.ok((await titles(page)).length > 1);
+
+    await steps(press('In any chat'), page => page.getByLabel('Search by name').fill('harb'))(page);
+    await page.getByRole('dialog').getByRole('button', { name: 'Harbour crew' }).click();
+    await page.locator('#search:focus').waitFor();
+    assert.deepEqual(await titles(page), ['Harbour crew']);
+
+    await steps(press(/^Remove filter: from Ada/), press(/^Remove filter: in Harbour/))(page);
+    await page.locator('.search-results').waitFor({ state: 'detached' });
+  }));
+
+test('in a chat, an author alone lists their messages', () =>
+  visit('', { phone: true }, async page => {
+    await steps(chat('Rowing club'), press('Search this chat'), press('From anyone'))(page);
+    await page.getByRole('dialog').getByRole('button', { name: 'You', exact: true }).tap();
+    await page.locator('.search-hit').first().waitFor();
+    assert.deepEqual(await titles(page), ['You']);
+    await page.locator('.search-hit').first().tap();
+    await page.locator('.message.own:focus').waitFor();
+    assert.equal(await page.locator('.log mark').count(), 0);
+  }));
+
+test('a quote leads to its message, and the arrow back to the reply', () =>
+  visit('', { phone: true }, async page => {
+    await page.evaluate(() => {
+      const write = content => window.parley.arrive(window.people.ada, window.chatNamed('Ada'), content);
+      const lines = () => Array.from({ length: 120 }, (_, i) => write(`Line ${i}`));
+      const replyTo = { id: write('The original'), author: window.people.ada, text: 'Quoted words' };
+      lines();
+      write({ type: 'text', text: 'The reply', replyTo });
+      write('The end');
+    });
+    await steps(chat('Ada'), press('Quoted words'))(page);
+    await page.locator('.message[data-marked=found]:focus', { hasText: 'The original' }).waitFor();
+    await press('Back to the reply')(page);
+    await page.locator('.message[data-marked=found]:focus', { hasText: 'The reply' }).waitFor();
+    assert.equal(await page.getByRole('button', { name: 'Back to the reply' }).count(), 0);
+  }));
+
+test('the search for a quoted message can be cancelled, and says if the message is gone', () =>
+  visit('', {}, async page => {
+    await steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'), press('Cancel'))(page);
+    await page.locator('.log:focus').waitFor();
+    assert.equal(await page.getByText(/Looking for|Not found yet/).count(), 0);
+    await steps(replyTo('expired'), press('Show original'), see('no longer available'))(page);
+  }));

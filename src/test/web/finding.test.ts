@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
+import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts, until } from './people';
+import { startProxy } from './proxy';
+
+after(closeAll);
+
+async function search(where: Parley | Chat, text: string, filter: SearchFilter): Promise<string[]> {
+  where.search(text, filter);
+  await until(() => where.found.value?.searching === false, 'the end of the search');
+  return where.found.value!.messages.map(({ message: { content } }) => (content.type === 'text' ? content.text : ''));
+}
+
+/** A new device of a user that reaches the node through a proxy. */
+async function deviceOf(user: Parley, node: string): Promise<Parley> {
+  const { address, encryption } = await user.account.words();
+  const device = await browser(node);
+  await device.account.startWithWords(address.join(' '), encryption.join(' '));
+  return device;
+}
+
+describe('finding messages', { skip: nodes.length === 0 }, () => {
+  test('a search is narrowed by author and by chat, and lists the newest first', async () => {
+    const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+    const id = await ada.groups.create('group', 'Boats', [addressOf(ben)]);
+    await say(await openGroup(ben, id), 'a boat');
+    await say(await dialog(ben, ada), 'my boat');
+    await say(await openGroup(ben, id), 'an oar');
+    const group = await openGroup(ada, id);
+    await until(() => texts(group).includes('an oar'), 'the messages');
+    await say(group, 'no boat');
+    const [author, chat] = [await ada.people.lookUp(addressOf(ben)), rowOf(ada, id)];
+
+    assert.deepEqual(await search(ada, '', { author }), ['an oar', 'my boat', 'a boat']);
+    assert.deepEqual(await search(ada, 'boat', { chat }), ['no boat', 'a boat']);
+    assert.deepEqual(ada.found.value!.conversations, []);
+    assert.deepEqual(await search(ada, 'boat', { author, chat }), ['a boat']);
+    assert.deepEqual(await search(group, '', { author: ada.me.value }), ['no boat']);
+  });
+
+  test('a quoted message is fetched, and one that the node lacks is gone', async t => {
+    let isCut = true;
+    const proxy = await startProxy(
+      nodes[0]!,
+      ({ url }, response) => isCut && /messages.*after=/.test(url!) && !!response.destroy(),
+    );
+    t.after(proxy.close);
+    const ada = await person('Ada');
+    const id = await ada.groups.create('channel', 'Log', []);
+    const first = await openGroup(ada, id);
+    const original = await first.send({ text: 'original' });
+    await say(first, ...Array.from({ length: 50 }, (_, i) => `line ${i}`));
+    await first.send({ text: 'reply', replyTo: original });
+    await say(first);
+    const chat = await openGroup(await deviceOf(ada, proxy.url), id);
+    const quote = () =>
+      chat.messages.value.flatMap(({ content }) => (content.type === 'text' && content.replyTo) || []);
+    const [unknown] = quote();
+    assert.equal(unknown!.author, undefined);
+    let requests = 0;
+    const show = (id: string) => chat.showQuoted(id, new AbortController().signal, () => requests++);
+
+    await assert.rejects(show(unknown!.id), new Refusal({ code: 'offline' }));
+    isCut = false;
+
+    assert.equal(await show(unknown!.id), 'shown');
+    assert.ok(texts(chat).includes('original'));
+    assert.equal(await show('ab'.repeat(32)), 'gone');
+    assert.equal(requests, 2);
+  });
+
+  test('a node with endless pages cannot keep a jump busy', async t => {
+    const proxy = await startProxy(nodes[0]!, ({ url }, response) => {
+      if (!url!.includes('/messages?')) return false;
+      response.setHeader('Content-Type', 'application/json').end('{"messages":[],"next":"1-00000000"}');
+      return true;
+    });
+    t.after(proxy.close);
+    const ada = await person('Ada', proxy.url);
+    const chat = await openGroup(ada, await ada.groups.create('group', 'Log', []));
+    let requests = 0;
+
+    assert.equal(
+      await chat.showQuoted('ab'.repeat(32), new AbortController().signal, () => requests++),
+      'further_back',
+    );
+    assert.equal(requests, 10);
+  });
+});
