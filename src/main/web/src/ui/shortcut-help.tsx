@@ -33,7 +33,7 @@ export function ShortcutHelp({ onClose }: { onClose: () => void }): JSX.Element 
   return (
     <Sheet title={t('keys')} onClose={onClose}>
       <Shortcuts list={KEYS} />
-      <h3 class="name">{t('format')}</h3>
+      <h3 class="shortcuts-heading name">{t('format')}</h3>
       <Shortcuts list={FORMATS} />
     </Sheet>
   );

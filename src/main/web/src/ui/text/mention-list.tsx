@@ -11,6 +11,7 @@ import type { Written } from './written';
 
 /** The focus stays in the field, so that the user can type on and a phone keeps its keyboard. */
 export function MentionList({ writing: { completion, active, choose } }: { writing: Writing }): JSX.Element | null {
+  useLayoutEffect(() => void document.getElementById(optionId(active))?.scrollIntoView({ block: 'nearest' }), [active]);
   if (!completion) return null;
   return (
     <ul
