@@ -253,6 +253,7 @@
     const dialog = area === 'dialogs';
     const chat = dialog ? dialogChat(id) : unhex(id);
     if (action === 'messages/read') return ['read', concat(chat, uint(body.position, 8))];
+    if (action === 'signal') return ['signal', concat(chat, dialog ? unhex(id) : new Uint8Array(20))];
     const { kind, heads } = dialog ? { kind: 'dm' } : await group();
     if (action === 'membership')
       return ['member', opContent(chat, { op: 'remove', target: address, kind, prev: heads })];

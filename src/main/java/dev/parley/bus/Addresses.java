@@ -20,6 +20,7 @@ import dev.parley.protocol.NodeId;
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
  * @param mesh answers {@link MeshQuery}
+ * @param signals takes the {@link EventQuery.Relay}s of this node's clients, for its peers
  * @param guests where the HTTP servers of a cluster publish the guests that they let in
  * @param health reports problems to operators; local
  * @param warnings answers {@link ProcessWarnings}; local
@@ -39,6 +40,7 @@ public record Addresses(
     String network,
     String peers,
     String mesh,
+    String signals,
     String guests,
     String health,
     String warnings) {
@@ -60,6 +62,7 @@ public record Addresses(
         base + "network",
         base + "peers",
         base + "mesh",
+        base + "signals",
         base + "guests",
         base + "health",
         base + "warnings");

@@ -1,6 +1,7 @@
 package dev.parley.bus;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.signal.Signal;
 
 /**
  * A request to the event feed of the store.
@@ -11,7 +12,8 @@ import dev.parley.protocol.Address;
  * caught up, it continues with {@link Read} and a new stream number, so that live events still in
  * flight cannot be mistaken for new ones.
  */
-public sealed interface EventQuery permits EventQuery.Read, EventQuery.Close, EventQuery.Check {
+public sealed interface EventQuery
+    permits EventQuery.Read, EventQuery.Close, EventQuery.Check, EventQuery.Relay {
 
   /**
    * Asks for the events after a cursor, answered by {@link EventPage}.
@@ -42,6 +44,13 @@ public sealed interface EventQuery permits EventQuery.Read, EventQuery.Close, Ev
    * @param cursor the position of every live stream after that message, including idle streams
    */
   record Checked(long session, long sent, String cursor) {}
+
+  /**
+   * Hands a fresh and verified signal to the live streams of its chat. The answer is a {@link
+   * Boolean}: false if it came too soon after its author's last one. Fails with {@link
+   * Refusal#NOT_MEMBER} or {@link Refusal#NOT_ADMIN} if the author may not write there.
+   */
+  record Relay(Signal signal) implements EventQuery {}
 
   long CHECK_MS = 10_000;
 }

@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import dev.parley.protocol.signal.Signal;
 import java.util.List;
 
 /**
@@ -14,8 +15,12 @@ import java.util.List;
  */
 public record LiveEvents(long number, List<Delivery> deliveries, List<Long> evicted) {
 
-  /** One event and the streams that get it. */
-  public record Delivery(Event event, List<Long> streams) {
+  /** An event or a signal, and the streams that get it. The other of the two is null. */
+  public record Delivery(Event event, Signal signal, List<Long> streams) {
+
+    public Delivery(Event event, List<Long> streams) {
+      this(event, null, streams);
+    }
 
     public Delivery {
       streams = List.copyOf(streams);

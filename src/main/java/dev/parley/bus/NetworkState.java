@@ -116,10 +116,22 @@ public record NetworkState(
       long dropped,
       long reconnects,
       long commitP50Micros,
-      long commitP99Micros) {
+      long commitP99Micros,
+      Signals signals) {
 
-    public static final Gossip NONE = new Gossip(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    public static final Gossip NONE =
+        new Gossip(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, new Signals(0, 0, 0, 0));
   }
+
+  /**
+   * Counters of typing signals in gossip, since the start.
+   *
+   * @param published those of this node's clients
+   * @param accepted those of other nodes that were passed on
+   * @param ignored those that were too old, too frequent or unknown
+   * @param rejected malformed or forged ones
+   */
+  public record Signals(long published, long accepted, long ignored, long rejected) {}
 
   /**
    * Counters since the start.

@@ -17,6 +17,8 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.Range;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
+import dev.parley.protocol.signal.SignalCodec;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -34,6 +36,7 @@ final class ProtocolModule extends SimpleModule {
     bytes(Hash.class, Bytes::view, Hash::of);
     bytes(Range.class, ProtocolModule::encodeRange, ProtocolModule::decodeRange);
     bytes(SignedRecord.class, ProtocolModule::encode, ProtocolModule::decode);
+    bytes(Signal.class, SignalCodec::encode, SignalCodec::decode);
     bytes(MemberOp.class, ProtocolModule::encode, bytes -> (MemberOp) decode(bytes));
     bytes(Message.class, ProtocolModule::encode, bytes -> (Message) decode(bytes));
     bytes(Identity.class, ProtocolModule::encode, bytes -> (Identity) decode(bytes));

@@ -7,6 +7,7 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.signal.Signal;
 import java.util.function.Function;
 
 /** Signs the records and requests of one user for one node. */
@@ -46,6 +47,11 @@ public final class Author {
     Signed unsigned = signed(ts, UNSIGNED);
     byte[] text = SigningString.ofRecord(content.apply(unsigned));
     return content.apply(signed(ts, key.sign(version, text)));
+  }
+
+  /** Signs a typing signal; see {@link #record}. */
+  Signed signal(long ts, Function<Signed, Signal> content) {
+    return signed(ts, key.sign(version, content.apply(signed(ts, UNSIGNED)).signingString()));
   }
 
   /** Signs a request that stores nothing. */

@@ -4,6 +4,8 @@ import dev.parley.client.LiveEvent.Checkpoint;
 import dev.parley.client.LiveEvent.Interrupted;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.LiveEvent.Typing;
+import dev.parley.protocol.Limits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +53,7 @@ final class EventFilter {
    */
   List<LiveEvent> pass(List<LiveEvent> events, String reached, long nowMs) {
     List<LiveEvent> news = new ArrayList<>();
-    events.forEach(event -> pass(event, news));
+    events.stream().filter(event -> !isStale(event, nowMs)).forEach(event -> pass(event, news));
     boolean isQuiet = isReady() && news.isEmpty() && nowMs - toldMs > CHECKPOINT_MS;
     if (isQuiet && reached != null && !reached.equals(cursor)) {
       news.add(new Checkpoint(reached));
@@ -61,6 +63,10 @@ final class EventFilter {
       toldMs = nowMs;
     }
     return news;
+  }
+
+  private static boolean isStale(LiveEvent event, long nowMs) {
+    return event instanceof Typing it && Math.abs(it.ts() - nowMs) > Limits.REQUEST_WINDOW_MS;
   }
 
   private void pass(LiveEvent event, List<LiveEvent> news) {

@@ -7,6 +7,7 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import java.time.Duration;
 
 /**
  * An event of {@link ParleyClient#events}. Its records are verified; all other fields are only the
@@ -54,6 +55,17 @@ public sealed interface LiveEvent {
 
   /** A new identity of the user, or of somebody with whom the user chats. */
   record NewIdentity(String cursor, Identity identity) implements LiveEvent {}
+
+  /**
+   * Somebody else is typing. Show it for {@link #SHOWN}, or until a message of that user arrives.
+   * It is never delivered again, and its cursor is that of the event before it.
+   *
+   * @param ts the signed time. A message with a later one may arrive first, and ends the typing.
+   */
+  record Typing(String cursor, Recipient chat, Address author, long ts) implements LiveEvent {
+
+    public static final Duration SHOWN = Duration.ofSeconds(7);
+  }
 
   /** All missed events have been delivered; the following events are live. */
   record Ready(String cursor) implements LiveEvent {}

@@ -8,6 +8,7 @@ import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.LiveEvent.Rejected;
 import dev.parley.client.LiveEvent.Resync;
+import dev.parley.client.LiveEvent.Typing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -15,6 +16,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -49,6 +51,7 @@ final class LiveEventReader {
         case "member" -> groupChange(cursor(event), data(event));
         case "read" -> readPosition(cursor(event), data(event));
         case "identity" -> new NewIdentity(cursor(event), RecordJson.readIdentity(data(event)));
+        case Signal.KIND -> typing(cursor(event), RecordJson.readSignal(data(event)));
         case "ready" -> new Ready(cursor(event));
         case "resync" -> new Resync(cursor(event), data(event).getString("reason", ""));
         default -> null;
@@ -80,6 +83,16 @@ final class LiveEventReader {
             ? partner(message.author(), message.peer())
             : new Recipient.Group(message.chat());
     return new NewMessage(cursor, chat, message.author().equals(self), message);
+  }
+
+  /** Null for the user's own signal. */
+  private Typing typing(String cursor, Signal signal) {
+    Address author = signal.author();
+    Recipient chat =
+        signal.peer() == null ? new Recipient.Group(signal.chat()) : partner(author, signal.peer());
+    return author.equals(self)
+        ? null
+        : new Typing(cursor, chat, author, signal.signed().originTs());
   }
 
   /**

@@ -14,6 +14,7 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -223,6 +224,19 @@ public final class ParleyClient {
         (json, mark) -> AnswerReader.receipt(json, null, mark));
   }
 
+  /**
+   * Tells the others in a chat that the user is typing. Call it for each keystroke: it sends at
+   * most one signal in four seconds, and does not repeat one that fails.
+   */
+  public Future<Void> typing(Recipient chat) {
+    return requests.signal(
+        chat.path() + "/signal",
+        signed ->
+            chat instanceof Recipient.Peer peer
+                ? Signal.dialog(peer.address(), signed)
+                : Signal.group(chat.chat(address()), signed));
+  }
+
   /** The groups and channels of the user. */
   public GroupClient groups() {
     return groups;
@@ -351,11 +365,11 @@ public final class ParleyClient {
   }
 
   /**
-   * The events that concern the user: messages, changes to groups, read positions and identities,
-   * without duplicates. The stream connects when it gets a handler, even if it is paused, and
-   * disconnects when the handler is set to null. It reconnects automatically, also to another node,
-   * and resumes where it stopped. It fails only if the nodes refuse the user, and ends when the
-   * client or its Vert.x is closed.
+   * The events that concern the user: messages, changes to groups, read positions, identities and
+   * typing, without duplicates. The stream connects when it gets a handler, even if it is paused,
+   * and disconnects when the handler is set to null. It reconnects automatically, also to another
+   * node, and resumes where it stopped. It fails only if the nodes refuse the user, and ends when
+   * the client or its Vert.x is closed.
    *
    * @param after the {@link LiveEvent#cursor} of the last event that the program has handled; null
    *     to begin now

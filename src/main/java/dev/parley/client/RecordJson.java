@@ -20,6 +20,7 @@ import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Terms;
 import dev.parley.protocol.Utf8;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
@@ -126,6 +127,15 @@ public final class RecordJson {
     return verified(Identity.of(bytes(json, "blob"), signed(json, "address")));
   }
 
+  static Signal readSignal(JsonObject json) {
+    Address peer = json.containsKey("peer") ? Address.parse(text(json, "peer")) : null;
+    Signal signal = new Signal(hash(json, "chat_id"), peer, signed(json, "author", 0));
+    if (!SIGNATURES.verify(signal)) {
+      throw new Malformed("sig", "is not its author's");
+    }
+    return signal;
+  }
+
   private static <R extends SignedRecord> R verified(R record) {
     Signed signed = record.signed();
     if (Math.abs(Hlc.physicalMs(signed.hlc()) - signed.originTs()) > Limits.MAX_STAMP_DISTANCE_MS) {
@@ -138,13 +148,17 @@ public final class RecordJson {
   }
 
   private static Signed signed(JsonObject json, String author) {
+    return signed(json, author, Hlc.parse(text(json, "hlc"), "hlc"));
+  }
+
+  private static Signed signed(JsonObject json, String author, long hlc) {
     return new Signed(
         Address.parse(text(json, author)),
         number(json, "ts").longValue(),
         NodeId.parse(text(json, "origin")),
         number(json, "sig_version").intValue(),
         Signature.parse(text(json, "sig")),
-        Hlc.parse(text(json, "hlc"), "hlc"));
+        hlc);
   }
 
   private static JsonObject putSigned(JsonObject json, Signed signed) {

@@ -7,6 +7,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.json.JsonObject;
@@ -31,6 +32,9 @@ public final class SignedRequests {
 
   private static final byte[] NO_BODY = new byte[0];
 
+  /** A little more than nodes demand, since a signal is signed a moment after the call. */
+  private static final long SIGNAL_PAUSE_MS = Signal.INTERVAL_MS + 1_000;
+
   /** A signed request; the body is null for none. */
   private record Outgoing(Signed signed, byte[] body) {}
 
@@ -39,6 +43,7 @@ public final class SignedRequests {
   private final HttpTransport transport;
   private final Map<URI, NodeInfo> descriptions;
   private final AtomicLong lastTs = new AtomicLong();
+  private final AtomicLong lastSignalMs = new AtomicLong();
 
   /** The index of the node that gets the next request. */
   private volatile int current;
@@ -129,6 +134,20 @@ public final class SignedRequests {
     Function<Author, Outgoing> signing =
         author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
     return read(request(new Attempts(), "POST", path, signing, parser));
+  }
+
+  /** Sends a signal to the current node, once. Does nothing if the last one was a moment ago. */
+  Future<Void> signal(String path, Function<Signed, Signal> content) {
+    long now = nowMs();
+    long last = lastSignalMs.get();
+    if (Math.abs(now - last) < SIGNAL_PAUSE_MS || !lastSignalMs.compareAndSet(last, now)) {
+      return Future.succeededFuture();
+    }
+    Function<Author, Outgoing> signing =
+        author -> new Outgoing(author.signal(nowMs(), content), utf8(new JsonObject()));
+    return request(new Attempts(), "POST", path, signing, json -> json)
+        .apply(options.nodes().get(current))
+        .mapEmpty();
   }
 
   /** Opens a stream of events at one of the nodes. */

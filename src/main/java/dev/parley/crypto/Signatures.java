@@ -4,8 +4,10 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
+import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.signal.Signal;
 import java.util.Arrays;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 
@@ -24,6 +26,12 @@ public final class Signatures {
   public boolean verify(SignedRecord record) {
     byte[] text = SigningString.ofRecord(record);
     return signedBy(record.author(), record.signed().version(), text, record.signed().signature());
+  }
+
+  /** Whether a signal was signed by its author. */
+  public boolean verify(Signal signal) {
+    Signed signed = signal.signed();
+    return signedBy(signed.author(), signed.version(), signal.signingString(), signed.signature());
   }
 
   /**

@@ -51,7 +51,7 @@ final class GossipCounters {
     }
   }
 
-  NetworkState.Gossip state(long reconnects) {
+  NetworkState.Gossip state(long reconnects, NetworkState.Signals signals) {
     rotate();
     Histogram both = histogram();
     both.add(previous);
@@ -66,6 +66,7 @@ final class GossipCounters {
         dropped,
         reconnects,
         both.getValueAtPercentile(50),
-        both.getValueAtPercentile(99));
+        both.getValueAtPercentile(99),
+        signals);
   }
 }

@@ -2,7 +2,9 @@ package dev.parley.gossip;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Committed;
+import dev.parley.bus.EventQuery;
 import dev.parley.bus.MeshQuery;
+import dev.parley.bus.SignalClient;
 import dev.parley.libp2p.Loop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -12,7 +14,8 @@ import io.vertx.core.eventbus.MessageConsumer;
 
 /**
  * Connects gossip with the event bus: publishes to the mesh what the writer committed, and asks the
- * mesh for records that a reader misses. Its handlers run on the loop of the libp2p host.
+ * mesh for records that a reader misses. It also passes typing signals both ways. Its handlers run
+ * on the loop of the libp2p host.
  */
 public final class GossipVerticle extends VerticleBase {
 
@@ -21,6 +24,7 @@ public final class GossipVerticle extends VerticleBase {
   private final Addresses addresses;
   private MessageConsumer<Committed> committed;
   private MessageConsumer<MeshQuery> queries;
+  private MessageConsumer<EventQuery.Relay> signals;
 
   public GossipVerticle(RecordGossip gossip, Loop loop, Addresses addresses) {
     this.gossip = gossip;
@@ -40,7 +44,10 @@ public final class GossipVerticle extends VerticleBase {
     committed.handler(message -> gossip.committed(message.body().records()));
     queries = vertx.eventBus().consumer(addresses.mesh());
     queries.handler(this::answer);
-    return Future.all(committed.completion(), queries.completion());
+    signals = vertx.eventBus().consumer(addresses.signals());
+    signals.handler(message -> gossip.signals().publish(message.body().signal()));
+    gossip.signals().handler(new SignalClient(vertx, addresses)::toStreams);
+    return Future.all(committed.completion(), queries.completion(), signals.completion());
   }
 
   private void answer(Message<MeshQuery> message) {
@@ -54,7 +61,7 @@ public final class GossipVerticle extends VerticleBase {
     Promise<Void> stopped = Promise.promise();
     loop.execute(
         () ->
-            Future.join(committed.unregister(), queries.unregister())
+            Future.join(committed.unregister(), queries.unregister(), signals.unregister())
                 .eventually(gossip::close)
                 .onComplete(done -> stopped.complete()));
     return stopped.future();

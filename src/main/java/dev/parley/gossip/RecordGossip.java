@@ -45,6 +45,7 @@ public final class RecordGossip {
   private final Announcer announcer;
   private final MeshQueries queries;
   private final GossipCounters counters;
+  private final SignalGossip signals;
 
   /** Joins the topics. */
   public RecordGossip(Host host, PubSub pubsub, RecordVerifier verifier) {
@@ -71,6 +72,7 @@ public final class RecordGossip {
                     .alreadySent(message, audiences.of(message.receivedFrom())));
     topics.values().forEach(topic -> topic.validator(validator::command));
     responses.validator(validator::response);
+    signals = new SignalGossip(loop, pubsub, verifier);
   }
 
   /** The id by which pubsub recognises duplicates: a hash of the data. */
@@ -88,7 +90,11 @@ public final class RecordGossip {
     return queries.ask(domain, keys);
   }
 
-  /** The names of the topics in whose mesh a peer is. */
+  SignalGossip signals() {
+    return signals;
+  }
+
+  /** The names of the topics of records in whose mesh a peer is. */
   public List<String> meshesWith(PeerId peer) {
     return Stream.concat(topics.values().stream(), Stream.of(responses))
         .filter(topic -> topic.meshPeers().contains(peer))
@@ -97,7 +103,7 @@ public final class RecordGossip {
   }
 
   public NetworkState.Gossip state() {
-    return counters.state(pubsub.stats().reconnects());
+    return counters.state(pubsub.stats().reconnects(), signals.state());
   }
 
   /** Leaves the topics. */

@@ -4,6 +4,7 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.SignalClient;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
@@ -16,6 +17,7 @@ import dev.parley.http.api.OpsBody;
 import dev.parley.http.api.RecordSubmitter;
 import dev.parley.http.api.RecordsApi;
 import dev.parley.http.api.ReplayWaiter;
+import dev.parley.http.api.SignalsApi;
 import dev.parley.http.api.UsersApi;
 import dev.parley.http.events.EventStreams;
 import dev.parley.http.events.EventsApi;
@@ -238,6 +240,7 @@ final class ApiFactory {
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     addRecords(actions, reader, network);
+    new SignalsApi(authenticator, new SignalClient(vertx, addresses)).addTo(actions);
     new EventsApi(authenticator, clientIp, streams).addTo(actions);
     new PushApi(push, clock, authenticator, clientIp).addTo(actions);
     new NodeApi(

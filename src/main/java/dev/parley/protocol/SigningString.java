@@ -24,7 +24,13 @@ public final class SigningString {
 
   public static byte[] ofRecord(
       Domain domain, Address author, long originTs, NodeId node, Hash digest) {
-    return lines("RECORD", domain.kind(), author, originTs, node.toString(), digest.toHex());
+    return ofKind(domain.kind(), author, originTs, node, digest);
+  }
+
+  /** The text for a record or a signal; {@code kind} is its third line. */
+  public static byte[] ofKind(
+      String kind, Address author, long originTs, NodeId node, Hash digest) {
+    return lines("RECORD", kind, author, originTs, node.toString(), digest.toHex());
   }
 
   /** The text that {@code user} signs for a read request. */

@@ -10,6 +10,7 @@ import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -28,6 +29,7 @@ public final class RecordVerifier implements Replica {
 
   private final RecordStore store;
   private final SignatureCache signatures;
+  private final Signatures uncached;
   private final WorkerPool workers;
   private final PeerBytes peerBytes;
   private final PeerByteLimit limit;
@@ -42,6 +44,7 @@ public final class RecordVerifier implements Replica {
     this.limit = limit;
     this.store = store;
     this.signatures = new SignatureCache(signatures);
+    this.uncached = signatures;
     this.workers = workers;
   }
 
@@ -70,6 +73,11 @@ public final class RecordVerifier implements Replica {
   /** Verifies records on the calling thread, which must be a worker. */
   public List<Verified> verify(List<? extends SignedRecord> records) {
     return records.stream().map(this::verify).toList();
+  }
+
+  /** Whether a signal was signed by its author. The check runs on a worker. */
+  public Future<Boolean> isSigned(Signal signal) {
+    return workers.run(() -> uncached.verify(signal));
   }
 
   /** Checks the clock first, because that is cheap. */

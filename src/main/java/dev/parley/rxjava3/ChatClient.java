@@ -204,4 +204,9 @@ public final class ChatClient {
   public NetworkClient network() {
     return NetworkClient.newInstance(delegate.network());
   }
+
+  /** Tells the others in a chat that the user is typing; it may be called for each keystroke. */
+  public Completable typing(Recipient chat) {
+    return completable(() -> delegate.typing(chat));
+  }
 }

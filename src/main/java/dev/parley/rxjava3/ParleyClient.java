@@ -200,4 +200,9 @@ public final class ParleyClient {
   public Completable close() {
     return completable(() -> delegate.close());
   }
+
+  /** Tells the others in a chat that the user is typing; it may be called for each keystroke. */
+  public Completable typing(Recipient chat) {
+    return completable(() -> delegate.typing(chat));
+  }
 }

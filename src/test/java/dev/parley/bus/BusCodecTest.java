@@ -14,6 +14,7 @@ import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.junit5.VertxExtension;
@@ -124,6 +125,12 @@ class BusCodecTest {
         new EventQuery.Read("listener", 7, random.address(), "1.a", 1 << 16),
         new EventQuery.Close("listener", 7),
         new EventQuery.Check("listener"),
+        new EventQuery.Relay(Signal.dialog(random.address(), random.signed().withHlc(0))),
+        new LiveEvents(
+            8,
+            List.of(
+                new LiveEvents.Delivery(
+                    null, Signal.group(random.hash(), random.signed().withHlc(0)), List.of(1L)))),
         new EventQuery.Checked(random.number(), 7, "2.b"),
         new EventPage(
             List.of(new Event("1.a", random.memberOp(), ChatKind.GROUP, null, Role.MEMBER)),

@@ -48,6 +48,12 @@ class LiveEventsTest {
       await(alice.send(toBob, Draft.text("hello"), WriteConcern.ACCEPTED));
       assertThat(events.next(NewMessage.class).own()).isTrue();
 
+      await(bob.typing(toAlice));
+      await(bob.typing(toAlice));
+      LiveEvent.Typing typing = events.next(LiveEvent.Typing.class);
+      assertThat(typing.chat()).isEqualTo(toBob);
+      assertThat(typing.author()).isEqualTo(bob.address());
+
       await(bob.markRead(toAlice, sent.hlc()));
       ReadPosition read = events.next(ReadPosition.class);
       assertThat(read.chat()).isEqualTo(toBob);

@@ -16,6 +16,7 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -125,6 +126,14 @@ public final class TestUser {
     return post("/groups/" + chat + "/messages/read", body, headers(mark));
   }
 
+  public Reply signal(Address peer) {
+    return post("/dialogs/" + peer + "/signal", "{}", headers(Signal.dialog(peer, unsigned(++ts))));
+  }
+
+  public Reply signalGroup(Hash chat) {
+    return post("/groups/" + chat + "/signal", "{}", headers(Signal.group(chat, unsigned(++ts))));
+  }
+
   public Reply publish(byte[] blob) {
     Identity identity = Identity.of(Bytes.of(blob), unsigned(++ts));
     String body = new JsonObject().put("blob", Base64.getEncoder().encodeToString(blob)).encode();
@@ -211,6 +220,10 @@ public final class TestUser {
   public Map<String, String> headers(SignedRecord record) {
     Signature signature = key.sign(version, SigningString.ofRecord(record));
     return headers(record.signed().originTs(), signature);
+  }
+
+  public Map<String, String> headers(Signal signal) {
+    return headers(signal.signed().originTs(), key.sign(version, signal.signingString()));
   }
 
   public Map<String, String> requestHeaders(String method, String path, String body, long time) {

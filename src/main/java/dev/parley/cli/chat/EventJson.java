@@ -47,6 +47,10 @@ final class EventJson {
       return json.put("event", "identity").mergeIn(RecordJson.identity(it.identity()));
     } else if (event instanceof ReadPosition it) {
       return read(json.put("event", "read"), it, self);
+    } else if (event instanceof LiveEvent.Typing it) {
+      return json.put("event", "typing")
+          .put("chat_id", it.chat().chat(self).toHex())
+          .put("author", it.author().toString());
     } else if (event instanceof Resync it) {
       return json.put("event", "resync").put("reason", it.reason());
     } else if (event instanceof Rejected it) {

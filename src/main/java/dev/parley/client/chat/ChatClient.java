@@ -222,6 +222,14 @@ public final class ChatClient {
   }
 
   /**
+   * Tells the others in a chat that the user is typing. Call it for each keystroke: it sends at
+   * most one signal in four seconds, and does not repeat one that fails.
+   */
+  public Future<Void> typing(Recipient chat) {
+    return client.plain().typing(chat);
+  }
+
+  /**
    * Downloads the {@link ChatMessage#file} of a message; fails as {@link EncryptedClient#file}
    * does.
    */

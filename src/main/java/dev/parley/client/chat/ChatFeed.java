@@ -9,8 +9,10 @@ import dev.parley.client.Retries;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -155,6 +157,11 @@ final class ChatFeed {
       return isHidden(it.chat(), it.message().author(), blocking);
     } else if (event instanceof LiveEvent.ReadPosition it) {
       return isHidden(it.chat(), it.reader(), blocking);
+    } else if (event instanceof LiveEvent.Typing it) {
+      // A signal is not worth a retry.
+      return isHidden(it.chat(), it.author(), blocking)
+          .compose(hidden -> hidden ? Future.succeededFuture(true) : mayNotWrite(it))
+          .otherwise(true);
     } else if (event instanceof LiveEvent.GroupChange it && !it.isOfNetwork()) {
       if (it.op().target().equals(self)) {
         // A new membership has to be accepted again.
@@ -166,6 +173,19 @@ final class ChatFeed {
     }
     return Future.succeededFuture(
         event instanceof LiveEvent.NewIdentity it && blocking.hides(it.identity().author()));
+  }
+
+  private Future<Boolean> mayNotWrite(LiveEvent.Typing typing) {
+    if (!(typing.chat() instanceof Recipient.Group group)) {
+      return Future.succeededFuture(false);
+    }
+    return client
+        .groupState(group.chat())
+        .map(
+            state -> {
+              Role role = state.membership(typing.author()).role();
+              return role == null || role != Role.ADMIN && state.group().kind() == ChatKind.CHANNEL;
+            });
   }
 
   private Future<Boolean> isHidden(Recipient chat, Address author, Blocking blocking) {

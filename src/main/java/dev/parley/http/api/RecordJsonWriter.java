@@ -15,6 +15,7 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.signal.Signal;
 import java.util.List;
 
 /** Writes records, conversations and members as JSON. */
@@ -35,6 +36,14 @@ public final class RecordJsonWriter {
       json.name("control").base64(message.control());
     }
     proof(json, signed).end();
+  }
+
+  public static void signal(JsonWriter json, Signal signal) {
+    json.object().field("chat_id", signal.chat()).field("author", signal.author());
+    if (signal.peer() != null) {
+      json.field("peer", signal.peer());
+    }
+    proof(json.field("ts", signal.signed().originTs()), signal.signed()).end();
   }
 
   public static void identity(JsonWriter json, Identity identity) {

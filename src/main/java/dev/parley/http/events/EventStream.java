@@ -153,6 +153,14 @@ final class EventStream {
     response.write(text);
   }
 
+  /** Writes a signal. A slow client never gets it. */
+  void signal(SharedChunk text) {
+    if (response.isFlushed() && !streams.isFull()) {
+      streams.metrics().sent(1);
+      response.write(text);
+    }
+  }
+
   /** Advances the cursor: the client has missed nothing up to this position. */
   void reached(String newCursor) {
     cursor = newCursor;

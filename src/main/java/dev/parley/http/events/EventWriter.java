@@ -2,6 +2,7 @@ package dev.parley.http.events;
 
 import dev.parley.bus.Event;
 import dev.parley.bus.EventPage.Resync;
+import dev.parley.bus.LiveEvents.Delivery;
 import dev.parley.http.api.RecordJsonWriter;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.JsonWriter;
@@ -9,6 +10,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.buffer.Buffer;
 
 /** Writes events as {@code text/event-stream}: a cursor, a kind and a line of JSON. */
@@ -27,6 +29,16 @@ final class EventWriter {
 
   EventWriter event(Event event) {
     return write(event.cursor(), event.record().domain().kind(), json(event));
+  }
+
+  /** An event, or a signal. A signal has no cursor, since it cannot be read again. */
+  EventWriter delivery(Delivery delivery) {
+    if (delivery.event() != null) {
+      return event(delivery.event());
+    }
+    JsonWriter json = new JsonWriter(RECORD_BYTES);
+    RecordJsonWriter.signal(json, delivery.signal());
+    return write(Signal.KIND, json);
   }
 
   /** Tells the client that it has received all missed events. */
@@ -56,7 +68,12 @@ final class EventWriter {
   }
 
   private EventWriter write(String cursor, String kind, JsonWriter data) {
-    id(cursor).appendString("event: ").appendString(kind).appendString("\ndata: ");
+    id(cursor);
+    return write(kind, data);
+  }
+
+  private EventWriter write(String kind, JsonWriter data) {
+    out.appendString("event: ").appendString(kind).appendString("\ndata: ");
     out.appendBytes(data.toBytes()).appendString("\n\n");
     return this;
   }

@@ -1,6 +1,5 @@
 package dev.parley.http.events;
 
-import dev.parley.bus.Event;
 import dev.parley.bus.LiveEvents;
 import dev.parley.bus.LiveEvents.Delivery;
 import io.vertx.core.Vertx;
@@ -22,7 +21,7 @@ final class FanOut {
   private final Vertx vertx;
   private final Map<Long, EventStream> streams;
   private final Deque<Batch> waiting = new ArrayDeque<>();
-  private Event event;
+  private Delivery delivery;
 
   /** The text of the event, null until a stream needs it. */
   private SharedChunk text;
@@ -68,9 +67,8 @@ final class FanOut {
         text.release();
         text = null;
       } else if (waiting.peek().deliveries().hasNext()) {
-        Delivery next = waiting.peek().deliveries().next();
-        event = next.event();
-        receivers = next.streams().iterator();
+        delivery = waiting.peek().deliveries().next();
+        receivers = delivery.streams().iterator();
       } else {
         waiting.remove().onWritten().run();
       }
@@ -79,9 +77,14 @@ final class FanOut {
 
   private void write(EventStream stream) {
     // The stream may have ended, or switched back to pages under a new number.
-    if (stream != null && stream.isLive()) {
-      text = text == null ? new SharedChunk(new EventWriter().event(event).toBuffer()) : text;
-      stream.live(event.cursor(), text);
+    if (stream == null || !stream.isLive()) {
+      return;
+    }
+    text = text == null ? new SharedChunk(new EventWriter().delivery(delivery).toBuffer()) : text;
+    if (delivery.event() == null) {
+      stream.signal(text);
+    } else {
+      stream.live(delivery.event().cursor(), text);
     }
   }
 }

@@ -117,6 +117,12 @@ public final class NetworkMetrics {
     counter(messages, description, outcome("received"), all -> all.gossip().received());
     counter(messages, description, outcome("rejected"), all -> all.gossip().rejected());
     counter(messages, description, outcome("ignored"), all -> all.gossip().ignored());
+    String signals = "parley.gossip.signals";
+    String typing = "Typing signals in gossip; ignored ones were too old or too frequent";
+    counter(signals, typing, outcome("published"), all -> all.gossip().signals().published());
+    counter(signals, typing, outcome("accepted"), all -> all.gossip().signals().accepted());
+    counter(signals, typing, outcome("ignored"), all -> all.gossip().signals().ignored());
+    counter(signals, typing, outcome("rejected"), all -> all.gossip().signals().rejected());
     String records = "parley.gossip.records";
     String inside = "Records in gossip messages; sync brings dropped ones";
     counter(records, inside, outcome("announced"), all -> all.gossip().announced());

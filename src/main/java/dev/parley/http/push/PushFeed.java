@@ -143,7 +143,7 @@ final class PushFeed {
     for (LiveEvents.Delivery delivery : events.deliveries()) {
       for (long number : delivery.streams()) {
         Stream stream = numbers.get(number);
-        if (stream != null) {
+        if (stream != null && delivery.event() != null) {
           stream.cursor = delivery.event().cursor();
           handler.accept(stream.user, delivery.event());
         }

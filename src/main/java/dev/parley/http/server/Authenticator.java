@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.signal.Signal;
 import java.util.function.Consumer;
 
 /** Verifies signatures, then applies the rate limit of the user. */
@@ -79,6 +80,17 @@ public final class Authenticator {
   public void requireRecord(HttpCall call, SignedRecord record) {
     if (!isSigned(record)) {
       throw notSigned(call);
+    }
+    chargeWrite(call);
+  }
+
+  /** Throws unless the signal is fresh, and its author signed it. */
+  public void requireSignal(HttpCall call, Signal signal) {
+    if (!call.credentials().isFresh()) {
+      throw call.credentials().stale();
+    }
+    if (!signatures.verify(signal)) {
+      throw HttpError.because(ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this signal by X-User");
     }
     chargeWrite(call);
   }

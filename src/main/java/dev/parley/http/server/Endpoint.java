@@ -16,6 +16,8 @@ public enum Endpoint {
   READ_GROUP(HttpMethod.GET, "/groups/{chat_id}/messages", Access.REQUEST, Range.NAMES),
   CONTROL_GROUP(HttpMethod.POST, "/groups/{chat_id}/control", Access.RECORD, "wait"),
   MARK_GROUP(HttpMethod.POST, "/groups/{chat_id}/messages/read", Access.RECORD, "wait"),
+  SIGNAL_DIALOG(HttpMethod.POST, "/dialogs/{peer}/signal", Access.RECORD),
+  SIGNAL_GROUP(HttpMethod.POST, "/groups/{chat_id}/signal", Access.RECORD),
   CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
   OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
   READ_OPS(HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after"),
@@ -81,7 +83,7 @@ public enum Endpoint {
     PAGE,
     /** A signature of the request by the user. */
     REQUEST,
-    /** A signature of the record that the request creates. */
+    /** A signature of the record or signal that the request creates. */
     RECORD
   }
 

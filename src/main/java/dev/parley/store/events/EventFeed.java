@@ -11,6 +11,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.signal.Signal;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.inbox.InboxChats;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -142,6 +144,26 @@ final class EventFeed {
   EventQuery.Checked check(EventQuery.Check query) {
     Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
     return new EventQuery.Checked(listener.session(), listener.sent(), newest.cursor());
+  }
+
+  /** Sends a signal to the other users of its chat who have accepted that chat. */
+  void relay(Signal signal) {
+    List<Subscriber> told =
+        listeningTo(signal)
+            .filter(subscriber -> !subscriber.user().equals(signal.author()))
+            .filter(subscriber -> chats.isAccepted(subscriber.user(), signal.chat()))
+            .toList();
+    registry.send(signal, told);
+  }
+
+  private Stream<Subscriber> listeningTo(Signal signal) {
+    if (signal.peer() != null) {
+      return Stream.ofNullable(registry.user(signal.peer()));
+    }
+    Set<Subscriber> found = registry.find(Tag.group(signal.chat()));
+    return found.size() > SubscriberRegistry.MAX_READERS
+        ? Stream.empty()
+        : found.stream().filter(subscriber -> subscriber.groups().contains(signal.chat()));
   }
 
   /** Forgets listeners that have been silent for too long. */

@@ -4,6 +4,7 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.EventQuery;
 import dev.parley.bus.LiveEvents;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.signal.Signal;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.RefusedQuery;
 import dev.parley.store.db.Workers;
@@ -27,6 +28,7 @@ public final class EventVerticle extends VerticleBase {
 
   private final Addresses addresses;
   private final Database database;
+  private final SignalRules signals;
 
   /** Null while nobody listens. */
   private EventFeed feed;
@@ -38,6 +40,7 @@ public final class EventVerticle extends VerticleBase {
   public EventVerticle(Addresses addresses, Database database) {
     this.addresses = addresses;
     this.database = database;
+    this.signals = new SignalRules(database);
   }
 
   @Override
@@ -78,6 +81,8 @@ public final class EventVerticle extends VerticleBase {
         message.reply(feed().read(read));
       } else if (query instanceof EventQuery.Check check) {
         message.reply(feed().check(check));
+      } else if (query instanceof EventQuery.Relay relay) {
+        message.reply(relay(relay.signal()));
       } else if (feed != null) {
         feed.close((EventQuery.Close) query);
       }
@@ -87,6 +92,14 @@ public final class EventVerticle extends VerticleBase {
       LOG.error("cannot answer {}", query.getClass().getSimpleName(), e);
       message.fail(Refusal.UNAVAILABLE.ordinal(), "the store cannot read; the node's log says why");
     }
+  }
+
+  private boolean relay(Signal signal) {
+    boolean isAdmitted = signals.admit(signal);
+    if (isAdmitted && feed != null) {
+      feed.relay(signal);
+    }
+    return isAdmitted;
   }
 
   private EventFeed feed() {

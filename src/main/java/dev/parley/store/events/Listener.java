@@ -3,7 +3,7 @@ package dev.parley.store.events;
 import dev.parley.bus.Event;
 import dev.parley.bus.LiveEvents;
 import dev.parley.bus.LiveEvents.Delivery;
-import dev.parley.protocol.Message;
+import dev.parley.protocol.signal.Signal;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,6 +84,14 @@ final class Listener {
     }
   }
 
+  /** Sends a signal, unless the listener is behind: signals must never cause events to be lost. */
+  void send(Signal signal, List<Long> numbers) {
+    if (unansweredBytes < MAX_MESSAGE_BYTES && !overloaded) {
+      long bytes = EVENT_BYTES + (long) STREAM_BYTES * numbers.size();
+      send(List.of(new Delivery(null, signal, numbers)), bytes);
+    }
+  }
+
   /** Tells the listener that the feed has closed one of its streams. */
   void evicted(long stream) {
     send();
@@ -92,9 +100,7 @@ final class Listener {
 
   /** The approximate memory of an event. */
   static long bytes(Event event) {
-    return event.record() instanceof Message message
-        ? EVENT_BYTES + message.textUtf8().length + message.control().length()
-        : EVENT_BYTES;
+    return EVENT_BYTES + event.record().contentBytes();
   }
 
   /** Sends the collected events, or drops them if too much data is unacknowledged. */

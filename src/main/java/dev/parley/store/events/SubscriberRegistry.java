@@ -5,6 +5,7 @@ import dev.parley.bus.LiveEvents.Delivery;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.signal.Signal;
 import dev.parley.store.db.RefusedQuery;
 import dev.parley.store.events.Subscriber.Stream;
 import dev.parley.store.rows.Tag;
@@ -27,8 +28,8 @@ final class SubscriberRegistry {
   static final long MAX_MEMBERSHIPS = Runtime.getRuntime().maxMemory() / 1_000;
 
   /**
-   * Read positions are sent only in groups with at most this many subscribers. In larger groups
-   * each new message would cause millions of events.
+   * Read positions and signals are sent only in groups with at most this many subscribers. In
+   * larger groups each new message would cause millions of events.
    */
   static final int MAX_READERS = 256;
 
@@ -162,6 +163,16 @@ final class SubscriberRegistry {
 
   /** Adds an event to the next message of each listener that serves one of the subscribers. */
   void enqueue(Event event, Collection<Subscriber> subscribers) {
+    streamsOf(subscribers)
+        .forEach((listener, numbers) -> listener.add(new Delivery(event, numbers)));
+  }
+
+  /** Sends a signal to the subscribers at once. */
+  void send(Signal signal, Collection<Subscriber> subscribers) {
+    streamsOf(subscribers).forEach((listener, numbers) -> listener.send(signal, numbers));
+  }
+
+  private static Map<Listener, List<Long>> streamsOf(Collection<Subscriber> subscribers) {
     Map<Listener, List<Long>> streams = new HashMap<>();
     for (Subscriber subscriber : subscribers) {
       for (Stream stream : subscriber.streams()) {
@@ -170,7 +181,7 @@ final class SubscriberRegistry {
             .add(stream.number());
       }
     }
-    streams.forEach((listener, numbers) -> listener.add(new Delivery(event, numbers)));
+    return streams;
   }
 
   /** Sends the collected events to their listeners. */

@@ -1,0 +1,59 @@
+package dev.parley.protocol.signal;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.SigningString;
+import java.nio.ByteBuffer;
+
+/**
+ * Says that its author is typing in a chat. It is no record: it has no stamp and is never stored.
+ * Its signature may be unverified.
+ *
+ * @param peer the other user of a dialog; null for a group or channel
+ */
+public record Signal(Hash chat, Address peer, Signed signed) {
+
+  /** Line 3 of the signing string. No record has this word, so no signal can be stored as one. */
+  public static final String KIND = "signal";
+
+  /** The least time between the signed times of two signals of one author. */
+  public static final long INTERVAL_MS = 3_000;
+
+  public Signal {
+    if (peer != null && !chat.equals(Ids.dmChat(signed.author(), peer))) {
+      throw new Malformed("chat_id", "must derive from author and peer");
+    }
+  }
+
+  public static Signal dialog(Address peer, Signed signed) {
+    return new Signal(Ids.dmChat(signed.author(), peer), peer, signed);
+  }
+
+  public static Signal group(Hash chat, Signed signed) {
+    return new Signal(chat, null, signed);
+  }
+
+  public Address author() {
+    return signed.author();
+  }
+
+  /** Whether the signed time is near a clock's time. */
+  public boolean isFresh(long nowMs) {
+    return Math.abs(signed.originTs() - nowMs) <= Limits.REQUEST_WINDOW_MS;
+  }
+
+  /** The text that the author signs. */
+  public byte[] signingString() {
+    ByteBuffer content = ByteBuffer.allocate(Hash.LENGTH + Address.LENGTH).put(chat.view());
+    if (peer != null) {
+      content.put(peer.view());
+    }
+    Hash digest = Hash.of(Blake3.hash(content.array()));
+    return SigningString.ofKind(KIND, author(), signed.originTs(), signed.origin(), digest);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.parley.protocol.signal;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.CborInput;
+import dev.parley.protocol.CborOutput;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.Signed;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Encodes a signal as a CBOR map. Its fields may have any order, and unknown ones are skipped. */
+public final class SignalCodec {
+
+  /** Longer than any field. Their types check the exact lengths. */
+  private static final int FIELD_BYTES = 128;
+
+  private static final Set<String> REQUIRED =
+      Set.of("chat_id", "author", "ts", "origin", "sv", "sig");
+
+  private SignalCodec() {}
+
+  public static byte[] encode(Signal signal) {
+    Signed signed = signal.signed();
+    CborOutput out = new CborOutput(256).map(signal.peer() == null ? 6 : 7);
+    out.key("chat_id").bytes(signal.chat());
+    if (signal.peer() != null) {
+      out.key("peer").bytes(signal.peer());
+    }
+    out.key("author").bytes(signed.author()).key("ts").uint(signed.originTs());
+    out.key("origin").bytes(signed.origin()).key("sv").uint(signed.version());
+    return out.key("sig").bytes(signed.signature()).toArray();
+  }
+
+  public static Signal decode(byte[] encoded) {
+    try (CborInput in = new CborInput(encoded)) {
+      Signal signal = read(in);
+      in.end();
+      return signal;
+    }
+  }
+
+  public static Signal read(CborInput in) {
+    Hash chat = null;
+    Address peer = null;
+    Address author = null;
+    long ts = 0;
+    NodeId origin = null;
+    int version = 0;
+    Signature signature = null;
+    Set<String> keys = new HashSet<>();
+    for (int entries = in.map(); entries > 0; entries--) {
+      String key = in.key();
+      if (!keys.add(key)) {
+        throw new Malformed("signal", "has a field twice");
+      }
+      switch (key) {
+        case "chat_id" -> chat = Hash.of(in.bytes(FIELD_BYTES));
+        case "peer" -> peer = Address.of(in.bytes(FIELD_BYTES));
+        case "author" -> author = Address.of(in.bytes(FIELD_BYTES));
+        case "ts" -> ts = in.uint();
+        case "origin" -> origin = NodeId.of(in.bytes(FIELD_BYTES));
+        case "sv" -> version = in.uint(255);
+        case "sig" -> signature = Signature.of(in.bytes(FIELD_BYTES));
+        default -> in.skip();
+      }
+    }
+    if (!keys.containsAll(REQUIRED)) {
+      throw new Malformed("signal", "lacks a field");
+    }
+    return new Signal(chat, peer, new Signed(author, ts, origin, version, signature, 0));
+  }
+}

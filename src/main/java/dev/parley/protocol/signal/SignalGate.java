@@ -1,0 +1,32 @@
+package dev.parley.protocol.signal;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.protocol.Address;
+import java.util.Map;
+
+/**
+ * Lets a signal pass only if it was signed {@link Signal#INTERVAL_MS} or more after the last one of
+ * its author. That also stops replays. Not thread-safe.
+ */
+public final class SignalGate {
+
+  /** The authors who are remembered. A forgotten one gets one signal through early. */
+  private static final int MAX_AUTHORS = 20_000;
+
+  private final Map<Address, Long> lastTs = new BoundedMap<>(MAX_AUTHORS);
+
+  /** Whether the signal would pass. It changes nothing, so the signal may be unverified. */
+  public boolean isOpenFor(Signal signal) {
+    Long last = lastTs.get(signal.author());
+    return last == null || signal.signed().originTs() - last >= Signal.INTERVAL_MS;
+  }
+
+  /** Lets a fresh and verified signal pass, unless it is too early. */
+  public boolean tryPass(Signal signal) {
+    if (!isOpenFor(signal)) {
+      return false;
+    }
+    lastTs.put(signal.author(), signal.signed().originTs());
+    return true;
+  }
+}
