@@ -12,6 +12,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { emojiList } from './emoji.mjs';
 import { drawIcons } from './icons.mjs';
 import { bundleLazyModules } from './lazy-bundle.mjs';
 
@@ -68,6 +69,7 @@ async function build(directory) {
     'public',
     'package-lock.json',
     'build.mjs',
+    'emoji.mjs',
     'icons.mjs',
     'lazy-bundle.mjs',
     'tsconfig.json',
@@ -101,7 +103,7 @@ async function build(directory) {
     outdir: directory,
     jsx: 'automatic',
     jsxImportSource: 'preact',
-    plugins: [bundleLazyModules(join(home, 'src'))],
+    plugins: [bundleLazyModules(join(home, 'src')), emojiList],
   });
   const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({
     name: basename(path),
@@ -114,11 +116,13 @@ async function build(directory) {
   const icons = drawIcons();
   for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);
   const names = [...outputs.map(output => output.name), ...others, ...Object.keys(icons)].sort();
+  // The browser fetches the list of emoji when the picker is first opened.
+  const cached = names.filter(name => !/^emoji-\w+\.json$/.test(name));
   await bundle({
     ...options,
     entryPoints: ['src/worker.ts'],
     outdir: directory,
-    define: { FILES: JSON.stringify(['favicon.svg', ...names.map(name => `client/${name}`)]) },
+    define: { FILES: JSON.stringify(['favicon.svg', ...cached.map(name => `client/${name}`)]) },
   });
 
   const main = built('src/main.tsx');

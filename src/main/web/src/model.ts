@@ -199,6 +199,8 @@ export interface Connection {
   readonly nodes: number;
   /** The node is still fetching messages of its network. */
   readonly catchingUp: boolean;
+  /** For how many days the node says that it keeps messages; absent if for ever, or if it has not answered yet. */
+  readonly messageDays?: number;
   /** `exposed`: plain HTTP from another machine, where others in the network can take the key. */
   readonly origin: 'this_machine' | 'https' | 'exposed';
 }
@@ -578,6 +580,12 @@ export interface Settings {
   readonly notificationsOffered: boolean;
   /** The reminder to save the recovery words is put off until then. */
   readonly remindAfter: Time;
+  /** The emoji that the user has picked last, the latest first and without skin tones. */
+  readonly recentEmoji: readonly string[];
+  /** Of emoji: 1 to 5 from light to dark, or 0 for none. */
+  readonly skinTone: number;
+  /** Whether the page has said who can read the server's copy of a deleted message. */
+  readonly serverCopyExplained: boolean;
 }
 
 /** Creates, imports, exports and locks the user's keys. */

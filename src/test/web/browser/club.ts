@@ -22,6 +22,10 @@ const file = (name: string, size: number, width = 0, height = 0, text = ''): Con
   file: { name, size, width, height },
 });
 
+const reacted = (...all: [emoji: string, count: number, own?: boolean][]): Partial<Message> => ({
+  reactions: all.map(([emoji, count, own = false]) => ({ emoji, count, own })),
+});
+
 function reply(author: Person, time: number, to: Message, text: string, more: Partial<Message> = {}): Message {
   const quoted = to.content.type === 'text' ? to.content.text : '';
   return message(author, time, { type: 'text', text, replyTo: { id: to.id, author: to.author, text: quoted } }, more);
@@ -46,7 +50,12 @@ export function club(now: number): Scene[] {
     ...earlier,
     message(jonas, yesterday(0), { type: 'member', change: 'added', whom: mara }),
     message(jonas, yesterday(1), { type: 'member', change: 'made_admin', whom: mara }),
-    message(jonas, yesterday(2), 'Everyone, this is Mara. She takes over the training plan from me.'),
+    message(
+      jonas,
+      yesterday(2),
+      'Everyone, this is Mara. She takes over the training plan from me.',
+      reacted(['👋', 4]),
+    ),
     message(priya, yesterday(4), 'Welcome, Mara!'),
     message(tom, yesterday(5), '👋'),
     message(mara, yesterday(9), 'Thanks! Glad to be here.', read),
@@ -54,13 +63,18 @@ export function club(now: number): Scene[] {
     plan,
     message(jonas, yesterday(32), 'We still need a cox.'),
     message(jonas, yesterday(32.5), 'Anyone?'),
-    reply(lena, yesterday(47), plan, 'I can cox, but I have to leave at ten.'),
+    reply(lena, yesterday(47), plan, 'I can cox, but I have to leave at ten.', { edited: yesterday(48) }),
     message(sofia, yesterday(95), 'The forecast says fog until nine: https://example.org/weather'),
     message(mara, yesterday(120), { type: 'member', change: 'added', whom: yuki }),
     message(priya, today(0), file('boathouse.jpg', 284_113, 1600, 1200)),
     message(priya, today(0.2), file('eight.jpg', 301_870, 1600, 900)),
     message(priya, today(0.4), file('oars.jpg', 197_452, 900, 1600)),
-    message(priya, today(0.6), file('sunrise.jpg', 243_009, 1600, 1067, 'This morning, before the wind came up')),
+    message(
+      priya,
+      today(0.6),
+      file('sunrise.jpg', 243_009, 1600, 1067, 'This morning, before the wind came up'),
+      reacted(['❤️', 5, true], ['🔥', 2]),
+    ),
     message(omar, today(12), 'Beautiful.'),
     trailer,
     reply(mara, today(44), trailer, 'I can, if somebody helps me load it on Friday.', read),
@@ -73,7 +87,7 @@ export function club(now: number): Scene[] {
     ),
     message(piotr, today(148), 'Mine is fine'),
     message(hannah, today(153), 'Has anybody seen a blue jacket? I left it on the rack.'),
-    message(diego, today(155), 'It’s in the office.'),
+    message(diego, today(155), 'It’s in the office.', reacted(['🙏', 1])),
   ];
   const members = [
     member(jonas, jonas, 1),

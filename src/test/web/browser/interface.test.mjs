@@ -1,6 +1,7 @@
 // The interface in a browser, with sample people instead of a node. Each of these also runs alone.
 import './interface/accessibility.test.mjs';
 import './interface/admin.test.mjs';
+import './interface/changes.test.mjs';
 import './interface/chat.test.mjs';
 import './interface/cost.test.mjs';
 import './interface/details.test.mjs';

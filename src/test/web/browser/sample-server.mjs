@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { emojiList } from '../../../main/web/emoji.mjs';
 import { drawIcons } from '../../../main/web/icons.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));
@@ -25,6 +26,7 @@ export const POLICY = [
 
 const TYPES = {
   js: 'text/javascript',
+  json: 'application/json',
   css: 'text/css',
   png: 'image/png',
   svg: 'image/svg+xml',
@@ -47,6 +49,7 @@ async function bundle() {
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
     alias: { model: join(client, 'src/model'), operator: join(client, 'src/operator'), ui: join(client, 'src/ui') },
+    plugins: [emojiList],
     logLevel: 'warning',
   });
   return new Map(outputFiles.map(file => [file.path, file.contents]));

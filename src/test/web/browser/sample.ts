@@ -24,6 +24,7 @@ import {
   type SearchFilter,
   type Settings,
 } from 'model';
+import { sampleChanges } from './changes';
 import { club, ROWERS } from './club';
 import { type SampleNetwork, sampleNetwork } from './network-state';
 import { operatorOf } from './node-state';
@@ -78,6 +79,8 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   depart(person: Person): void;
   /** Somebody writes. */
   arrive(author: Person, chat: string, words: string | Content, more?: Partial<Message>): string;
+  /** Somebody else changes a message. Without `changes`, it disappears. */
+  alter(chat: string, message: string, changes?: Partial<Message>): void;
   deliver(chat: string, delivery: Message['delivery']): void;
   /** Adds so many dialogs. The last one has so many messages, the others have one. */
   crowd(dialogs: number, messages: number): void;
@@ -140,8 +143,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     tellReads: true,
     notificationsOffered: true,
     remindAfter: 0,
+    recentEmoji: [],
+    skinTone: 0,
+    serverCopyExplained: false,
   });
   const listeners = new Set<(arrival: Arrival) => void>();
+  const outdatedListeners = new Set<Parameters<Parley['onOutdated']>[0]>();
   const windows = new Map<
     string,
     {
@@ -195,6 +202,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     deleted.delete(id);
     const archived = conversation.archived && conversation.muted;
     change(id, { last: lineOf(next), time: next.time, unread, archived }, [...messages, next]);
+  };
+  const replace = (id: string, which: string, update: (old: Message) => Message | undefined): void => {
+    const messages = scenes.get(id)!.messages.flatMap(one => (one.id === which ? (update(one) ?? []) : one));
+    change(id, { last: lineOf(messages.at(-1)!) }, messages);
   };
 
   const chats: Chats = {
@@ -326,17 +337,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
           {},
           scenes.get(id)!.messages.filter(one => one.id !== which),
         ),
-      can: ({ own, content }) => {
-        const isText = content.type === 'text';
-        const isAdmin = shown.conversation.value.role === 'admin';
-        return { react: isText, edit: isText && own, delete: isText && (own || isAdmin), forward: isText };
-      },
-      react: async (which, emoji) => called('react', which, emoji),
-      reactors: async () => [],
-      edit: async (which, { text: words }) => called('edit', which, words),
-      delete: async which => called('deleteMessages', ...which),
-      forward: async (which, to) => called('forward', which, ...to),
-      setTimer: async timer => (called('setTimer', timer), change(id, { timer })),
+      ...sampleChanges({
+        called,
+        scene: () => scenes.get(id)!,
+        role: () => shown.conversation.value.role,
+        replace: (which, update) => replace(id, which, update),
+        append: (to, next) => append(to, next, 0),
+        setTimer: timer => change(id, { timer }),
+      }),
       excess: words => Math.max(0, words.length - 1000),
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
@@ -598,13 +606,20 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    onOutdated: () => () => undefined,
+    onOutdated: listener => {
+      outdatedListeners.add(listener);
+      return () => outdatedListeners.delete(listener);
+    },
     report: () => 'Parley 0.1.0',
     arrive: (author, id, words, more) => {
       const next = message(author, Date.now(), words, more);
       append(id, next, scenes.get(id)!.conversation.unread + 1);
       for (const listener of listeners) listener({ chat: scenes.get(id)!.conversation, message: next });
       return next.id;
+    },
+    alter: (id, which, changes) => {
+      replace(id, which, old => changes && { ...old, ...changes });
+      for (const listener of outdatedListeners) listener(id, [which]);
     },
     crowd: (dialogs, messages) => {
       for (let i = 1; i <= dialogs; i++) {

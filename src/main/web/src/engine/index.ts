@@ -23,6 +23,9 @@ const DEFAULTS: Settings = {
   tellReads: true,
   notificationsOffered: false,
   remindAfter: 0,
+  recentEmoji: [],
+  skinTone: 0,
+  serverCopyExplained: false,
 };
 
 /**
@@ -49,8 +52,8 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       return me && { ...me, locked: device.locked.value };
     }),
     connection: computed((): Connection => {
-      const { state, catchingUp, equal } = status.value;
-      return { state, catchingUp, nodes: 1 + equal.length, origin: originOf(base) };
+      const { state, catchingUp, equal, messageDays } = status.value;
+      return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base) };
     }),
     conversations: computed(() => user()?.conversations.main.value ?? []),
     archived: computed(() => user()?.conversations.archived.value ?? []),

@@ -13,7 +13,7 @@ test('the keyboard can search, switch chats, select a message and reply to it', 
     await page.keyboard.press('Alt+Shift+ArrowDown');
     await page.getByRole('heading', { name: 'Harbour crew' }).waitFor();
     await page.locator('#composer:focus').waitFor();
-    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Shift+ArrowUp');
     await page.keyboard.press('ArrowUp');
     await page.keyboard.press('r');
     await page.locator('.reply-bar', { hasText: 'Right.' }).waitFor();
@@ -39,11 +39,11 @@ test('letters act on a message only while single keys are on, and its menu retur
   });
 });
 
-test('in the empty composer, only the plain up arrow selects a message', async () => {
+test('in the empty composer, the up arrow with Ctrl, Meta or Alt selects no message', async () => {
   await visit('', {}, async page => {
     await chat('Harbour crew')(page);
     const composer = page.locator('#composer:focus');
-    for (const modifier of ['Shift', 'Control', 'Meta']) await composer.press(`${modifier}+ArrowUp`);
+    for (const modifier of ['Control', 'Meta']) await composer.press(`${modifier}+ArrowUp`);
     await composer.press('Alt+ArrowUp');
     await page.locator('.chat-header', { hasText: 'Harbour crew' }).waitFor({ state: 'detached' });
     await composer.waitFor();

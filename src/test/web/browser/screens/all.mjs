@@ -1,5 +1,6 @@
 // Every screen of the interface, and how to get there from the sample's first page.
 import admin from './admin.mjs';
+import changes from './changes.mjs';
 import chat from './chat.mjs';
 import details from './details.mjs';
 import files from './files.mjs';
@@ -12,7 +13,21 @@ import settings from './settings.mjs';
 import text from './text.mjs';
 import welcome from './welcome.mjs';
 
-const AREAS = { welcome, links, list, chat, text, files, finding, details, settings, notifications, operator, admin };
+const AREAS = {
+  welcome,
+  links,
+  list,
+  chat,
+  changes,
+  text,
+  files,
+  finding,
+  details,
+  settings,
+  notifications,
+  operator,
+  admin,
+};
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */
 export const SCREENS = Object.entries(AREAS).flatMap(([area, screens]) =>

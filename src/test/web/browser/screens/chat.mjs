@@ -7,7 +7,7 @@ export const messageMenu = text => async page => {
   await dialog(page);
 };
 
-const choose = name => page => page.locator('dialog[open] button', { hasText: name }).click();
+export const choose = name => page => page.locator('dialog[open] button', { hasText: name }).click();
 
 const scrollTo = selector => page =>
   page

@@ -17,6 +17,7 @@ export interface NodeInfo {
   readonly peer_id: string;
   readonly version: string;
   readonly access?: Access;
+  readonly message_days?: number;
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
 }

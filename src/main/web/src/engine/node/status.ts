@@ -5,6 +5,7 @@ import type { NodeInfo } from './api';
 export interface Status {
   readonly state: 'connecting' | 'live' | 'offline';
   readonly catchingUp: boolean;
+  readonly messageDays?: number;
   /** For each other node, the time up to which it is known to have the same messages. */
   readonly equal: readonly Time[];
   readonly problems: readonly Problem[];

@@ -328,7 +328,8 @@ export class Sync {
     this.peer = unsigned.peer_id;
     // A private node tells only its members about its peers.
     const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
-    this.change({ catchingUp: info.network.catching_up, equal: equalSince(info, Date.now()) });
+    const messageDays = Number.isInteger(info.message_days) ? info.message_days : undefined;
+    this.change({ catchingUp: info.network.catching_up, messageDays, equal: equalSince(info, Date.now()) });
     await this.parts.network.update(info, connecting);
     return info;
   }

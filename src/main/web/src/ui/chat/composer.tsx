@@ -1,8 +1,11 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Chat, Message, Person } from '../../model';
+import { currentOf } from '../changes/current';
+import { EditBar, editLastMessage, isEditing, stopEditing, useEditing } from '../changes/editing';
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
+import { EmojiButton } from '../emoji/pick-emoji';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
 import { ErrorMessage } from '../shared/action';
@@ -54,13 +57,17 @@ const cannotReach = (peer: Person): string =>
 
 function Form({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
-  const writing = useWriting(chat, ({ text, mentions }) => chat.saveDraft(text, mentions));
+  const writing = useWriting(chat, ({ text, mentions }) => isEditing(chat) || chat.saveDraft(text, mentions));
+  const editing = useEditing(chat, writing);
+  const edited = editing.message;
   const { written, write } = writing;
   const { text } = written;
   const files = useFiles();
-  const answered = replyTarget.value?.chat === chat.id ? replyTarget.value.message : null;
+  const answered =
+    !edited && replyTarget.value?.chat === chat.id ? currentOf(chat, replyTarget.value.message) : undefined;
+  const addFiles: typeof files.add = chosen => (edited ? undefined : files.add(chosen));
   const excess = chat.excess(text);
-  const isEmpty = !text.trim() && files.files.length === 0 && !files.busy;
+  const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.files.length === 0 && !files.busy);
   const canSend = !isEmpty && excess === 0;
   const enterSends = hasMouse && parley.settings.value.enterSends;
   useEffect(() => {
@@ -70,11 +77,13 @@ function Form({ chat, onSend }: Props): JSX.Element {
 
   const { problem, add } = useSendQueue(chat, unsent => {
     // The user may have typed on in the meantime.
-    write(joined([...unsent.texts, writing.latest()]));
+    editing.changeDraft(draft => joined([...unsent.texts, draft]));
     files.putBack(unsent.files);
   });
+  const failure = editing.problem ?? problem ?? files.problem;
   const send = (): void => {
     if (!canSend) return;
+    if (edited) return editing.save();
     add(written, answered?.id, files.take());
     write(NOTHING);
     replyTarget.value = null;
@@ -82,10 +91,13 @@ function Form({ chat, onSend }: Props): JSX.Element {
   };
   const press = (event: KeyboardEvent): void => {
     if (writing.handleKey(event)) return;
-    const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
-    if (event.key === 'ArrowUp' && !text && !hasModifier) {
+    const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
+    if (event.key === 'ArrowUp' && !text && !hasModifier && !edited) {
       event.preventDefault();
-      focusLastMessage();
+      if (event.shiftKey || answered || !editLastMessage(chat)) focusLastMessage();
+    } else if (event.key === 'Escape' && edited) {
+      event.stopPropagation();
+      stopEditing(chat);
     } else if (event.key === 'Escape' && answered) {
       event.stopPropagation();
       replyTarget.value = null;
@@ -109,13 +121,15 @@ function Form({ chat, onSend }: Props): JSX.Element {
     >
       <MentionList writing={writing} />
       {answered && <ReplyBar message={answered} />}
-      {files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
-      <DropTarget onDrop={files.add} />
+      {edited && <EditBar chat={chat} message={edited} />}
+      {!edited && files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
+      <DropTarget onDrop={addFiles} />
       <div class="composer-row">
         <label class="icon-button attach" title={t('file.attach')}>
           <input
             type="file"
             multiple
+            disabled={edited !== undefined}
             aria-label={t('file.attach')}
             onChange={({ currentTarget }) => {
               files.add(currentTarget.files);
@@ -129,7 +143,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
             id="composer"
             dir={text ? 'auto' : undefined}
             aria-label={t('composer')}
-            aria-describedby={answered ? 'reply-bar' : undefined}
+            aria-describedby={answered || edited ? 'reply-bar' : undefined}
             placeholder={t('composer')}
             enterkeyhint={enterSends ? 'send' : 'enter'}
             rows={1}
@@ -140,16 +154,17 @@ function Form({ chat, onSend }: Props): JSX.Element {
               // If the clipboard also has text, as from a word processor, the file is only a picture of that text.
               if (!pasted?.length || event.clipboardData?.getData('text')) return;
               event.preventDefault();
-              files.add(pasted);
+              addFiles(pasted);
             }}
           />
           {written.mentions.length > 0 && <MentionMarks written={written} />}
+          <EmojiButton />
         </div>
         {/* A tap must not take the focus: a phone would close its keyboard. */}
         <IconButton
           type="submit"
-          icon="send"
-          label={t('composer.send')}
+          icon={edited ? 'check' : 'send'}
+          label={t(edited ? 'save' : 'composer.send')}
           look={canSend ? 'main' : 'soft'}
           disabled={!canSend}
           onMouseDown={event => event.preventDefault()}
@@ -158,7 +173,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
       <p class="error-message alarm" role="status">
         {excess > 0 && t('problem.too_long', { count: excess })}
       </p>
-      {(problem ?? files.problem) && <ErrorMessage of={problem ?? files.problem} />}
+      {failure && <ErrorMessage of={failure} />}
     </form>
   );
 }

@@ -38,14 +38,14 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
       if (day !== lastDay) entries.push({ ...row, type: 'day', key: `day ${id}` });
       lastDay = day;
       // What was written before the user joined is one line, however often the group changed in that time.
-      if (content.type === 'text' || stretch?.reason !== 'before_joining') stretch = undefined;
+      if (isBubble(content) || stretch?.reason !== 'before_joining') stretch = undefined;
     }
     if (id === firstUnread) entries.push({ ...row, type: 'unread', key: 'unread' });
     if (content.type === 'closed') {
       if (stretch && isBeforeJoining(stretch) !== isBeforeJoining(content)) stretch = undefined;
       if (stretch) entries.splice(entries.lastIndexOf(stretch), 1);
       entries.push((stretch = extend(stretch, row, content)));
-    } else if (content.type === 'text') {
+    } else if (isBubble(content)) {
       entries.push({ ...row, type: 'bubble', startsRun: !continuesRun(entries.at(-1), message) });
     } else {
       entries.push({ ...row, type: 'event' });
@@ -55,7 +55,9 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
 }
 
 /** Whether somebody wrote this message, in contrast to an event. */
-export const isWritten = ({ content }: Message): boolean => content.type === 'text' || content.type === 'closed';
+export const isWritten = ({ content }: Message): boolean => isBubble(content) || content.type === 'closed';
+
+const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
 
 const isBeforeJoining = ({ reason }: Pick<Closed, 'reason'>): boolean => reason === 'before_joining';
 

@@ -11,6 +11,7 @@ import { focusComposer } from '../shared/focus';
 import { ChatFlag, describeOutside, TitleOf, titleOf } from '../shared/person';
 import { back, go, route } from '../shared/route';
 import { t } from '../shared/texts';
+import { exactDuration } from '../shared/units';
 import { useConnectionTrouble } from '../shared/use-connection';
 import { columns, hasMouse } from '../shared/viewport';
 import { isRequest } from './request-bar';
@@ -90,10 +91,11 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
 
 /** It wraps where there is no room, so that nothing can cut off "Not encrypted". */
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
-  const { kind, encryption, peer } = conversation;
+  const { kind, encryption, peer, timer } = conversation;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
   const isPlain = kind === 'channel' || encryption.state === 'plain';
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
+  const isBrief = columns.value === 1 || !peer;
   const counts = !isPlain && !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
@@ -105,6 +107,12 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
       )}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
       {counts && leftOut === 0 && <span>{t('header.members', { count: members })}</span>}
+      {timer > 0 && !isUpdating && (
+        <span>
+          <Icon name="timer" inline label={isBrief ? t('timer') : undefined} />{' '}
+          {isBrief ? exactDuration(timer) : t('timer.header', { time: exactDuration(timer) })}
+        </span>
+      )}
       <span role="status">{isUpdating && t('strip.updating')}</span>
     </p>
   );

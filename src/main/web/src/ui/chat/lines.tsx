@@ -61,7 +61,14 @@ export function EventLine({ context, message }: { context: MessageContext; messa
   const reader = { me: parley.me.peek()?.address, kind: chat.conversation.peek().kind };
   return (
     <li id={message.id} class="event-line">
-      <p>{withNamesSetApart(event(content, nameOf(message.author), message.own, reader))}</p>
+      <p>
+        {content.type === 'timer' && (
+          <>
+            <Icon name="timer" inline />{' '}
+          </>
+        )}
+        {withNamesSetApart(event(content, nameOf(message.author), message.own, reader))}
+      </p>
       {content.type === 'moved' && (
         <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
           {t('log.openGroup')}

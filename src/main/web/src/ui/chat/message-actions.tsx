@@ -1,6 +1,10 @@
 /** What the user can do with a message. */
 import type { Signal } from '@preact/signals';
+import type { JSX } from 'preact';
 import type { Chat, Message, MessageId, Parley } from '../../model';
+import { currentOf } from '../changes/current';
+import { startEditing, stopEditing } from '../changes/editing';
+import { quickReactions, showReactors } from '../changes/reactions';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { fileActions } from '../files/file-actions';
@@ -20,6 +24,8 @@ import { isRequest } from './request-bar';
 import { discard } from './send-failure';
 
 const MessageInfo = lazy(async () => (await import('./message-info')).MessageInfo);
+const Forward = lazy(async () => (await import('../changes/forward')).Forward);
+const DeleteMessage = lazy(async () => (await import('../changes/delete-message')).DeleteMessage);
 
 /** What all rows of a log share. */
 export interface MessageContext {
@@ -34,29 +40,50 @@ export const canReply = ({ parley, chat }: Pick<MessageContext, 'parley' | 'chat
   !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
 
 export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message): void {
+  stopEditing(chat);
   replyTarget.value = { chat: chat.id, message };
   focusComposer();
+}
+
+export function forward(chat: Chat, message: Message): void {
+  present(close => <Forward chat={chat} message={message} onClose={close} />);
 }
 
 export function actionsOf(context: MessageContext, message: Message): MenuItem[] {
   const { parley, chat } = context;
   const { content, delivery } = message;
-  if (content.type !== 'text') return [];
+  const isText = content.type === 'text';
+  const can = chat.can(message);
+  const hasFailed = delivery?.state === 'failed';
   const shortcut = (key: string) => (parley.settings.value.singleKeys ? key : undefined);
   const items: (MenuItem | false | undefined)[] = [
-    canReply(context) && {
-      icon: 'reply',
-      label: t('message.reply'),
-      key: shortcut('R'),
-      select: () => reply(context, message),
+    isText &&
+      canReply(context) && {
+        icon: 'reply',
+        label: t('message.reply'),
+        key: shortcut('R'),
+        select: () => reply(context, message),
+      },
+    can.edit && {
+      icon: 'edit',
+      label: t('message.edit'),
+      key: shortcut('E'),
+      select: () => startEditing(chat, message),
     },
-    content.text !== '' && {
-      icon: 'copy',
-      label: t('message.copy'),
-      key: shortcut('C'),
-      select: () => void copyText(textToCopy(content)),
-    },
+    isText &&
+      content.text !== '' && {
+        icon: 'copy',
+        label: t('message.copy'),
+        key: shortcut('C'),
+        select: () => void copyText(textToCopy(content)),
+      },
+    can.forward && { icon: 'forward', label: t('message.forward'), select: () => forward(chat, message) },
     ...fileActions(chat, message),
+    !!message.reactions?.length && {
+      icon: 'smile',
+      label: t('reaction.list'),
+      select: () => showReactors(chat, message),
+    },
     {
       icon: 'info',
       label: t('message.info'),
@@ -65,7 +92,14 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       select: () => present(close => <MessageInfo chat={chat} message={message} onClose={close} />),
     },
     ...moderateMessage(parley, chat.conversation.value, message),
-    delivery?.state === 'failed' && {
+    can.delete &&
+      !hasFailed && {
+        icon: 'trash',
+        label: t('message.delete'),
+        danger: true,
+        select: () => present(close => <DeleteMessage chat={chat} message={message} onClose={close} />),
+      },
+    hasFailed && {
       icon: 'trash',
       label: t('delete'),
       danger: true,
@@ -81,11 +115,27 @@ export function mark(row: HTMLElement, reason: 'menu' | 'found'): () => void {
   return () => row.removeAttribute('data-marked');
 }
 
+function Preview({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
+  const current = currentOf(chat, message);
+  if (!current) return null;
+  return <QuoteOf message={current} heading={current.own ? t('message.you') : <Name person={current.author} />} />;
+}
+
 export function openMessageMenu(context: MessageContext, message: Message, anchor: Anchor): void {
+  open(context, message, anchor, t('message.menu'), actionsOf(context, message));
+}
+
+/** Opens only the row of quick reactions. */
+export function openReactionMenu(context: MessageContext, message: Message, anchor: Anchor): void {
+  open(context, message, anchor, t('reaction.add'), []);
+}
+
+function open(context: MessageContext, message: Message, anchor: Anchor, title: string, items: MenuItem[]): void {
   openMenu({
-    title: t('message.menu'),
-    preview: <QuoteOf message={message} heading={message.own ? t('message.you') : <Name person={message.author} />} />,
-    items: actionsOf(context, message),
+    title,
+    preview: <Preview chat={context.chat} message={message} />,
+    quick: quickReactions(context, message, anchor),
+    items,
     anchor,
     onClose: mark(document.getElementById(message.id)!, 'menu'),
   });

@@ -19,7 +19,8 @@ interface Props {
 
 /** Who wrote a message and when, how far it has come, and whether it is encrypted. */
 export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
-  const { author, time, delivery, encrypted } = chat.messages.value.find(({ id }) => id === message.id) ?? message;
+  const { author, time, delivery, encrypted, edited, disappears } =
+    chat.messages.value.find(({ id }) => id === message.id) ?? message;
   const inGroup = chat.conversation.value.kind !== 'dialog';
   return (
     <Sheet title={t('info')} onClose={onClose}>
@@ -28,6 +29,8 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
       </Card>
       <Card>
         {delivery && <DeliveryRows delivery={delivery} />}
+        {edited && <Row icon="edit" label={t('info.edited')} detail={exact(edited)} />}
+        {disappears && <Row icon="timer" label={t('info.disappears')} detail={exact(disappears)} />}
         <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
       </Card>
       {inGroup && delivery?.state === 'read' && (

@@ -1,18 +1,19 @@
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { Message, Quote as Quoted, Warning } from '../../model';
+import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
 import { FlagOf } from '../components/flag';
 import { Icon } from '../components/icon';
 import { File } from '../files/file';
-import { names } from '../shared/descriptions';
+import { describeDeleted, names } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
 import { messageText } from '../text/message-text';
-import { canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
+import { canReply, type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
 import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
 import { SendFailure } from './send-failure';
@@ -36,17 +37,25 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
   const { chat, hovered, focused } = context;
   const { id, own, author, content, delivery, warning } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
-  if (content.type !== 'text') return null;
-  const { text, file, replyTo } = content;
+  const written = content.type === 'text' ? content : undefined;
+  const { text = '', file, replyTo, forwarded } = written ?? {};
+  const hasReactions = !!message.reactions?.length;
+  const hasMarks = message.edited !== undefined || message.disappears !== undefined;
   const isIndented = inGroup && !own;
   const showsAuthor = isIndented && startsRun;
   const spokenAuthor = startsRun && !showsAuthor ? (own ? t('message.you') : nameOf(author)) : undefined;
   const hasPhoto = file !== undefined && file.width > 0;
-  const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined);
+  const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined || forwarded);
   const meta = (
-    <span class="meta">
+    <span class={hasMarks ? 'meta with-marks' : 'meta'}>
+      {message.disappears !== undefined && (
+        <span class="timer-mark">
+          <Icon name="timer" inline label={t('message.disappears')} />
+        </span>
+      )}
+      {written && message.edited !== undefined && `${t('message.edited')} `}
       {clock(message.time)}
-      {delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} inGroup={inGroup} />}
+      {written && delivery && delivery.state !== 'failed' && <Ticks delivery={delivery} inGroup={inGroup} />}
     </span>
   );
   return (
@@ -57,7 +66,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
     >
       {showsAuthor && <FlagOf address={author.address} size={32} />}
       <div
-        class={`bubble${hasNotch ? ' notched' : ''}${hasPhoto ? ' with-photo' : ''}${text ? '' : ' without-text'}`}
+        class={`bubble${hasNotch ? ' notched' : ''}${hasPhoto ? ' with-photo' : ''}${written && !text ? ' without-text' : ''}`}
         role={spokenAuthor ? 'group' : undefined}
         aria-label={spokenAuthor}
       >
@@ -66,15 +75,32 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
             <Name person={author} />
           </p>
         )}
+        {forwarded && (
+          <p class="forwarded">
+            <Icon name="forward" inline /> {t('message.forwarded')}
+          </p>
+        )}
         {replyTo && <RepliedTo context={context} reply={id} quote={replyTo} />}
         {file && <File chat={chat} message={message} file={file} text={text} />}
-        {text ? (
-          <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
-            <span class="text">{messageText(content, searched)}</span>
+        {content.type === 'deleted' ? (
+          <p class="words clipped">
+            <span class="text deleted">
+              <Icon name="ban" inline /> {describeDeleted(content.admin, context.parley.me.peek()?.address)}
+            </span>
             {meta}
           </p>
+        ) : written && text ? (
+          <p class={STACKED_MARKS.test(text) ? 'words clipped' : 'words'} dir="auto">
+            <span class="text">{messageText(written, searched)}</span>
+            {!hasReactions && meta}
+          </p>
         ) : (
-          meta
+          !hasReactions && meta
+        )}
+        {hasReactions && (
+          <Reactions chat={chat} message={message} isTabbable={hasTools}>
+            {meta}
+          </Reactions>
         )}
       </div>
       {hasTools && <Tools context={context} message={message} />}
@@ -127,7 +153,15 @@ function RepliedTo({
 function Tools({ context, message }: Pick<Props, 'context' | 'message'>): JSX.Element {
   return (
     <span class="message-tools">
-      {hasMouse && canReply(context) && (
+      {hasMouse && context.chat.can(message).react && (
+        <IconButton
+          icon="smile"
+          label={t('reaction.add')}
+          aria-haspopup="dialog"
+          onClick={event => openReactionMenu(context, message, event.currentTarget.parentElement!)}
+        />
+      )}
+      {hasMouse && message.content.type === 'text' && canReply(context) && (
         <IconButton icon="reply" label={t('message.reply')} onClick={() => reply(context, message)} />
       )}
       <IconButton

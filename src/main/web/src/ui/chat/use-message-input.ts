@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Chat, Parley } from '../../model';
+import { showReactors } from '../changes/reactions';
 import { useGestures } from '../components/gestures';
 import { focusComposer } from '../shared/focus';
 import { actionsOf, canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
@@ -12,6 +13,7 @@ const REPLY_PX = 56;
 const FARTHEST_PX = 72;
 
 const rowAt = ({ target }: Event): HTMLElement | null => (target as Element).closest('.message');
+const rowOf = (item: HTMLElement): HTMLElement => item.closest('.message') ?? item;
 
 /** Handles mouse, fingers and keys for all messages at once. `handlers` belong on the scroller. */
 export function useMessageInput(
@@ -24,19 +26,21 @@ export function useMessageInput(
   const messageOf = (row: Element) => chat.messages.peek().find(({ id }) => id === row.id);
 
   useGestures(scroller, {
-    selector: '.message',
-    onMenu: (row, anchor) => {
-      const message = messageOf(row);
-      if (message) openMessageMenu(context, message, anchor);
+    selector: '.message, .reaction',
+    onMenu: (item, anchor) => {
+      const message = messageOf(rowOf(item));
+      if (message && item.matches('.reaction')) showReactors(chat, message);
+      else if (message) openMessageMenu(context, message, anchor);
     },
-    onSwipe: (row, distance) => {
-      if (canReply(context)) pull(row, swipeHint.current!, Math.max(0, Math.min(distance, FARTHEST_PX)));
+    onSwipe: (item, distance) => {
+      if (canReply(context)) pull(rowOf(item), swipeHint.current!, Math.max(0, Math.min(distance, FARTHEST_PX)));
     },
-    onSwipeEnd: (row, distance) => {
+    onSwipeEnd: (item, distance) => {
+      const row = rowOf(item);
       row.toggleAttribute('data-released', true);
       row.style.translate = swipeHint.current!.style.opacity = '';
       const message = messageOf(row);
-      if (message && distance >= REPLY_PX && canReply(context)) reply(context, message);
+      if (message?.content.type === 'text' && distance >= REPLY_PX && canReply(context)) reply(context, message);
     },
   });
 

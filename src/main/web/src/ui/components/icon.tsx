@@ -28,6 +28,7 @@ const ICONS = {
   edit: 'M4 20l1-4.5L16 4.5a2.4 2.4 0 0 1 3.5 3.5L8.5 19zM14 6.5l3.5 3.5',
   eye: 'M2.5 12q3.5-6.5 9.5-6.5t9.5 6.5q-3.5 6.5-9.5 6.5T2.5 12zM9.3 12a2.7 2.7 0 1 0 5.4 0a2.7 2.7 0 1 0-5.4 0',
   file: 'M14 3H8q-2.5 0-2.5 2.5v13Q5.5 21 8 21h8q2.5 0 2.5-2.5v-11zM13.5 3.5V8H18',
+  forward: 'M14.5 5.5l6 6-6 6M20 11.5h-9q-7 0-7.5 7.5',
   globe: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M3 12h18M12 3q-7.5 9 0 18 7.5-9 0-18',
   group:
     'M5.5 8a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0M2.5 19.5q.7-4.8 6.5-4.8t6.5 4.8M15.5 4.8a3.5 3.5 0 0 1 0 6.4M18 15.2q3 1.1 3.5 4.3',
@@ -60,6 +61,8 @@ const ICONS = {
   shield: 'M12 3l7.5 2.7V12q0 6-7.5 9-7.5-3-7.5-9V5.7zM8.8 12l2.3 2.3 4.2-4.5',
   sliders:
     'M4 7.5h8M17 7.5h3M4 16.5h3M12 16.5h8M12 7.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M7 16.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0',
+  smile: 'M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8.3 14.2a4.4 4.4 0 0 0 7.4 0M9 9.3v.9M15 9.3v.9',
+  timer: 'M4.5 13.5a7.5 7.5 0 1 0 15 0a7.5 7.5 0 1 0-15 0M12 9.5v4l2.5 1.5M9.5 2.5h5',
   trash: 'M4 6.5h16M9 6.5V4h6v2.5M6 6.5l.8 12q.2 2 2 2h6.4q1.8 0 2-2l.8-12M10 10.5v6M14 10.5v6',
   unlock: 'M5.5 10.5h9q2.5 0 2.5 2.5v5q0 2.5-2.5 2.5h-9Q3 20.5 3 18v-5q0-2.5 2.5-2.5zM13 10.5V7a4 4 0 0 1 8 0v2',
   zoomIn: 'M4.5 11a6.5 6.5 0 1 0 13 0a6.5 6.5 0 1 0-13 0M16 16l4.5 4.5M8.3 11h5.4M11 8.3v5.4',
@@ -70,7 +73,7 @@ const ICONS = {
 export type IconName = keyof typeof ICONS;
 
 /** These point in the direction of reading, so right-to-left languages mirror them. */
-const MIRRORED = new Set<IconName>(['back', 'next', 'reply', 'send', 'leave', 'pane']);
+const MIRRORED = new Set<IconName>(['back', 'next', 'reply', 'forward', 'send', 'leave', 'pane']);
 
 interface Props {
   name: IconName;

@@ -18,6 +18,15 @@ export interface MenuItem {
   readonly select: () => void;
 }
 
+/** One of a row of small buttons above the items, such as a reaction. */
+export interface QuickChoice {
+  readonly content: ComponentChildren;
+  /** What a screen reader says, if the content is an icon. */
+  readonly label?: string;
+  readonly checked?: boolean;
+  readonly select: () => void;
+}
+
 /** The button below which a menu opens, or the place of a right click. */
 export type Anchor = Element | { readonly x: number; readonly y: number };
 
@@ -28,6 +37,7 @@ interface Options {
   readonly showTitle?: boolean;
   /** What the menu is about, shown above the items on a phone. */
   readonly preview?: ComponentChildren;
+  readonly quick?: readonly QuickChoice[];
   /** Items that are false are left out. */
   readonly items: readonly (MenuItem | false | undefined)[];
   readonly anchor: Anchor;
@@ -39,9 +49,12 @@ interface Props extends Omit<Options, 'items' | 'onClose'> {
   readonly onClose: () => void;
 }
 
+/** Whether menus open at their anchor, and not as sheets. */
+export const hasPopups = (): boolean => hasMouse && columns.peek() > 1;
+
 /** Opens a list of actions: a sheet on phones, and a menu at the anchor on desktops. */
 export function openMenu(options: Options): void {
-  const Menu = hasMouse && columns.peek() > 1 ? PopupMenu : SheetMenu;
+  const Menu = hasPopups() ? PopupMenu : SheetMenu;
   const items = options.items.filter(item => !!item);
   present(close => (
     <Menu
@@ -56,17 +69,35 @@ export function openMenu(options: Options): void {
 }
 
 /** Closes the dialog first: the action may move the focus, and nothing outside an open dialog can take it. */
-function select(item: MenuItem, { currentTarget }: { currentTarget: Element }, onClose: () => void): void {
+function select(
+  item: MenuItem | QuickChoice,
+  { currentTarget }: { currentTarget: Element },
+  onClose: () => void,
+): void {
   currentTarget.closest('dialog')!.close();
   onClose();
   item.select();
 }
 
-function SheetMenu({ title, showTitle, preview, items, onClose }: Props): JSX.Element {
+function SheetMenu({ title, showTitle, preview, quick = [], items, onClose }: Props): JSX.Element {
   const groups = [items.filter(item => !item.danger), items.filter(item => item.danger)];
   return (
     <Sheet title={title} hideTitle={!showTitle} onClose={onClose}>
       {preview}
+      {quick.length > 0 && (
+        <div class="quick-choices">
+          {quick.map(choice => (
+            <button
+              type="button"
+              aria-label={choice.label}
+              aria-pressed={choice.checked}
+              onClick={event => select(choice, event, onClose)}
+            >
+              {choice.content}
+            </button>
+          ))}
+        </div>
+      )}
       {groups.map(
         group =>
           group.length > 0 && (
@@ -88,17 +119,12 @@ function SheetMenu({ title, showTitle, preview, items, onClose }: Props): JSX.El
   );
 }
 
-function PopupMenu({ title, items, anchor, onClose }: Props): JSX.Element {
-  const menu = useRef<HTMLDivElement>(null);
-  // The menu has a size only after its dialog has opened, which the child's effect does.
-  useLayoutEffect(() => place(menu.current!, anchor), []);
+function PopupMenu({ title, quick = [], items, anchor, onClose }: Props): JSX.Element {
   const press = (event: TargetedKeyboardEvent<HTMLElement>): void => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const buttons = [...event.currentTarget.querySelectorAll('button')];
-    const at = buttons.indexOf(document.activeElement as HTMLButtonElement);
-    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[event.key];
+    const next = neighbour(event.currentTarget, event.key);
     const item = items.find(({ key }) => key === event.key.toUpperCase());
-    if (next !== undefined) buttons.at(next % buttons.length)?.focus();
+    if (next) next.focus();
     else if (item) select(item, event, onClose);
     else if (event.key === 'Tab') onClose();
     else return;
@@ -106,8 +132,25 @@ function PopupMenu({ title, items, anchor, onClose }: Props): JSX.Element {
   };
   const hover = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => currentTarget.focus();
   return (
-    <Modal class="menu-layer" label={title} onClose={onClose}>
-      <div ref={menu} class="menu" role="menu" aria-label={title} onKeyDown={press}>
+    <Popup label={title} anchor={anchor} onClose={onClose}>
+      <div class="menu" role="menu" aria-label={title} onKeyDown={press}>
+        {quick.length > 0 && (
+          <div class="quick-choices" role="group">
+            {quick.map((choice, index) => (
+              <button
+                type="button"
+                role={choice.checked === undefined ? 'menuitem' : 'menuitemcheckbox'}
+                autofocus={index === 0 && items.length === 0}
+                aria-label={choice.label}
+                aria-checked={choice.checked}
+                onMouseMove={hover}
+                onClick={event => select(choice, event, onClose)}
+              >
+                {choice.content}
+              </button>
+            ))}
+          </div>
+        )}
         {items.map((item, index) => (
           <button
             type="button"
@@ -123,6 +166,41 @@ function PopupMenu({ title, items, anchor, onClose }: Props): JSX.Element {
             {item.key && <kbd aria-hidden="true">{item.key}</kbd>}
           </button>
         ))}
+      </div>
+    </Popup>
+  );
+}
+
+/** The button to which a key leads. The quick choices count as one row, in which left and right move. */
+function neighbour(menu: HTMLElement, key: string): HTMLElement | undefined {
+  const focused = document.activeElement as HTMLElement;
+  const quick = [...menu.querySelectorAll<HTMLElement>('.quick-choices > button')];
+  const inQuick = quick.indexOf(focused);
+  const right = document.dir === 'rtl' ? -1 : 1;
+  const sideways = { ArrowRight: right, ArrowLeft: -right }[key];
+  if (sideways) return inQuick < 0 ? undefined : quick.at((inQuick + sideways) % quick.length);
+  const rows = [...quick.slice(0, 1), ...menu.querySelectorAll<HTMLElement>(':scope > button')];
+  const at = inQuick < 0 ? rows.indexOf(focused) : 0;
+  const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: -1 }[key];
+  return next === undefined ? undefined : rows.at(next % rows.length);
+}
+
+interface PopupProps {
+  label: string;
+  anchor: Anchor;
+  onClose: () => void;
+  children: ComponentChildren;
+}
+
+/** A card that opens at an anchor, on desktops. */
+export function Popup({ label, anchor, onClose, children }: PopupProps): JSX.Element {
+  const popup = useRef<HTMLDivElement>(null);
+  // It has a size only after its dialog has opened, which the child's effect does.
+  useLayoutEffect(() => place(popup.current!, anchor), []);
+  return (
+    <Modal class="menu-layer" label={label} onClose={onClose}>
+      <div ref={popup} class="popup">
+        {children}
       </div>
     </Modal>
   );

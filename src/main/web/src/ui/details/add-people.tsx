@@ -36,7 +36,7 @@ export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }
   return (
     <Sheet title={t('member.add')} onClose={onClose}>
       <PeoplePicker chosen={chosen} onChange={setChosen} without={oldMembers} />
-      <div class="add-people-footer stack">
+      <div class="sheet-footer stack">
         <ErrorMessage of={problem} />
         <Button look="main" disabled={busy || chosen.length === 0} onClick={() => void run(add)}>
           {chosen.length > 0 ? t('member.addCount', { count: chosen.length }) : t('details.add')}

@@ -1,9 +1,11 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Chat } from '../../model';
+import { TimerRow } from '../changes/timer';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
 import { present } from '../components/modal';
+import { Card } from '../components/row';
 import { GroupLinkRow } from '../links/group-link-row';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
@@ -51,7 +53,12 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
       <div class="page-content stack" onScroll={event => setScrolled(event.currentTarget.scrollTop > BAR_APPEARS_PX)}>
         <Profile conversation={conversation} />
         <Tiles chat={chat} />
-        {role === 'admin' && <GroupLinkRow conversation={conversation} />}
+        {!peer && (
+          <Card>
+            {role === 'admin' && <GroupLinkRow conversation={conversation} />}
+            <TimerRow chat={chat} />
+          </Card>
+        )}
         {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
         <ActionRows chat={chat} />
       </div>

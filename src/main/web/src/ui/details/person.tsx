@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Person } from '../../model';
+import { TimerRow } from '../changes/timer';
 import { Button } from '../components/button';
 import { Digits } from '../components/digits';
 import { Icon } from '../components/icon';
@@ -32,6 +33,7 @@ export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): J
           arrow
           onClick={() => present(close => <SafetyNumber chat={chat} onClose={close} />)}
         />
+        <TimerRow chat={chat} />
       </Card>
       {groups.length > 0 && (
         <Card>

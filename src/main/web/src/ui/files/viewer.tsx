@@ -1,8 +1,11 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
-import { canReply, reply } from '../chat/message-actions';
+import { currentOf } from '../changes/current';
+import { quickReactions } from '../changes/reactions';
+import { canReply, forward, reply } from '../chat/message-actions';
 import { IconButton } from '../components/button';
+import { openMenu } from '../components/menu';
 import { Modal } from '../components/modal';
 import { useParley } from '../shared/context';
 import { messageToFocus } from '../shared/focus';
@@ -30,6 +33,7 @@ interface Props {
 
 /** Shows the photos of a chat on the whole screen. */
 export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
+  const parley = useParley();
   const [photos, setPhotos] = useState<readonly Message[]>([first]);
   const [current, setCurrent] = useState(first);
   const [hidesBars, setHidesBars] = useState(false);
@@ -37,6 +41,15 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   useEffect(() => {
     if (!alone) void chat.photos(first.id).then(all => all.some(({ id }) => id === first.id) && setPhotos(all));
   }, []);
+  useEffect(
+    () =>
+      // A photo that is deleted or disappears must not stay on the screen.
+      parley.onOutdated((_, ids) => {
+        if (ids.includes(current.id)) onClose();
+        else setPhotos(all => all.filter(({ id }) => !ids.includes(id)));
+      }),
+    [current.id],
+  );
 
   const actions = useRef<StageActions>(null!);
   const stage = useMemo(() => new Stage(actions), []);
@@ -51,6 +64,8 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   useLayoutEffect(() => {
     const listeners = new AbortController();
     const press = (event: KeyboardEvent): void => {
+      // A sheet or a menu may lie over the viewer.
+      if (document.querySelector('dialog[open]:focus-within:not(.viewer)')) return;
       setHidesBars(false);
       if (pressKey(event, stage, actions.current)) event.preventDefault();
     };
@@ -128,11 +143,18 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
     action();
   };
   const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
+  const can = chat.can(message);
+  const react = ({ currentTarget: anchor }: TargetedMouseEvent<HTMLElement>): void => {
+    const quick = quickReactions(context, currentOf(chat, message) ?? message, anchor);
+    openMenu({ title: t('reaction.add'), quick, items: [], anchor });
+  };
   return (
     <>
       {canReply(context) && (
         <IconButton icon="reply" label={t('message.reply')} onClick={leave(() => reply(context, message))} />
       )}
+      {can.react && <IconButton icon="smile" label={t('reaction.add')} aria-haspopup="dialog" onClick={react} />}
+      {can.forward && <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message)} />}
       <IconButton
         icon="zoomOut"
         label={t('viewer.zoomOut')}

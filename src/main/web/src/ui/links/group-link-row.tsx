@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import type { Conversation } from '../../model';
 import { present } from '../components/modal';
-import { Card, Row } from '../components/row';
+import { Row } from '../components/row';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { useLoad } from '../shared/use-load';
@@ -24,9 +24,5 @@ export function GroupLinkRow({ conversation }: { conversation: Conversation }): 
       />
     ));
   const detail = live.length > 1 ? t('link.count', { count: live.length }) : live[0] && describeState(live[0]);
-  return (
-    <Card>
-      <Row icon="link" label={t('link.invite')} detail={detail} arrow onClick={open} />
-    </Card>
-  );
+  return <Row icon="link" label={t('link.invite')} detail={detail} arrow onClick={open} />;
 }

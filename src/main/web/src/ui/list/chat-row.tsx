@@ -23,7 +23,7 @@ interface Props {
 /** A chat in the list. `ChatList` handles its buttons. */
 export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
   const me = useParley().me.peek()?.address;
-  const delivery = chat.draft ? undefined : chat.last?.delivery;
+  const delivery = chat.draft || chat.last?.content.type === 'deleted' ? undefined : chat.last?.delivery;
   return (
     <li class="chat-item" data-chat={chat.id} data-sideways={isSwiped || undefined}>
       <button type="button" class="chat-row" aria-current={isOpen || undefined}>
@@ -68,6 +68,14 @@ function preview({ draft, last, kind }: Conversation, me: Address | undefined): 
   if (!last) return <span class="preview-text">{t('list.noMessages')}</span>;
   const { author, own, content } = last;
   const text = line(content, nameOf(author), own, { me, kind });
+  if (content.type === 'deleted') {
+    return (
+      <>
+        <Icon name="ban" inline />
+        <span class="preview-text deleted">{text}</span>
+      </>
+    );
+  }
   if (content.type !== 'text') return <span class="preview-text">{text}</span>;
   return (
     <>
@@ -76,6 +84,7 @@ function preview({ draft, last, kind }: Conversation, me: Address | undefined): 
           <bdi class="truncated">{own ? t('list.you') : nameOf(author)}</bdi>:
         </span>
       )}
+      {content.forwarded && <Icon name="forward" inline label={t('message.forwarded')} />}
       {content.file && <Icon name={content.file.width ? 'image' : 'file'} inline />}
       {userText(content.file?.width && !content.text ? t('list.photo') : text)}
     </>

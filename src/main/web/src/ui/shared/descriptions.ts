@@ -3,7 +3,7 @@ import { plainText } from '../text/plain-text';
 import { nameOf } from './person';
 import { language, t } from './texts';
 import { date } from './time';
-import { bytes, duration } from './units';
+import { bytes, duration, exactDuration } from './units';
 
 /** Names in a row: "Ada, Ken and Mara". */
 export const names = (people: readonly Person[]): string =>
@@ -43,6 +43,9 @@ export function event(content: Content, author: string, own: boolean, { me, kind
     }
     case 'title':
       return t(`${who}.title`, { author, title: content.title });
+    case 'timer':
+      if (content.seconds === 0) return t(`${who}.timerOff`, { author });
+      return t(`${who}.timer`, { author, time: exactDuration(content.seconds) });
     case 'keys':
       return t(`${who}.${content.change}Keys`, { author });
     case 'moved':
@@ -57,8 +60,15 @@ export function event(content: Content, author: string, own: boolean, { me, kind
 /** A message in one line, for the list and for notifications. */
 export function line(content: Content, author: string, own: boolean, reader?: Reader): string {
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
+  if (content.type === 'deleted') return describeDeleted(content.admin, reader?.me);
   if (content.type !== 'text') return event(content, author, own, reader);
   return plainText(content) || (content.file?.width ? t('message.photo') : content.file?.name || t('message.file'));
+}
+
+/** What stands in place of a deleted message. `admin` is set if it was not its author who deleted it. */
+export function describeDeleted(admin: Person | undefined, me: Address | undefined): string {
+  if (!admin) return t('message.deleted');
+  return admin.address === me ? t('message.deletedByYou') : t('message.deletedBy', { name: nameOf(admin) });
 }
 
 export function describeDelivery(delivery: Delivery, inGroup: boolean): string {

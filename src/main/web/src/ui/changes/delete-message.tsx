@@ -1,0 +1,40 @@
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Chat, Message } from '../../model';
+import { Confirm } from '../components/confirm';
+import { useParley } from '../shared/context';
+import { nameOf } from '../shared/person';
+import { t } from '../shared/texts';
+import { describeServerCopy } from './server-copy';
+
+/** Asks before a message is deleted for everybody: the user's own, or as an admin that of somebody else. */
+export function DeleteMessage({
+  chat,
+  message,
+  onClose,
+}: {
+  chat: Chat;
+  message: Message;
+  onClose: () => void;
+}): JSX.Element {
+  const parley = useParley();
+  const { id, own, author, encrypted } = message;
+  const explains = useMemo(() => encrypted && !parley.settings.peek().serverCopyExplained, []);
+  const confirm = async (): Promise<void> => {
+    await chat.delete([id]);
+    if (explains) parley.change({ serverCopyExplained: true });
+  };
+  return (
+    <Confirm
+      title={t('deleteMessage.title')}
+      text={`${t('deleteMessage.text')} ${describeServerCopy(parley, encrypted)}`}
+      action={t('deleteMessage.action')}
+      danger
+      onConfirm={confirm}
+      onClose={onClose}
+    >
+      {!own && <p class="centered">{t('deleteMessage.asAdmin', { name: nameOf(author) })}</p>}
+      {explains && <small class="inset">{t('serverCopy.readable')}</small>}
+    </Confirm>
+  );
+}

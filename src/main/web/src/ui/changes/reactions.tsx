@@ -1,0 +1,98 @@
+/** The reactions in a bubble, and the ways to add one. */
+import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
+import type { Chat, Message, Reaction } from '../../model';
+import type { MessageContext } from '../chat/message-actions';
+import { Icon } from '../components/icon';
+import type { Anchor, QuickChoice } from '../components/menu';
+import { present } from '../components/modal';
+import { showToast } from '../components/toast';
+import { pickEmoji } from '../emoji/pick-emoji';
+import { problemOf } from '../shared/action';
+import { describeProblem, someNames } from '../shared/descriptions';
+import { lazy } from '../shared/lazy';
+import { t } from '../shared/texts';
+
+const Reactors = lazy(async () => (await import('./reactors')).Reactors);
+
+const QUICK = ['👍', '❤️', '😂', '😮', '😢', '🙏'];
+/** The code point before that of the lightest skin tone. */
+const BEFORE_TONES = 0x1f3fa;
+
+const ownReaction = ({ reactions }: Message): string | undefined => reactions?.find(({ own }) => own)?.emoji;
+
+function react(chat: Chat, { id }: Message, emoji: string): void {
+  chat.react(id, emoji).catch(error => showToast(`${t('reaction.failed')} ${describeProblem(problemOf(error))}`));
+}
+
+export function showReactors(chat: Chat, message: Message): void {
+  present(close => <Reactors chat={chat} message={message} onClose={close} />);
+}
+
+/** The row of emoji above a message's menu. The user's own reaction is always in it, to take it back. */
+export function quickReactions(
+  { parley, chat }: Pick<MessageContext, 'parley' | 'chat'>,
+  message: Message,
+  anchor: Anchor,
+): QuickChoice[] {
+  if (!chat.can(message).react) return [];
+  const { skinTone } = parley.settings.value;
+  const tone = skinTone > 0 ? String.fromCodePoint(BEFORE_TONES + skinTone) : '';
+  const usual = QUICK.map(emoji => (/\p{Emoji_Modifier_Base}/u.test(emoji) ? emoji + tone : emoji));
+  const own = ownReaction(message);
+  const offered = own && !usual.includes(own) ? [...usual.slice(0, -1), own] : usual;
+  return [
+    ...offered.map(emoji => ({
+      content: emoji,
+      checked: emoji === own,
+      select: () => react(chat, message, emoji === own ? '' : emoji),
+    })),
+    {
+      content: <Icon name="add" />,
+      label: t('reaction.more'),
+      select: () => pickEmoji(anchor, emoji => emoji !== own && react(chat, message, emoji)),
+    },
+  ];
+}
+
+interface Props {
+  chat: Chat;
+  message: Message;
+  /** Only the reactions of one message are stops for the Tab key. */
+  isTabbable: boolean;
+  /** The time, which shares their line. */
+  children: ComponentChildren;
+}
+
+export function Reactions({ chat, message, isTabbable, children }: Props): JSX.Element {
+  const toggle = ({ currentTarget }: TargetedMouseEvent<HTMLElement>, { emoji, own, count }: Reaction): void => {
+    if (!chat.can(message).react) return showReactors(chat, message);
+    // The button is about to disappear.
+    if (own && count === 1) currentTarget.closest('li')!.focus({ preventScroll: true });
+    react(chat, message, own ? '' : emoji);
+  };
+  const addTooltip = ({ currentTarget, pointerType }: TargetedPointerEvent<HTMLElement>, { emoji }: Reaction): void => {
+    if (pointerType !== 'mouse') return;
+    chat.reactors(message.id).then(
+      all => (currentTarget.title = someNames(all.filter(one => one.emoji === emoji).map(({ person }) => person))),
+      () => currentTarget.removeAttribute('title'),
+    );
+  };
+  return (
+    <div class="reactions" role="group" aria-label={t('reaction.list')}>
+      {message.reactions!.map(reaction => (
+        <button
+          key={reaction.emoji}
+          type="button"
+          class="reaction"
+          tabIndex={isTabbable ? 0 : -1}
+          aria-pressed={reaction.own}
+          onClick={event => toggle(event, reaction)}
+          onPointerEnter={event => addTooltip(event, reaction)}
+        >
+          <span>{reaction.emoji}</span> <b>{reaction.count}</b>
+        </button>
+      ))}
+      {children}
+    </div>
+  );
+}

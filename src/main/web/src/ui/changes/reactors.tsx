@@ -1,0 +1,48 @@
+import type { JSX } from 'preact';
+import type { Chat, Message } from '../../model';
+import { FlagOf } from '../components/flag';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { ErrorMessage } from '../shared/action';
+import { useParley } from '../shared/context';
+import { Name } from '../shared/person';
+import { t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
+import { usePaging } from '../shared/use-paging';
+import { currentOf } from './current';
+
+/** Who has reacted to a message, and how. */
+export function Reactors({
+  chat,
+  message,
+  onClose,
+}: {
+  chat: Chat;
+  message: Message;
+  onClose: () => void;
+}): JSX.Element {
+  const me = useParley().me.value?.address;
+  const { value, problem } = useLoad(() => chat.reactors(message.id), [currentOf(chat, message)?.reactions]);
+  const [shown, end] = usePaging(value ?? []);
+  return (
+    <Sheet title={t('reaction.list')} text={value?.length === 0 && t('reaction.none')} onClose={onClose}>
+      {shown.length > 0 && (
+        <Card>
+          {shown.map(({ person, emoji }) => (
+            <Row
+              key={person.address}
+              picture={<FlagOf address={person.address} size={36} />}
+              label={
+                person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />
+              }
+            >
+              <span class="reactor-emoji">{emoji}</span>
+            </Row>
+          ))}
+          {end}
+        </Card>
+      )}
+      <ErrorMessage of={problem} />
+    </Sheet>
+  );
+}

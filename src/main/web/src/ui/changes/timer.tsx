@@ -1,0 +1,75 @@
+/** The setting for disappearing messages, in the details of a chat. */
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Chat } from '../../model';
+import { canReply } from '../chat/message-actions';
+import { Form } from '../components/form';
+import { present } from '../components/modal';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { RadioRow } from '../components/switch';
+import { useParley } from '../shared/context';
+import { t } from '../shared/texts';
+import { exactDuration } from '../shared/units';
+import { describeServerCopy } from './server-copy';
+
+const HOUR = 3_600;
+const DAY = 24 * HOUR;
+/** In seconds. */
+const TIMERS = [28 * DAY, 7 * DAY, DAY, 8 * HOUR, HOUR, 300, 30];
+
+const describe = (seconds: number): string => (seconds > 0 ? exactDuration(seconds) : t('timer.off'));
+
+export function TimerRow({ chat }: { chat: Chat }): JSX.Element {
+  const open = (): void => present(close => <TimerSheet chat={chat} onClose={close} />);
+  return <Row icon="timer" label={t('timer')} detail={describe(chat.conversation.value.timer)} arrow onClick={open} />;
+}
+
+function TimerSheet({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
+  const parley = useParley();
+  const { timer, kind, role, encryption } = chat.conversation.value;
+  const [chosen, setChosen] = useState(timer);
+  const needsAdmin = kind !== 'dialog' && role !== 'admin';
+  const isEncrypted = encryption.state === 'encrypted';
+  const note = (
+    <small class="inset">
+      {describeServerCopy(parley, isEncrypted)} {isEncrypted && t('serverCopy.readable')}
+    </small>
+  );
+  if (needsAdmin || !canReply({ parley, chat })) {
+    const state = timer > 0 ? t('timer.after', { time: exactDuration(timer) }) : t('timer.isOff');
+    return (
+      <Sheet title={t('timer')} text={state} onClose={onClose}>
+        {needsAdmin && <p class="centered">{t('timer.adminsOnly')}</p>}
+        {timer > 0 && note}
+      </Sheet>
+    );
+  }
+  // Another app may have set a time that is not among the usual ones.
+  const offered = [...new Set([0, ...TIMERS, timer])];
+  // It does not apply at once: each step of an arrow key would add a line to the chat.
+  const save = async (): Promise<void> => {
+    if (chosen !== timer) await chat.setTimer(chosen);
+    onClose();
+  };
+  return (
+    <Sheet title={t('timer')} text={t('timer.text')} onClose={onClose}>
+      <Form action={t('save')} onSubmit={save}>
+        <div role="radiogroup" aria-label={t('timer')}>
+          <Card>
+            {offered.map(seconds => (
+              <RadioRow
+                key={seconds}
+                group="timer"
+                label={describe(seconds)}
+                checked={seconds === chosen}
+                onChange={() => setChosen(seconds)}
+              />
+            ))}
+          </Card>
+        </div>
+        {note}
+      </Form>
+    </Sheet>
+  );
+}
