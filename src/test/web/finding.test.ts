@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
+import { newChat } from 'engine/chats';
+import type { People } from 'engine/people';
+import { hlcAt } from 'engine/records';
+import { readingOf } from 'engine/views/delivery';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts, until } from './people';
 import { startProxy } from './proxy';
@@ -19,6 +23,15 @@ async function deviceOf(user: Parley, node: string): Promise<Parley> {
   await device.account.startWithWords(address.join(' '), encryption.join(' '));
   return device;
 }
+
+test('a message that expired before its reader came is not read', () => {
+  const people = { at: (address: string) => ({ value: { address } }) } as People;
+  const isRead = (position: number, time: number): boolean => {
+    const chat = { ...newChat('', { kind: 'dm' }), reads: { ben: { position: hlcAt(position), time } } };
+    return readingOf(chat, { hlc: hlcAt(1_000) }, people, 500) !== undefined;
+  };
+  assert.deepEqual([isRead(1_200, 1_500), isRead(1_200, 1_501), isRead(1_000, 9_000)], [true, false, true]);
+});
 
 describe('finding messages', { skip: nodes.length === 0 }, () => {
   test('a search is narrowed by author and by chat, and lists the newest first', async () => {

@@ -61,6 +61,12 @@ export function keptDays({ store }: Session): number {
   return Math.min(FOR_EVER_DAYS, Math.max(USUAL_DAYS, days || Infinity));
 }
 
+/** After how long nodes delete a message, as far as this device knows. */
+export function expiryMs({ store }: Session): number {
+  const days = store.tables.network.at('current').peek()?.roster?.settings.messageDays ?? USUAL_DAYS;
+  return (days || Infinity) * 86_400_000;
+}
+
 /** The notice that messages are kept for a shorter time than the user knows. */
 function shortened(old: Roster | undefined, to: number): Pick<Network, 'shortened'> {
   const from = old?.shortened?.from ?? old?.settings.messageDays ?? to;

@@ -25,6 +25,7 @@ import { type Chats, isShown } from '../chats';
 import { decodeReplyTo, attachmentIn, decodeFileItem, MAX_TEXT } from '../content';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
 import type { History } from '../history';
+import { expiryMs } from '../network/state';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
 import type { Session } from '../session';
@@ -244,7 +245,7 @@ export class ChatView implements Chat {
   private deliveryOf(message: Stored): Delivery {
     const { people, status } = this.parts;
     const nodes = nodesWith(message.hlc, status.value);
-    const read = readingOf(this.chats.get(this.id)!, message, people);
+    const read = readingOf(this.chats.get(this.id)!, message, people, expiryMs(this.parts.session));
     return read ? { ...read, nodes } : storedOn(nodes);
   }
 

@@ -9,6 +9,7 @@ import { MAX_READERS } from '../e2ee/sealed';
 import { membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
+import { expiryMs } from '../network/state';
 import type { Status } from '../node/status';
 import { identityOf, type People } from '../people';
 import { compareHlc, timeOf } from '../records';
@@ -148,7 +149,9 @@ export class Conversations {
       own,
       content: contentOf(last),
       time,
-      ...(own && { delivery: readingOf(chat, last, this.people) ?? storedOn(this.nodesWithLast(id).value) }),
+      ...(own && {
+        delivery: readingOf(chat, last, this.people, expiryMs(this.session)) ?? storedOn(this.nodesWithLast(id).value),
+      }),
     };
   }
 

@@ -4,7 +4,7 @@ import { partsOf } from '../content';
 import type { Status } from '../node/status';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
-import type { Chat, Outgoing, Preview } from '../store/documents';
+import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
 
 /** The state of a message in the outbox. */
 export function progressOf({ problem, file }: Outgoing, offline: boolean): Delivery {
@@ -14,18 +14,23 @@ export function progressOf({ problem, file }: Outgoing, offline: boolean): Deliv
     : { state: 'waiting', offline };
 }
 
-/** Who has read a sent message; undefined if nobody is known to have. */
+/**
+ * Who has read a sent message; undefined if nobody is known to have.
+ * @param keptMs how long nodes keep messages
+ */
 export function readingOf(
   chat: Chat,
   { hlc, encrypted = chat.kind === 'group', sealedFor }: Pick<Preview, 'hlc' | 'encrypted' | 'sealedFor'>,
   people: People,
+  keptMs: number,
 ): Extract<Delivery, { state: 'read' }> | undefined {
   // A read position also passes the messages that its reader cannot decrypt.
   const canRead = (reader: Address): boolean =>
     !encrypted || chat.kind === 'dm' || sealedFor?.includes(reader) === true;
-  const reads = Object.entries(chat.reads).filter(
-    ([reader, { position }]) => compareHlc(position, hlc) >= 0 && canRead(reader),
-  );
+  // It also passes those that expired before the reader came.
+  const includes = ({ position, time }: Reading): boolean =>
+    position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + keptMs);
+  const reads = Object.entries(chat.reads).filter(([reader, read]) => includes(read) && canRead(reader));
   if (reads.length === 0) return undefined;
   const by = reads.map(([reader]) => people.at(reader).value);
   // The time of a position says only when the message at that position was read.

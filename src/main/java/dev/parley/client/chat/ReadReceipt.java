@@ -1,6 +1,8 @@
 package dev.parley.client.chat;
 
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.ReadPosition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -12,8 +14,12 @@ import java.util.Optional;
  */
 public record ReadReceipt(Instant time) {
 
+  /** How long nodes usually keep a message. */
+  private static final Duration KEPT = Duration.ofDays(30);
+
   /**
-   * The receipt for the message at {@code hlc}; empty if it is unread.
+   * The receipt for the message at {@code hlc}; empty if it is unread. A position also passes the
+   * messages that expired before the peer came, so it counts only for those that had not.
    *
    * @param peerRead null if unknown
    */
@@ -21,7 +27,10 @@ public record ReadReceipt(Instant time) {
     if (peerRead == null || peerRead.position() < hlc) {
       return Optional.empty();
     }
-    return Optional.of(
-        new ReadReceipt(peerRead.position() == hlc ? ChatMessage.time(peerRead.ts()) : null));
+    if (peerRead.position() == hlc) {
+      return Optional.of(new ReadReceipt(ChatMessage.time(peerRead.ts())));
+    }
+    boolean hadExpired = peerRead.ts() - Hlc.physicalMs(hlc) > KEPT.toMillis();
+    return hadExpired ? Optional.empty() : Optional.of(new ReadReceipt(null));
   }
 }
