@@ -481,8 +481,8 @@ export type Content =
       readonly reason: 'waiting' | 'no_key' | 'before_joining' | 'newer_version' | 'damaged';
       readonly ask?: { readonly person: Person; readonly asked: boolean };
     }
-  /** The author asked for the keys of earlier messages, or gave them. */
-  | { readonly type: 'keys'; readonly change: 'asked' | 'gave' }
+  /** The author asked for the keys of earlier messages, or gave them. `to` is who got them from the user in a group. */
+  | { readonly type: 'keys'; readonly change: 'asked' | 'gave'; readonly to?: Address }
   /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
   /**

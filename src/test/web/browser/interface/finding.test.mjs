@@ -1,9 +1,9 @@
-// The filters of the search, and jumping from a quote to its message.
+// The filters of the search, jumping from a quote to its message, and messages that somebody lacks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { replyTo } from '../screens/finding.mjs';
+import { gap, noorJoins, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
-import { visit } from './visit.mjs';
+import { calls, visit } from './visit.mjs';
 
 const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
 
@@ -19,7 +19,7 @@ test('a typed name becomes a filter, a chat is chosen from a list, and both can 
     await page.locator('#search:focus').waitFor();
     assert.deepEqual(await titles(page), ['Harbour crew']);
 
-    await steps(press(/^Remove filter: from Ada/), press(/^Remove filter: in Harbour/))(page);
+    await steps(press(/^Remove filter: from .*Ada/), press(/^Remove filter: in .*Harbour/))(page);
     await page.locator('.search-results').waitFor({ state: 'detached' });
   }));
 
@@ -57,4 +57,14 @@ test('the search for a quoted message can be cancelled, and says if the message 
     await page.locator('.log:focus').waitFor();
     assert.equal(await page.getByText(/Looking for|Not found yet/).count(), 0);
     await steps(replyTo('expired'), press('Show original'), see('no longer available'))(page);
+  }));
+
+test('a missing message is explained, and an admin can share messages with somebody who came by a link', () =>
+  visit('', {}, async page => {
+    await steps(chat('Rowing club'), gap, press('Why?'), see(/Ada Ferreira.* sent a message that never reached/))(page);
+    await page.keyboard.press('Escape');
+    await steps(noorJoins, press(/^Share earlier messages with/), see('12 messages'))(page);
+    assert.ok(!(await calls(page)).some(call => call.startsWith('giveKeys')));
+    await page.getByRole('dialog').getByRole('button', { name: 'Share messages' }).click();
+    await page.waitForFunction(() => window.parley.calls.includes(`giveKeys ${window.people.noor.address}`));
   }));

@@ -9,8 +9,26 @@ export const replyTo = id => page =>
     parley.arrive(people.ada, parley.opened.value.id, { type: 'text', text: 'Like this', replyTo: { id, text: '' } });
   }, id);
 
+export const gap = page =>
+  page.evaluate(() => {
+    const write = content => window.parley.arrive(window.people.ada, window.parley.opened.value.id, content);
+    write({ type: 'missing' });
+    write('Who has the programme?');
+  });
+
+/** Noor comes into the open group by a link. */
+export const noorJoins = page =>
+  page.evaluate(async () => {
+    const { parley, people } = window;
+    const { id } = parley.opened.value;
+    await parley.groups.add(id, [people.noor.address]);
+    parley.arrive(people.noor, id, { type: 'member', change: 'joined', whom: people.mara });
+  });
+
 export default [
-  ['suggestions', '', steps(type('ada'), see('In any chat'))],
+  ['missing message', '', steps(chat('Rowing club'), gap, noorJoins, see('Share earlier'))],
+  ['why it is missing', '', steps(chat('Ada'), gap, press('Why?'), dialog)],
+  ['suggestions', '', steps(type('ada'), see('From anyone'))],
   ['by author', '', steps(type('ada'), press(/^From Ada/), see('results'))],
   ['choosing a chat', '', steps(type('the'), press('In any chat'), dialog)],
   ['fetching a quote', '', steps(chat('Ada'), replyTo('far back'), press('Show original'), see('Looking for'))],

@@ -3,6 +3,8 @@ import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
 import type { Chat, Message } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { Sheet } from '../components/sheet';
 import { ErrorMessage, useAction } from '../shared/action';
 import { event } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
@@ -11,6 +13,7 @@ import { splitAtValues, t } from '../shared/texts';
 import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
+import { ShareOffer } from './share-offer';
 
 /** The top of a chat, and all of an empty one, says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
@@ -74,7 +77,31 @@ export function EventLine({ context, message }: { context: MessageContext; messa
           {t('log.openGroup')}
         </Button>
       )}
+      {content.type === 'member' && content.change === 'joined' && (
+        <ShareOffer chat={chat} joined={message} me={reader.me} />
+      )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
+    </li>
+  );
+}
+
+/** A dashed line for a message that its author has named, and that this device cannot get. */
+export function MissingLine({ message: { id, author, own } }: { message: Message }): JSX.Element {
+  const text = own ? t('missing.own') : t('missing.text', { name: nameOf(author) });
+  const explain = (): void =>
+    present(close => (
+      <Sheet title={t('missing.line')} text={text} onClose={close}>
+        <Button onClick={close}>{t('history.ok')}</Button>
+      </Sheet>
+    ));
+  return (
+    <li id={id} class="stretch-line">
+      <div>
+        {t('missing.line')}{' '}
+        <Button look="link" aria-haspopup="dialog" onClick={explain}>
+          {t('missing.why')}
+        </Button>
+      </div>
     </li>
   );
 }

@@ -13,7 +13,7 @@ import { hasMouse } from '../shared/viewport';
 import { EmptyGroup } from './empty-group';
 import { type Entry, entriesOf, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
-import { Beginning, EventLine, ShowMore, StretchLine } from './lines';
+import { Beginning, EventLine, MissingLine, ShowMore, StretchLine } from './lines';
 import { MessageRow } from './message';
 import { mark } from './message-actions';
 import { forgetReachedReply, QuoteProgress, repliesLeft, returnToReply } from './quote-jump';
@@ -88,6 +88,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
           />
         );
       case 'event':
+        if (message.content.type === 'missing') return <MissingLine key={key} message={message} />;
         return <EventLine key={key} context={context} message={message} />;
       case 'stretch': {
         const isCutOff =

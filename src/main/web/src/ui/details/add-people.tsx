@@ -8,7 +8,8 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
 import { t } from '../shared/texts';
-import { canShareHistory, ShareHistory } from './share-history';
+import { canShareHistory } from './missed-messages';
+import { ShareHistory } from './share-history';
 
 /** Adds people to a group or channel, and then offers to share the earlier messages with them. */
 export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {

@@ -17,7 +17,8 @@ import { Flags } from './profile';
 import { RecreateGroup } from './recreate-group';
 import { RemoveMember } from './remove-member';
 import { RevertAdmin } from './revert-admin';
-import { canShareHistory, hasMissedMessages, ShareHistory } from './share-history';
+import { canShareHistory, hasMissedMessages } from './missed-messages';
+import { ShareHistory } from './share-history';
 
 interface Props {
   chat: Chat;

@@ -1,15 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import {
-  type Address,
-  type Chat,
-  type Conversation,
-  type KeyOffer,
-  type Member,
-  type Person,
-  type Problem,
-  Refusal,
-} from '../../model';
+import { type Chat, type KeyOffer, type Person, type Problem, Refusal } from '../../model';
 import { Button } from '../components/button';
 import { FlagOf } from '../components/flag';
 import { Sheet } from '../components/sheet';
@@ -24,17 +15,6 @@ import { useKeyOffer } from './use-key-offer';
 
 /** So many people are named and shown; more are counted. */
 const MAX_NAMES = 4;
-
-export const canShareHistory = ({ kind, role, encryption }: Conversation): boolean =>
-  kind === 'group' && role !== undefined && encryption.state === 'encrypted';
-
-/** Whether a member joined after a message that the user can read. Outside the window, there may be such a message. */
-export function hasMissedMessages(chat: Chat, { since }: Member, me: Address | undefined): boolean {
-  const own = chat.members.value.find(({ person }) => person.address === me);
-  if (!own || since < own.since) return false;
-  if (chat.messages.value.some(({ content, time }) => content.type === 'text' && time < since)) return true;
-  return since > own.since && (chat.earlier.value !== 'end' || chat.later.value);
-}
 
 interface Props {
   chat: Chat;

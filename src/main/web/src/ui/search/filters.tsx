@@ -12,8 +12,8 @@ import { useParley } from '../shared/context';
 import { ChatFlag, Name, nameOf, TitleOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 
-/** Of each kind. */
-const SUGGESTED = 2;
+/** From this many letters on, a person or a chat whose name begins with them is suggested. */
+const SUGGEST_FROM = 3;
 /** The sheet lists no more. Typing narrows it. */
 const LISTED = 50;
 
@@ -91,10 +91,22 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
     author: filter.author && authorOption(filter.author, me.address),
     chat: filter.chat && chatOption(filter.chat),
   };
+  const typed = fold(text.trim());
   const suggested = (kind: Kind): readonly Option[] =>
-    chosen[kind] || !text.trim() ? [] : matching(optionsOf(kind), text).slice(0, SUGGESTED);
+    chosen[kind] || typed.length < SUGGEST_FROM
+      ? []
+      : optionsOf(kind)
+          .filter(({ label, filter }) => !filter.chat?.peer && fold(label).startsWith(typed))
+          .slice(0, 1);
   return (
     <div ref={row} class="search-filters" role="group" aria-label={t('search.filters')}>
+      {kinds.flatMap(kind =>
+        suggested(kind).map(option => (
+          <button key={option.id} type="button" class="chip unset" onClick={() => apply('', option.filter)}>
+            <small>{t(`search.${kind}`)}</small> {option.view()}
+          </button>
+        )),
+      )}
       {kinds.map(kind =>
         chosen[kind] ? (
           <button
@@ -114,13 +126,6 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
             <Icon name="down" inline />
           </button>
         ),
-      )}
-      {kinds.flatMap(kind =>
-        suggested(kind).map(option => (
-          <button key={option.id} type="button" class="chip unset" onClick={() => apply('', option.filter)}>
-            <small>{t(`search.${kind}`)}</small> {option.view()}
-          </button>
-        )),
       )}
     </div>
   );
