@@ -14,7 +14,9 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -158,6 +160,15 @@ public final class GroupClient {
   /** Changes the title. The picture and the timer stay. */
   public Future<Receipt> setTitle(Hash chat, String title) {
     return retitle(chat, same -> same.withTitle(title));
+  }
+
+  /** Sets the time after which new messages disappear, in whole seconds; zero for never. */
+  public Future<Receipt> setTimer(Hash chat, Duration timer) {
+    return retitle(
+        chat,
+        same ->
+            same.withTerms(
+                same.terms().with(Term.TIMER, new Content.Timer(timer).duration().toSeconds())));
   }
 
   /**

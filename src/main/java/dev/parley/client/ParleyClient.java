@@ -122,6 +122,12 @@ public final class ParleyClient {
 
   /** Sends a message. */
   public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern) {
+    return send(to, draft, concern, 0);
+  }
+
+  /** Sends a message that replaces one with this signed time, and so must be signed later. */
+  @Internal
+  public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern, long replacedTs) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
     if (!controlOnly) {
@@ -138,6 +144,7 @@ public final class ParleyClient {
                 requests.write(
                     "POST",
                     path + wait,
+                    replacedTs,
                     signed -> message(to, kind, draft, signed),
                     body,
                     (json, message) -> AnswerReader.receipt(json, "msg_id", message)));

@@ -11,6 +11,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -31,6 +32,7 @@ import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
 import io.vertx.rxjava3.core.Vertx;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -97,6 +99,41 @@ public final class ChatClient {
     return single(() -> delegate.reply(to, text));
   }
 
+  /** Reacts to a message; an empty emoji takes the reaction back. */
+  public Single<Sent> react(Recipient chat, Hash id, String emoji) {
+    return single(() -> delegate.react(chat, id, emoji));
+  }
+
+  /** Replaces the text of one of the user's messages. */
+  public Single<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
+    return single(() -> delegate.edit(chat, id, text, markup));
+  }
+
+  /** Deletes messages for everybody: the user's own, or as an admin anybody's. */
+  public Single<Sent> delete(Recipient chat, Collection<Hash> ids) {
+    return single(() -> delegate.delete(chat, ids));
+  }
+
+  /** Sends a copy of a message, without its author. */
+  public Single<Sent> forward(Recipient from, Hash id, Recipient to) {
+    return single(() -> delegate.forward(from, id, to));
+  }
+
+  /** Makes the new messages in a chat disappear after a time; zero turns that off. */
+  public Single<Receipt> setTimer(Recipient chat, Duration timer) {
+    return single(() -> delegate.setTimer(chat, timer));
+  }
+
+  /** The time after which new messages in a chat disappear; zero for never. */
+  public Single<Duration> timer(Recipient chat) {
+    return single(() -> delegate.timer(chat));
+  }
+
+  /** One message with its changes; empty if it is not found. */
+  public Maybe<ChatMessage> message(Recipient chat, Hash id) {
+    return maybe(() -> delegate.message(chat, id));
+  }
+
   /** The texts and files that others write, from the subscription on. Disposing disconnects. */
   public Flowable<ChatMessage> incoming() {
     return flowable(() -> delegate.incoming());
@@ -148,6 +185,12 @@ public final class ChatClient {
   /** Searches the history for messages that contain all these words. */
   public Single<ChatPage> search(String words, MessageFilter filter) {
     return single(() -> delegate.search(words, filter));
+  }
+
+  /** The same in one chat, of one author, or both; null means all. */
+  public Single<ChatPage> search(
+      String words, Recipient chat, Address author, MessageFilter filter) {
+    return single(() -> delegate.search(words, chat, author, filter));
   }
 
   /** Marks a chat as read up to a position, such as {@link ChatMessage#hlc}. */

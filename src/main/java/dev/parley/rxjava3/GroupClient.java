@@ -16,6 +16,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,5 +105,10 @@ public final class GroupClient {
   /** Recreates a group without some members, and with this user as its creator. */
   public Single<Receipt> renew(Hash chat, Set<Address> without) {
     return single(() -> delegate.renew(chat, without));
+  }
+
+  /** Sets the time after which new messages disappear; zero for never. */
+  public Single<Receipt> setTimer(Hash chat, Duration timer) {
+    return single(() -> delegate.setTimer(chat, timer));
   }
 }

@@ -2,9 +2,11 @@ package dev.parley.client.chat;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import io.vertx.core.Future;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * What blocking hides: the dialog with a blocked user, the name of that user, what that user writes
@@ -35,6 +38,17 @@ record Blocking(Address self, Set<Address> users) {
   /** A change of members stays visible, since it decides who can read. A new title is only text. */
   boolean hides(MemberOp op) {
     return op.type() == OpType.SET_TITLE && hides(op.author());
+  }
+
+  /**
+   * What the rules need to know about a chat.
+   *
+   * @param groups returns the state of a group, or null
+   */
+  ChatFacts facts(Recipient chat, Function<Hash, GroupState> groups) {
+    return chat instanceof Recipient.Peer peer
+        ? ChatFacts.ofDialog(self, peer.address(), this::hides)
+        : ChatFacts.ofGroup(self, groups.apply(chat.chat(self)), this::hides);
   }
 
   Map<Address, String> withoutHidden(Map<Address, String> names) {

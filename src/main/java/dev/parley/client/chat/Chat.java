@@ -11,11 +11,11 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.Role;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -27,14 +27,17 @@ import java.util.TreeSet;
 /** The state of one conversation: its position in the list, and its loaded messages. */
 public final class Chat {
 
-  private static final int MAX_ENTRIES = 5_000;
+  static final int MAX_ENTRIES = 5_000;
   private static final int MAX_REQUESTS = 16;
 
   final Recipient recipient;
 
   final NavigableSet<Entry> entries = new TreeSet<>();
 
+  final LiveChanges changes;
   ChatKind kind;
+
+  Duration timer = Duration.ZERO;
 
   /** Whether the newest message was encrypted, null before there is one. */
   Boolean encrypted;
@@ -91,7 +94,8 @@ public final class Chat {
 
   private int onTheWay;
 
-  Chat(Recipient recipient) {
+  Chat(Recipient recipient, ChatReader reader, Address self) {
+    this.changes = new LiveChanges(recipient, entries, reader, self);
     this.recipient = recipient;
     this.kind = recipient instanceof Recipient.Peer ? ChatKind.DM : ChatKind.GROUP;
   }
@@ -120,6 +124,21 @@ public final class Chat {
   /** Whether the newest message was encrypted; empty before there is one. */
   public Optional<Boolean> isEncrypted() {
     return Optional.ofNullable(encrypted);
+  }
+
+  /** The time after which new messages disappear; zero for never, and until it was opened. */
+  public Duration timer() {
+    return changes.pendingTimer().orElse(timer);
+  }
+
+  /** When the next loaded message disappears. Call {@link ChatModel#removeDisappeared} then. */
+  public Optional<Instant> nextDisappearance() {
+    return changes.nextDisappearance();
+  }
+
+  /** The loaded message with this id. */
+  public Optional<Entry> entry(Hash id) {
+    return entries.stream().filter(entry -> id.equals(entry.id())).findFirst();
   }
 
   /** Whether it is a message request: a stranger began it, and the user has never answered. */
@@ -174,37 +193,21 @@ public final class Chat {
 
   /** Adds messages, replacing earlier copies, which may have been unreadable. */
   void add(Collection<Entry> more) {
-    more.forEach(entries::remove);
-    entries.addAll(more);
+    for (Entry entry : more) {
+      Entry old = entries.floor(entry);
+      boolean isKnown = old != null && entries.remove(entry);
+      if (isKnown && old.state().message().erased() != null) {
+        entries.add(old);
+      } else {
+        entries.add(isKnown ? entry.withState(entry.state().with(old.state().changes())) : entry);
+      }
+    }
     more.forEach(this::count);
     while (entries.size() > MAX_ENTRIES) {
       entries.pollFirst();
       earlier = null;
     }
-    completeQuotes();
-  }
-
-  /** Adds the quotes of replies whose originals were loaded or decrypted after them. */
-  private void completeQuotes() {
-    List<Entry> replies =
-        entries.stream()
-            .filter(entry -> entry.quote() != null && !entry.quote().isKnown())
-            .toList();
-    if (replies.isEmpty()) {
-      return;
-    }
-    Map<Hash, Entry> byId = new HashMap<>();
-    entries.forEach(entry -> byId.put(entry.id(), entry));
-    for (Entry reply : replies) {
-      entries.remove(reply);
-      entries.add(reply.withQuote(quote(reply.quote().id(), byId.get(reply.quote().id()))));
-    }
-  }
-
-  private static Quote quote(Hash id, Entry original) {
-    return original != null && original.content() instanceof Content.Text text
-        ? new Quote(id, original.author(), text.summary())
-        : Quote.unknown(id);
+    changes.applyAll();
   }
 
   /** Drops the stored messages and the changes of a group, so that they are loaded again. */
@@ -214,6 +217,7 @@ public final class Chat {
     keyRequests.clear();
     earlier = null;
     loaded = false;
+    changes.setFacts(null);
   }
 
   /** Adds a message that has just arrived, and removes its pending copy. */
@@ -227,6 +231,7 @@ public final class Chat {
       activity = Math.max(activity, entry.time().toEpochMilli());
     }
     count(entry);
+    changes.apply(List.of(entry.id()));
   }
 
   private void count(Entry entry) {
@@ -259,15 +264,16 @@ public final class Chat {
   }
 
   /** Adds a pending message. */
-  Entry send(Content.Text content, Instant time, Address self) {
+  Entry send(Content.Text content) {
     Hash replyTo = content.replyTo();
     Quote quote =
         replyTo == null
             ? null
-            : quote(
-                replyTo,
-                entries.stream().filter(one -> replyTo.equals(one.id())).findAny().orElse(null));
-    Entry entry = Entry.pending(onTheWay++, time, self, content, quote);
+            : entry(replyTo)
+                .map(Entry::state)
+                .map(state -> Quote.of(state.message(), state.view()))
+                .orElse(Quote.unknown(replyTo));
+    Entry entry = Entry.pending(onTheWay++, changes.stateOf(changes.unsent(content, 0)), quote);
     entries.add(entry);
     accepted = true;
     return entry;
@@ -308,8 +314,10 @@ public final class Chat {
 
   /** Sets the remark that explains why a message is still pending. */
   void remark(Entry sent, String remark) {
+    // Its quote may have changed since it was queued.
+    Entry current = entries.floor(sent);
     if (entries.remove(sent)) {
-      entries.add(sent.withRemark(remark));
+      entries.add(current.withRemark(remark));
     }
   }
 
@@ -343,6 +351,7 @@ public final class Chat {
   public Optional<Entry> lastReceived(Address self) {
     return entries.descendingSet().stream()
         .filter(entry -> !entry.author().equals(self) && entry.content() instanceof Content.Text)
+        .filter(entry -> entry.deletedBy() == null)
         .findFirst();
   }
 

@@ -7,10 +7,12 @@ import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.Actions;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -26,6 +28,7 @@ import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.streams.ReadStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,12 +53,14 @@ public final class ChatClient {
   private final EncryptedClient client;
   private final ChatStorage storage;
   private final ChatReader reader;
+  private final ChatWriter writer;
   private final LinkCleaner cleaner;
 
   private ChatClient(ParleyClient plain, ChatStorage storage) {
     this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
     this.storage = storage;
     this.reader = new ChatReader(client, storage);
+    this.writer = new ChatWriter(client, reader);
     this.cleaner = new LinkCleaner(client.plain());
   }
 
@@ -105,24 +110,71 @@ public final class ChatClient {
   }
 
   /**
-   * Sends a text, a file or both. To keep the order of messages, wait for each before the next.
+   * Sends a text, a file or both. To keep the order of messages, wait for each before the next. The
+   * message gets the chat's {@link #timer}.
    *
    * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
    *     with {@link MissingKeysException} if this device lacks the user's keys
    */
   public Future<Sent> send(Recipient to, Outgoing message) {
-    if (message.file() != null) {
-      return client.send(
-          to,
-          message.file(),
-          message.text(),
-          message.replyTo(),
-          message.concern(),
-          message.fallback());
-    }
-    return message.text().isEmpty()
-        ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
-        : client.send(to, message.content().toDraft(), message.concern(), message.fallback());
+    return writer.send(to, message).map(ChatWriter.Written::sent);
+  }
+
+  /**
+   * Reacts to a message. It replaces the user's earlier reaction to it.
+   *
+   * @param emoji one emoji, or empty to take the reaction back
+   * @return fails with {@link Malformed} if the {@link #message} is not found, or if other clients
+   *     would ignore the change; so do {@link #edit}, {@link #delete} and {@link #forward}
+   */
+  public Future<Sent> react(Recipient chat, Hash id, String emoji) {
+    return writer.react(chat, id, emoji);
+  }
+
+  /** Replaces the text of one of the user's messages. Its file, quote and timer stay. */
+  public Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
+    return writer.edit(chat, id, text, markup);
+  }
+
+  /**
+   * Deletes up to 256 messages for everybody: the user's own, or as an admin anybody's. Clients
+   * erase them; nodes keep the encrypted text until it expires.
+   */
+  public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
+    return writer.delete(chat, ids);
+  }
+
+  /** Sends a copy of a message, without its author. Its file is downloaded and encrypted anew. */
+  public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
+    return writer
+        .target(from, id, Actions::forward, "you cannot forward this message")
+        .compose(message -> copy(from, message.state()))
+        .compose(copy -> send(to, copy));
+  }
+
+  /** What to send to forward a text. */
+  Future<Outgoing> copy(Recipient from, MessageState message) {
+    Content.Text text = (Content.Text) message.view().content();
+    return text.file() == null
+        ? Future.succeededFuture(Outgoing.forwarding(text, null))
+        : client
+            .file(from, message.message().author(), message.message().ts(), text.file())
+            .compose(file -> client.plain().compute(() -> Outgoing.forwarding(text, file)));
+  }
+
+  /**
+   * Makes the new messages of everybody in a chat disappear after a time. In a group only admins
+   * can set it.
+   *
+   * @param timer whole seconds; zero turns it off
+   */
+  public Future<Receipt> setTimer(Recipient chat, Duration timer) {
+    return writer.setTimer(chat, timer);
+  }
+
+  /** The time after which new messages in a chat disappear; zero for never. It asks the node. */
+  public Future<Duration> timer(Recipient chat) {
+    return writer.timer(chat);
   }
 
   /**
@@ -140,6 +192,7 @@ public final class ChatClient {
     cleaner.note(event);
     if (!(event instanceof LiveEvent.Interrupted)) {
       cleaner.runIfDue();
+      reader.eraseDue();
     }
     return feed.apply(event);
   }
@@ -163,7 +216,11 @@ public final class ChatClient {
                 lost.reason());
       }
     }
-    messages.removeIf(message -> message.own() || !(message.content() instanceof Content.Text));
+    messages.removeIf(
+        message ->
+            message.own()
+                || message.deletedBy() != null
+                || !(message.content() instanceof Content.Text));
     return messages;
   }
 
@@ -183,14 +240,30 @@ public final class ChatClient {
     return client.plain().events(after, event -> apply(feed, event));
   }
 
-  /** Lists messages of a chat. With a history, it answers from there if no node does. */
+  /**
+   * Lists messages of a chat, after their edits, reactions and deletes. The limit counts the
+   * messages that people see. With a history, it answers from there if no node does.
+   *
+   * <p>For a page in the past it reads the later messages too, to find their changes: each one once
+   * while the client runs, and at most 20 000 in a call. See {@link ChatPage#hasAllChanges}.
+   */
   public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
-    return reader.messages(with, filter);
+    return reader.messages(with, filter, PageFetch.MAX_REQUESTS);
+  }
+
+  /**
+   * One message with its changes, such as the one that a reply quotes. It is looked for in about
+   * the latest 20 000 of the chat. Empty if it is not there, is hidden, or has disappeared.
+   */
+  public Future<Optional<ChatMessage>> message(Recipient chat, Hash id) {
+    return reader.find(chat, id);
   }
 
   /**
    * Lists conversations, latest activity first, without those that blocking hides. The unread
-   * counts are the node's, and include hidden messages.
+   * counts are the node's, and include hidden messages. A preview shows its message after edits;
+   * that of a deleted message is a {@link Content.Delete}. A change moves no chat up within its
+   * page.
    *
    * @param after the {@code next} of the previous page, null for the first
    */
@@ -210,7 +283,21 @@ public final class ChatClient {
 
   /** Searches the history, and fails if there is none; see {@link ChatStorage#search}. */
   public Future<ChatPage> search(String words, MessageFilter filter) {
-    return client.plain().compute(() -> storage.search(words, filter));
+    return search(words, null, null, filter);
+  }
+
+  /**
+   * The same in one chat, of one author, or both; null means all. With either, the words may be
+   * empty.
+   */
+  public Future<ChatPage> search(
+      String words, Recipient chat, Address author, MessageFilter filter) {
+    return client
+        .plain()
+        .compute(
+            () ->
+                new ChatSearch(storage, client::knownGroupState, reader.nowMs())
+                    .search(words, chat, author, filter));
   }
 
   /**
@@ -306,5 +393,9 @@ public final class ChatClient {
 
   ChatReader reader() {
     return reader;
+  }
+
+  ChatWriter writer() {
+    return writer;
   }
 }

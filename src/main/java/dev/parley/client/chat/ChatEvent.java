@@ -17,6 +17,13 @@ public sealed interface ChatEvent {
   /** A message that was unreadable when it was {@link Received}, now that its key has arrived. */
   record Decrypted(String cursor, ChatMessage message) implements ChatEvent {}
 
+  /**
+   * A reaction, an edit, a delete, or the new timer of a dialog: see {@code change.content()}. It
+   * counts, or its target is unknown here and it may count. Changes can arrive in any order; {@link
+   * ChatClient#message} tells their result.
+   */
+  record Changed(String cursor, ChatMessage change) implements ChatEvent {}
+
   /** A new control message between clients, which people do not see. */
   record Control(String cursor, ChatMessage message) implements ChatEvent {}
 

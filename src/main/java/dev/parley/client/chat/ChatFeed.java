@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.client.ClosedException;
+import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.Recipient;
@@ -28,7 +29,6 @@ final class ChatFeed {
   private static final int MAX_CHATS = 1_024;
   private static final int MAX_PAGES = 40;
   private static final int PAGE = 500;
-  private static final int RECALLED = 100;
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
   private static final Protection WAITING = new Protection.Unreadable(Protection.Reason.WAITING);
 
@@ -236,7 +236,7 @@ final class ChatFeed {
               opened ->
                   opened.isEmpty()
                       ? Future.succeededFuture(List.of(new ChatEvent.NotAllowed(event.cursor())))
-                      : withQuote(opened.get(0), blocking)
+                      : withQuote(opened.get(0))
                           .compose(message -> received(event.cursor(), message, blocking)));
     }
     // Publishes the first keys, without which nobody can encrypt for this user.
@@ -245,18 +245,21 @@ final class ChatFeed {
     return prepared.transform(done -> Future.succeededFuture(List.of(new ChatEvent.Other(event))));
   }
 
-  private Future<ChatMessage> withQuote(ChatMessage message, Blocking blocking) {
+  private Future<ChatMessage> withQuote(ChatMessage message) {
     return reader.lacksQuote(message) && searched.put(message.chat(), true) == null
-        ? reader.findQuote(message, RECALLED, blocking)
+        ? reader.findQuote(message)
         : Future.succeededFuture(message);
   }
 
   private Future<List<ChatEvent>> received(String cursor, ChatMessage message, Blocking blocking) {
     List<ChatEvent> events = new ArrayList<>();
-    events.add(
-        message.isShown()
-            ? new ChatEvent.Received(cursor, message)
-            : new ChatEvent.Control(cursor, message));
+    if (isChange(message)) {
+      addChange(message, cursor, events);
+    } else if (!message.isShown()) {
+      events.add(new ChatEvent.Control(cursor, message));
+    } else if (!message.state().hasDisappeared()) {
+      events.add(new ChatEvent.Received(cursor, message));
+    }
     List<Message> retried =
         waiting.stream()
             .filter(
@@ -269,7 +272,7 @@ final class ChatFeed {
         .map(
             again -> {
               again.forEach(earlier -> stopWaiting(earlier, cursor, events));
-              if (message.isShown() && message.protection().equals(WAITING)) {
+              if (message.protection().equals(WAITING)) {
                 waiting.add(message);
                 if (waiting.size() > MAX_WAITING) {
                   waiting.remove();
@@ -277,6 +280,19 @@ final class ChatFeed {
               }
               return events;
             });
+  }
+
+  private static boolean isChange(ChatMessage message) {
+    return message.content().type().isChange()
+        || message.content() instanceof Content.Timer && message.isShown();
+  }
+
+  private void addChange(ChatMessage change, String cursor, List<ChatEvent> events) {
+    MessageState state = change.state();
+    if (change.content() instanceof Content.Timer
+        || reader.ledger(change.chat()).mayCount(state.message(), state.facts(), reader.nowMs())) {
+      events.add(new ChatEvent.Changed(cursor, change));
+    }
   }
 
   private Future<List<ChatMessage>> openAgain(
@@ -298,7 +314,11 @@ final class ChatFeed {
       return;
     }
     waiting.removeIf(one -> one.id().equals(earlier.id()));
-    if (earlier.isShown() && earlier.protection() instanceof Protection.Encrypted) {
+    if (isChange(earlier)) {
+      addChange(earlier, cursor, events);
+    } else if (earlier.isShown()
+        && earlier.protection() instanceof Protection.Encrypted
+        && !earlier.state().hasDisappeared()) {
       events.add(new ChatEvent.Decrypted(cursor, earlier));
     }
   }

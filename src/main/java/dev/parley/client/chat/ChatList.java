@@ -4,6 +4,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -24,10 +25,12 @@ public final class ChatList {
           .thenComparing(Comparator.<Chat>comparingLong(chat -> chat.activity).reversed());
 
   private final Map<Recipient, Chat> chats = new LinkedHashMap<>();
+  private final ChatReader reader;
   private Blocking blocking;
   private Chat open;
 
-  ChatList(Address self) {
+  ChatList(Address self, ChatReader reader) {
+    this.reader = reader;
     this.blocking = new Blocking(self, Set.of());
   }
 
@@ -69,9 +72,13 @@ public final class ChatList {
           .filter(chat -> chat != open)
           .forEach(chat -> chats.remove(chat.recipient));
     }
-    Chat chat = new Chat(recipient);
+    Chat chat = new Chat(recipient, reader, blocking.self());
     chats.put(recipient, chat);
     return chat;
+  }
+
+  Collection<Chat> all() {
+    return chats.values();
   }
 
   List<Chat> unaccepted() {

@@ -1,13 +1,20 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Malformed;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -67,6 +74,11 @@ public final class ChatModel {
     /** A message was not sent, and is not tried again. */
     default void refused(Chat chat, Outgoing message, Throwable failure) {}
 
+    /** A reaction, edit, delete or timer was not sent. It is undone, and is not tried again. */
+    default void refusedChange(Chat chat, Content change, Throwable failure) {
+      failed(failure);
+    }
+
     /** A request failed. */
     default void failed(Throwable failure) {}
   }
@@ -97,7 +109,7 @@ public final class ChatModel {
     this.thread = thread;
     this.listener = listener;
     this.self = client.address();
-    this.chats = new ChatList(self);
+    this.chats = new ChatList(self, client.reader());
     this.names = new Names(self, listener::escape, chats::isBlocked);
     this.loader = new Loader(this, marksRead);
     this.requests = new RequestCheck(this);
@@ -120,15 +132,22 @@ public final class ChatModel {
   }
 
   /**
-   * Call it a few times a minute: it retries sending, and sees whom other programs have blocked
-   * even if no event arrives.
+   * Call it a few times a minute: it removes what has disappeared, retries sending, and sees whom
+   * other programs have blocked even if no event arrives.
    */
   public void tick() {
+    removeDisappeared();
     loader.loadBlocked();
     if (connection != Connection.NOT_INVITED) {
       loader.askStatus();
       outbox.sendNext();
     }
+  }
+
+  /** Removes the messages whose timer has run out, from the chats and from the history. */
+  public void removeDisappeared() {
+    chats.all().forEach(chat -> chat.changes.applyTime());
+    client.reader().eraseDue();
   }
 
   public Names names() {
@@ -204,6 +223,63 @@ public final class ChatModel {
    */
   public boolean send(Chat chat, Outgoing message) {
     return outbox.send(chat, message);
+  }
+
+  /**
+   * Reacts to a message; an empty emoji takes the reaction back. Like the other changes, it shows
+   * at once and waits for a connection.
+   *
+   * @return false if too many messages wait, or if {@link Entry#actions} does not allow it
+   */
+  public boolean react(Chat chat, Entry entry, String emoji) {
+    return entry.actions().react()
+        && outbox.change(
+            chat, new Content.Reaction(entry.id(), emoji), entry.state().lastOwnChange());
+  }
+
+  /** Replaces the text of one of the user's messages. Only that of a file may be empty. */
+  public boolean edit(Chat chat, Entry entry, String text, Markup markup) {
+    return entry.actions().edit()
+        && (!text.isEmpty() || entry.file() != null)
+        && outbox.change(
+            chat, new Content.Edit(entry.id(), text, markup), entry.state().lastOwnChange());
+  }
+
+  /** Deletes 1 to 256 messages for everybody. */
+  public boolean delete(Chat chat, Collection<Entry> entries) {
+    return entries.stream().allMatch(entry -> entry.actions().delete())
+        && outbox.change(chat, new Content.Delete(entries.stream().map(Entry::id).toList()), 0);
+  }
+
+  /** Sets the time after which new messages disappear; zero for never. */
+  public boolean setTimer(Chat chat, Duration timer) {
+    return outbox.change(chat, new Content.Timer(timer), 0);
+  }
+
+  /** Sends a copy of a message to a chat. A file is downloaded first, which needs a connection. */
+  public boolean forward(Chat from, Entry entry, Chat to) {
+    if (!entry.actions().forward()) {
+      return false;
+    } else if (entry.file() == null) {
+      return send(to, Outgoing.forwarding((Content.Text) entry.content(), null));
+    }
+    use(
+        client.copy(from.recipient, entry.state()),
+        copy -> {
+          if (!send(to, copy)) {
+            listener.refused(to, copy, new Malformed("too many messages are waiting to be sent"));
+          }
+        });
+    return true;
+  }
+
+  /**
+   * Loads earlier pages until the chat has a message, such as one that is quoted.
+   *
+   * @param found gets it, or nothing if it is not among those that a chat can hold
+   */
+  public void loadUntil(Chat chat, Hash id, Consumer<Optional<Entry>> found) {
+    loader.loadUntil(chat, id, found);
   }
 
   /** Downloads the file of a stored message. The future completes on any thread. */

@@ -6,15 +6,17 @@ import dev.parley.protocol.ReadPosition;
 import java.util.List;
 
 /**
- * A page of messages. It lacks those that blocking hides, so it may be short, or even empty, before
- * the end.
+ * A page of messages, after their edits, reactions and deletes. It lacks those that blocking hides,
+ * so it may be short, or even empty, before the end.
  *
- * @param all the messages, with the control messages between clients
+ * @param all the messages, with the control messages between clients, but without the changes
  * @param rejected what has a wrong signature, or an author who may not write here
  * @param next the cursor of the next page, null at the end
  * @param peerRead how far the peer of a dialog has read, as the node says; null if unknown
  * @param readPosition the position that marks this page as read, also its hidden messages in a
  *     group; 0 if there is nothing to mark
+ * @param hasAllChanges false if the page is from the history alone, or so far in the past that not
+ *     all later messages were read: then it may show what was edited or deleted since
  */
 @Stable
 public record ChatPage(
@@ -22,7 +24,8 @@ public record ChatPage(
     List<Rejected> rejected,
     String next,
     ReadPosition peerRead,
-    long readPosition) {
+    long readPosition,
+    boolean hasAllChanges) {
 
   public ChatPage {
     all = List.copyOf(all);

@@ -1,33 +1,55 @@
 package dev.parley.client.chat;
 
+import dev.parley.client.ApiException;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.Answer;
 import dev.parley.client.history.HistoryClient;
+import dev.parley.client.history.Kept;
+import dev.parley.client.history.LocalHistory;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
-/** Reads messages and conversations, applies blocking, and adds quotes. Thread-safe. */
+/** Reads messages and conversations, and applies their changes and blocking. Thread-safe. */
 final class ChatReader {
 
   /** How many earlier messages of the history are searched for the one that a reply answers. */
   private static final int MAX_SEARCHED = 2_000;
 
+  /** How many of the latest messages are searched first for one with a certain id. */
+  private static final int FIRST_SEARCHED = 100;
+
   private final EncryptedClient client;
   private final ChatStorage storage;
   private final Address self;
-  private final Quotes quotes = new Quotes();
+  private final Ledgers ledgers = new Ledgers();
+  private final ChatNotes notes;
+  private final ListPreviews previews = new ListPreviews(this);
   private final AtomicReference<Blocking> lastRead = new AtomicReference<>();
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
@@ -38,7 +60,11 @@ final class ChatReader {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();
-    this.history = storage.history() == null ? null : HistoryClient.of(client, storage.history());
+    this.notes = new ChatNotes(storage.notes(), self);
+    this.history =
+        storage.history() == null
+            ? null
+            : HistoryClient.of(client, storage.history().withClock(this::nowMs));
   }
 
   /** Reads the list of blocked users, and tells the watchers if it has changed. */
@@ -65,20 +91,64 @@ final class ChatReader {
     watchers.remove(watcher);
   }
 
-  Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
-    Future<Answer<ConversationPage>> listed =
-        history == null
-            ? client.conversations(only, limit, after).map(ChatReader::fromNode)
-            : history.conversations(only, limit, after);
-    return listed.compose(
-        answer ->
-            blocking()
-                .compose(blocking -> blocking.filter(client, answer.page().conversations()))
-                .map(shown -> answer.with(new ConversationPage(shown, answer.page().next()))));
+  Ledger ledger(Recipient chat) {
+    return ledgers.of(chat);
   }
 
-  Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
-    return list(with, filter)
+  ChatNotes notes() {
+    return notes;
+  }
+
+  long nowMs() {
+    return client.plain().nowMs();
+  }
+
+  /** What the rules need to know about a chat, without asking the node. */
+  Future<ChatFacts> facts(Recipient chat) {
+    return blocking().compose(blocking -> client.plain().compute(() -> facts(chat, blocking)));
+  }
+
+  private ChatFacts facts(Recipient chat, Blocking blocking) {
+    return blocking.facts(chat, client::knownGroupState);
+  }
+
+  Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+    Future<ConversationPage> asked =
+        client.conversations(only, limit, after).compose(previews::apply);
+    Future<Answer<ConversationPage>> listed =
+        history == null
+            ? asked.map(ChatReader::fromNode)
+            : history.conversations(only, limit, after, asked);
+    return listed
+        .compose(
+            answer -> answer.isLocal() ? Future.succeededFuture(answer) : eraseDue().map(answer))
+        .compose(
+            answer ->
+                blocking()
+                    .compose(blocking -> blocking.filter(client, answer.page().conversations()))
+                    .map(shown -> answer.with(new ConversationPage(shown, answer.page().next()))));
+  }
+
+  /**
+   * @param requests see {@link PageFetch#MAX_REQUESTS}
+   */
+  Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter, int requests) {
+    Ledger ledger = ledger(with);
+    AtomicBoolean isSaved = new AtomicBoolean(true);
+    PageFetch fetch =
+        new PageFetch(
+            client, with, ledger, requests, changes -> isSaved.compareAndSet(true, save(changes)));
+    AtomicLong checkedTo = new AtomicLong();
+    Future<ReadPage> asked =
+        fetch
+            .fetch(filter)
+            .compose(
+                page -> updateHistory(with, filter, fetch).onSuccess(checkedTo::set).map(page));
+    return (history == null
+            ? asked.map(ChatReader::fromNode)
+            : history.messages(with, filter, asked))
+        .compose(
+            answer -> answer.isLocal() ? Future.succeededFuture(answer) : eraseDue().map(answer))
         .compose(
             answer ->
                 blocking()
@@ -86,84 +156,278 @@ final class ChatReader {
                         blocking ->
                             client
                                 .plain()
-                                .compute(() -> answer.with(page(with, answer.page(), blocking)))));
+                                .compute(
+                                    () -> {
+                                      ReadPage page = answer.page();
+                                      long checked =
+                                          answer.failure() == null && isSaved.get()
+                                              ? checkedTo.get()
+                                              : 0;
+                                      notes.change(
+                                          with,
+                                          note ->
+                                              note.with(page.messages(), self, nowMs())
+                                                  .withHistoryCheckedTo(checked));
+                                      boolean isComplete =
+                                          !answer.isLocal() && fetch.finish(filter, page);
+                                      return answer.with(
+                                          page(with, page, isComplete, ledger, blocking));
+                                    })));
   }
 
-  private Future<Answer<ReadPage>> list(Recipient with, MessageFilter filter) {
-    return history == null
-        ? client.messages(with, filter).map(ChatReader::fromNode)
-        : history.messages(with, filter);
+  /**
+   * With the newest page, reads what was written since the last time. It may delete stored
+   * messages.
+   *
+   * @return the hlc up to which the history knows all changes then, or 0
+   */
+  private Future<Long> updateHistory(Recipient with, MessageFilter filter, PageFetch fetch) {
+    boolean isNewest =
+        !filter.oldestFirst()
+            && filter.after() == null
+            && filter.toMs() == Long.MAX_VALUE
+            && filter.fromMs() == 0;
+    return history == null || !isNewest
+        ? Future.succeededFuture(0L)
+        : client
+            .plain()
+            .compute(() -> notes.read(with).historyCheckedTo())
+            .compose(fetch::readUpToPage);
   }
 
   private static <T> Answer<T> fromNode(T page) {
     return new Answer<>(page, false, null);
   }
 
-  private ChatPage page(Recipient with, ReadPage page, Blocking blocking) {
-    List<ChatMessage> messages = visible(with, page.messages(), blocking);
-    if (messages.stream().anyMatch(quotes::isMissing)) {
-      rememberStored(with, messages);
+  private ChatPage page(
+      Recipient with, ReadPage page, boolean isComplete, Ledger ledger, Blocking blocking) {
+    List<ReadMessage> listed =
+        page.messages().stream()
+            .filter(read -> !Content.Type.of(read.message().type()).isChange())
+            .toList();
+    if (history != null) {
+      // The history's messages are new to the ledger.
+      ledger.add(
+          listed.stream().filter(read -> ledger.text(read.message().key()) == null).toList(),
+          nowMs());
+      recall(with, listed, ledger);
     }
     long readPosition = 0;
-    for (ReadMessage read : page.messages()) {
+    for (ReadMessage read : listed) {
       if (!read.record().author().equals(self) && !read.isSilent() && !blocking.hidesDialog(with)) {
         readPosition = Math.max(readPosition, read.record().hlc());
       }
     }
+    List<ChatMessage> messages =
+        view(with, listed, ledger, blocking).stream()
+            .filter(message -> !message.state().hasDisappeared())
+            .toList();
     return new ChatPage(
-        quoted(messages, blocking),
-        page.rejected(),
-        page.next(),
-        page.page().peerRead(),
-        readPosition);
+        messages, page.rejected(), page.next(), page.page().peerRead(), readPosition, isComplete);
   }
 
-  /** Remembers the stored messages up to these. It blocks, and costs no request. */
-  private void rememberStored(Recipient with, List<ChatMessage> replies) {
-    if (history == null) {
-      return;
+  private List<ChatMessage> view(
+      Recipient with, List<ReadMessage> all, Ledger ledger, Blocking blocking) {
+    ChatFacts facts = facts(with, blocking);
+    long nowMs = nowMs();
+    return all.stream()
+        .filter(read -> !blocking.hides(with, read.record().author()))
+        .map(read -> ChatMessage.of(with, read, ledger, facts, nowMs))
+        .toList();
+  }
+
+  /** Tells the ledger what the history knows about messages, and about those that they name. */
+  private void recall(Recipient with, List<ReadMessage> messages, Ledger ledger) {
+    Map<Hash, Long> times = times(messages);
+    Set<Hash> quoted = new HashSet<>();
+    long newestReply = 0;
+    for (ReadMessage read : messages) {
+      if (read.content() instanceof Content.Text text) {
+        if (text.previous() != null && ledger.text(text.previous().id()) == null) {
+          times.putIfAbsent(text.previous().id(), text.previous().ts());
+        }
+        if (text.replyTo() != null && ledger.text(text.replyTo()) == null) {
+          quoted.add(text.replyTo());
+          newestReply = Math.max(newestReply, Hlc.physicalMs(read.record().hlc()));
+        }
+      }
     }
-    long newest =
-        replies.stream().filter(quotes::isMissing).mapToLong(ChatMessage::hlc).max().orElse(0);
-    MessageFilter earlier = new MessageFilter(MAX_SEARCHED, null, 0, Hlc.physicalMs(newest), false);
     try {
-      storage.history().messages(with, earlier).messages().forEach(quotes::remember);
+      List<ReadMessage> originals =
+          quoted.isEmpty() ? List.of() : stored(with, quoted, newestReply);
+      times.putAll(times(originals));
+      ledger.addKept(history.history().changes(with.chat(self), times));
+      ledger.add(originals, nowMs());
     } catch (UncheckedIOException e) {
       // A broken disk must not keep the user from reading; the replies then have no quotes.
     }
   }
 
+  private List<ReadMessage> stored(Recipient with, Set<Hash> ids, long untilMs) {
+    return history
+        .history()
+        .messages(with, new MessageFilter(MAX_SEARCHED, null, 0, untilMs, false))
+        .messages()
+        .stream()
+        .filter(read -> ids.contains(read.message().key()))
+        .toList();
+  }
+
+  /** The ids of messages, each with the time of its stamp. */
+  static Map<Hash, Long> times(List<ReadMessage> messages) {
+    Map<Hash, Long> times = new HashMap<>();
+    messages.forEach(read -> times.put(read.message().key(), Hlc.physicalMs(read.message().hlc())));
+    return times;
+  }
+
+  /** Returns false if the disk fails, which must not keep the user from reading. */
+  private boolean save(List<ReadMessage> messages) {
+    try {
+      if (history != null && !messages.isEmpty()) {
+        history.history().add(messages);
+      }
+      return true;
+    } catch (UncheckedIOException e) {
+      return false;
+    }
+  }
+
+  /** Looks for a message in the latest pages of a chat, and then in the history. */
+  Future<Optional<ChatMessage>> find(Recipient with, Hash id) {
+    Posted seen = ledger(with).text(id);
+    long toMs = seen == null ? Long.MAX_VALUE : Hlc.physicalMs(seen.hlc());
+    return find(
+        with,
+        id,
+        new MessageFilter(seen == null ? FIRST_SEARCHED : 1, null, 0, toMs, false),
+        PageFetch.MAX_REQUESTS);
+  }
+
+  private Future<Optional<ChatMessage>> find(
+      Recipient with, Hash id, MessageFilter filter, int pages) {
+    // The first page may be in the past, and needs the later changes. The others follow it.
+    return messages(with, filter, filter.after() == null ? PageFetch.MAX_REQUESTS : 1)
+        .compose(
+            answer -> {
+              ChatPage page = answer.page();
+              Optional<ChatMessage> found =
+                  page.messages().stream().filter(one -> one.id().equals(id)).findFirst();
+              return found.isPresent() || page.next() == null || pages == 1
+                  ? Future.succeededFuture(found)
+                  : find(
+                      with,
+                      id,
+                      new MessageFilter(PageFetch.PAGE, page.next(), 0, filter.toMs(), false),
+                      pages - 1);
+            });
+  }
+
   /**
    * Decrypts messages that did not come as a page, and saves them if there is a history. Those
-   * whose author may not write in the group are left out.
+   * whose author may not write in the group are left out, but not those that have disappeared.
    */
   Future<List<ChatMessage>> open(Recipient with, List<Message> records, Blocking blocking) {
-    return (history == null ? client.open(with, records) : history.open(with, records))
-        .map(read -> quoted(visible(with, read, blocking), blocking));
+    return client
+        .open(with, records)
+        .compose(read -> client.plain().compute(() -> opened(with, read, blocking)));
+  }
+
+  private List<ChatMessage> opened(Recipient with, List<ReadMessage> messages, Blocking blocking) {
+    Ledger ledger = ledger(with);
+    ledger.add(messages, nowMs());
+    notes.change(with, note -> withFirstStored(note.with(messages, self, nowMs()), messages));
+    if (history != null) {
+      save(
+          Stream.concat(messages.stream(), ledger.changesOf(messages).stream().map(Kept::read))
+              .toList());
+      recall(with, messages.stream().filter(read -> !read.isSilent()).toList(), ledger);
+    }
+    return view(with, messages, ledger, blocking).stream().map(ChatMessage::withoutGap).toList();
+  }
+
+  /** From the first stored message on, the history has to learn of all changes. */
+  private ChatNotes.Note withFirstStored(ChatNotes.Note note, List<ReadMessage> messages) {
+    return history != null && note.historyCheckedTo() == 0 && !messages.isEmpty()
+        ? note.withHistoryCheckedTo(messages.get(0).record().hlc())
+        : note;
+  }
+
+  /** Decrypts earlier messages again, and reads their changes, which new keys may open too. */
+  Future<List<ChatMessage>> openEarlier(Recipient with, List<Message> records) {
+    long oldest = records.stream().mapToLong(Message::hlc).min().orElse(Long.MAX_VALUE);
+    return new PageFetch(client, with, ledger(with), PageFetch.MAX_REQUESTS, this::save)
+        .readLater(oldest)
+        .compose(read -> blocking())
+        .compose(blocking -> open(with, records, blocking));
   }
 
   /** Whether a message is a reply to one that this client has not read since it was started. */
   boolean lacksQuote(ChatMessage message) {
-    return quotes.isMissing(message);
+    return message.quote() != null && ledger(message.chat()).text(message.quote().id()) == null;
   }
 
-  /** Looks for the quote of a reply in the latest messages of its chat, and in the history. */
-  Future<ChatMessage> findQuote(ChatMessage reply, int latest, Blocking blocking) {
-    return list(reply.chat(), MessageFilter.latest(latest))
+  /** Looks for the quote of a reply in the latest messages of its chat. */
+  Future<ChatMessage> findQuote(ChatMessage reply) {
+    return messages(reply.chat(), MessageFilter.latest(FIRST_SEARCHED), 1)
+        .transform(
+            done ->
+                Future.succeededFuture(
+                    ChatMessage.of(
+                            reply.chat(),
+                            reply.read(),
+                            ledger(reply.chat()),
+                            reply.state().facts(),
+                            nowMs())
+                        .withoutGap()));
+  }
+
+  /** Applies the user's edit or delete to the history at once. It never fails. */
+  Future<Void> readBack(Recipient with) {
+    return history == null
+        ? Future.succeededFuture()
+        : messages(with, MessageFilter.latest(1), 2).<Void>mapEmpty().otherwiseEmpty();
+  }
+
+  /** Erases from the history what is due. It never fails: the next call tries again. */
+  Future<Void> eraseDue() {
+    if (history == null) {
+      return Future.succeededFuture();
+    }
+    LocalHistory stored = history.history();
+    return client
+        .plain()
+        .compute(
+            () -> {
+              stored.eraseExpired();
+              return stored.groupsToCheck();
+            })
+        .compose(groups -> Future.join(groups.stream().map(this::eraseHidden).toList()))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
+  }
+
+  /** A user who has left the group gets no more ops, so the last known ones decide. */
+  private Future<Void> eraseHidden(Hash group) {
+    return client
+        .groupState(group)
+        .recover(
+            failure ->
+                failure instanceof ApiException refusal && refusal.code().equals("not_member")
+                    ? client
+                        .plain()
+                        .compute(
+                            () ->
+                                Objects.requireNonNullElse(
+                                    client.knownGroupState(group), GroupState.of(List.of())))
+                    : Future.failedFuture(failure))
         .compose(
-            answer -> client.plain().compute(() -> page(reply.chat(), answer.page(), blocking)))
-        .transform(done -> Future.succeededFuture(quotes.complete(reply, blocking)));
-  }
-
-  private List<ChatMessage> visible(Recipient with, List<ReadMessage> all, Blocking blocking) {
-    all.forEach(quotes::remember);
-    return all.stream()
-        .filter(read -> !blocking.hides(with, read.record().author()))
-        .map(read -> ChatMessage.of(with, self, read))
-        .toList();
-  }
-
-  private List<ChatMessage> quoted(List<ChatMessage> messages, Blocking blocking) {
-    return messages.stream().map(message -> quotes.complete(message, blocking)).toList();
+            state ->
+                client
+                    .plain()
+                    .compute(
+                        () -> {
+                          history.history().eraseHidden(group, state);
+                          return null;
+                        }));
   }
 }

@@ -2,7 +2,10 @@ package dev.parley.client.chat;
 
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
-import dev.parley.client.Receipt;
+import dev.parley.client.conversation.Actions;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
@@ -18,6 +21,7 @@ import java.util.Comparator;
  * @param hlc the sort key; pending messages come after all others
  * @param id null while the message is pending
  * @param time when its author signed it
+ * @param content after its latest edit
  * @param quote the message that it answers; null if it is not a reply
  * @param remark a warning about its encryption, or the reason why it was not sent
  * @param locked the encrypted message while its key is missing, otherwise null
@@ -30,7 +34,8 @@ public record Entry(
     Content content,
     Quote quote,
     String remark,
-    Message locked)
+    Message locked,
+    MessageState state)
     implements Comparable<Entry> {
 
   private static final long FIRST_PENDING = Long.MAX_VALUE - Integer.MAX_VALUE;
@@ -49,7 +54,8 @@ public record Entry(
         message.content(),
         message.quote(),
         remark(read),
-        read.lacksKey() ? read.record() : null);
+        read.lacksKey() ? read.record() : null,
+        message.state());
   }
 
   private static String remark(ReadMessage read) {
@@ -66,22 +72,33 @@ public record Entry(
     return read.message().kind() == ChatKind.CHANNEL ? "" : NOT_ENCRYPTED;
   }
 
-  static Entry pending(int number, Instant time, Address author, Content content, Quote quote) {
-    return new Entry(FIRST_PENDING + number, null, time, author, content, quote, "", null);
+  static Entry pending(int number, MessageState state, Quote quote) {
+    Posted message = state.message();
+    return new Entry(
+        FIRST_PENDING + number,
+        null,
+        ChatMessage.time(message.ts()),
+        message.author(),
+        message.content(),
+        quote,
+        "",
+        null,
+        state);
   }
 
-  /** This pending message, now that a node has stored it. */
-  Entry sent(Receipt receipt, Content sent, boolean warns) {
-    Instant signed = ChatMessage.time(receipt.ts());
+  /** A message that a node has stored. */
+  static Entry stored(MessageState state, Quote quote, boolean warns) {
+    Posted message = state.message();
     return new Entry(
-        receipt.hlc(),
-        receipt.key(),
-        signed,
-        author,
-        sent,
+        message.hlc(),
+        message.id(),
+        ChatMessage.time(message.ts()),
+        message.author(),
+        state.view().content(),
         quote,
         warns ? NOT_ENCRYPTED : "",
-        null);
+        null,
+        state);
   }
 
   /** Its text, not escaped. */
@@ -92,6 +109,40 @@ public record Entry(
   /** The attachment, or null. */
   public Attachment file() {
     return content instanceof Content.Text text ? text.file() : null;
+  }
+
+  /** When its author last edited it; null for never. */
+  public Instant editedAt() {
+    return state.editedAt();
+  }
+
+  public Reactions reactions() {
+    return state.view().reactions();
+  }
+
+  /** Its author or an admin, if one has deleted it; its text is empty then. Otherwise null. */
+  public Address deletedBy() {
+    return state.deletedBy();
+  }
+
+  /** When its timer runs out; null if it has none. */
+  public Instant disappearsAt() {
+    return state.disappearsAt();
+  }
+
+  /** Whether its author's previous message is missing: the node does not list it. */
+  public boolean missingBefore() {
+    return state.missingBefore();
+  }
+
+  /** Whether somebody else mentions the user in it. */
+  public boolean mentionsUser() {
+    return state.view().mentionsUser();
+  }
+
+  /** What the user can do with it; nothing while it is pending. */
+  public Actions actions() {
+    return isPending() ? new Actions(false, false, false, false) : state.actions();
   }
 
   public boolean isPending() {
@@ -108,11 +159,26 @@ public record Entry(
   }
 
   Entry withRemark(String other) {
-    return new Entry(hlc, id, time, author, content, quote, other, locked);
+    return new Entry(hlc, id, time, author, content, quote, other, locked, state);
   }
 
   Entry withQuote(Quote other) {
-    return new Entry(hlc, id, time, author, content, other, remark, locked);
+    return new Entry(hlc, id, time, author, content, other, remark, locked, state);
+  }
+
+  Entry withState(MessageState other) {
+    Content shown = other.view().content();
+    boolean isShown = other.view().state() == MessageView.State.SHOWN;
+    return new Entry(
+        hlc,
+        id,
+        time,
+        author,
+        shown,
+        isShown ? quote : null,
+        isShown || locked == null ? remark : "",
+        locked,
+        other);
   }
 
   @Override

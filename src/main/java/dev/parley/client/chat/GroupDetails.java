@@ -1,11 +1,13 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param title not escaped; the current one, even if a blocked user has set it
  * @param joined the hlc at which the user's current membership began, 0 for a non-member
+ * @param timer the time after which new messages disappear; zero for never
  * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
@@ -27,6 +30,7 @@ public record GroupDetails(
     String title,
     Map<Address, Role> members,
     long joined,
+    Duration timer,
     List<GroupUpdate> updates) {
 
   private static final int MAX_UPDATES = 200;
@@ -50,6 +54,12 @@ public record GroupDetails(
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.reverse(latest);
     long joined = state.membership(blocking.self()).since();
-    return new GroupDetails(state.group().kind(), state.group().title(), members, joined, latest);
+    return new GroupDetails(
+        state.group().kind(),
+        state.group().title(),
+        members,
+        joined,
+        ChatTimer.ofGroup(ops, state),
+        latest);
   }
 }

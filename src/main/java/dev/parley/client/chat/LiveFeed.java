@@ -59,6 +59,9 @@ final class LiveFeed {
     if (event instanceof ChatEvent.Received it) {
       decryptAgain(it.message());
       show(it.message());
+    } else if (event instanceof ChatEvent.Changed it) {
+      decryptAgain(it.change());
+      model.chats.find(it.change().chat()).ifPresent(chat -> changed(chat, it.change()));
     } else if (event instanceof ChatEvent.Control it) {
       decryptAgain(it.message());
     } else if (event instanceof ChatEvent.Failed it) {
@@ -66,6 +69,17 @@ final class LiveFeed {
     } else if (event instanceof ChatEvent.Other it) {
       show(it.event());
     }
+  }
+
+  /** A change is not unread. Only the line about a new timer moves its chat up. */
+  private void changed(Chat chat, ChatMessage change) {
+    if (change.content() instanceof Content.Timer) {
+      chat.arrived(Entry.of(change));
+      loader.loadTimer(chat);
+    } else {
+      chat.changes.apply(change.content().targets());
+    }
+    loader.learnNames(change.users());
   }
 
   /** Retries all loaded messages of the chat, also those from pages, which no event decrypts. */

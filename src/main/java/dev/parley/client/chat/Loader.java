@@ -9,14 +9,19 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Loads the data of a {@link ChatModel} on demand. */
@@ -127,6 +132,7 @@ final class Loader {
     if (chat.loaded) {
       read(chat);
     }
+    chat.changes.applyTime();
     loadNewest(chat);
     loadGroup(chat);
   }
@@ -138,12 +144,27 @@ final class Loader {
     }
   }
 
+  /** Asks for the timer of a dialog. Without a connection it is the one that the device knows. */
+  void loadTimer(Chat chat) {
+    if (chat.recipient instanceof Recipient.Peer) {
+      Future<Duration> known =
+          client
+              .encrypted()
+              .plain()
+              .compute(() -> client.reader().notes().read(chat.recipient).duration());
+      model.use(
+          client.timer(chat.recipient).recover(failure -> known), timer -> chat.timer = timer);
+    }
+  }
+
   private void show(Chat chat, GroupDetails group) {
     chat.kind = group.kind();
     chat.title = group.title();
     chat.members = group.members();
     chat.updates = group.updates();
     chat.joined = group.joined();
+    chat.timer = group.timer();
+    model.use(client.reader().facts(chat.recipient), chat.changes::setFacts);
     if (chat.firstNew != null && chat.firstNew.hlc() < chat.joined) {
       chat.firstNew = chat.firstAfter(0, model.self);
     }
@@ -172,6 +193,7 @@ final class Loader {
           chat.peerRead = page.peerRead();
           chat.newestListed = page.readPosition();
           add(chat, page);
+          loadTimer(chat);
           if (page.all().stream()
               .anyMatch(message -> message.content() instanceof Content.GivesKeys)) {
             decryptAgain(chat);
@@ -185,17 +207,35 @@ final class Loader {
 
   /** Loads the next page of earlier messages. */
   void loadEarlier(Chat chat) {
-    if (chat.earlier == null || chat.loading) {
-      return;
+    if (chat.earlier != null && !chat.loading) {
+      loadEarlier(chat, MESSAGES, () -> {});
     }
+  }
+
+  /** See {@link ChatModel#loadUntil}. */
+  void loadUntil(Chat chat, Hash id, Consumer<Optional<Entry>> found) {
+    loadUntil(chat, id, Chat.MAX_ENTRIES / PageFetch.PAGE, found);
+  }
+
+  private void loadUntil(Chat chat, Hash id, int pages, Consumer<Optional<Entry>> found) {
+    Optional<Entry> loaded = chat.entry(id);
+    if (loaded.isPresent() || chat.earlier == null || pages == 0) {
+      found.accept(loaded);
+    } else {
+      loadEarlier(chat, PageFetch.PAGE, () -> loadUntil(chat, id, pages - 1, found));
+    }
+  }
+
+  private void loadEarlier(Chat chat, int limit, Runnable then) {
     chat.loading = true;
     model.use(
-        client.messages(chat.recipient, MessageFilter.latest(MESSAGES).next(chat.earlier)),
+        client.messages(chat.recipient, MessageFilter.latest(limit).next(chat.earlier)),
         answer -> {
           chat.loading = false;
           chat.earlier = answer.page().next();
           add(chat, answer.page());
           model.listener.loaded(chat);
+          then.run();
         },
         failure -> {
           chat.loading = false;
@@ -207,10 +247,7 @@ final class Loader {
   void decryptAgain(Chat chat) {
     List<Message> locked = chat.locked();
     model.use(
-        client
-            .reader()
-            .blocking()
-            .compose(blocking -> client.reader().open(chat.recipient, locked, blocking)),
+        client.reader().openEarlier(chat.recipient, locked),
         read -> chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList()));
   }
 

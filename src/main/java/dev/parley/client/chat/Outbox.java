@@ -1,17 +1,20 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ApiException;
+import dev.parley.client.Content;
+import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.protocol.Hash;
-import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
-/** Sends messages one after the other, and keeps them while there is no connection. */
+/** Sends messages and changes one after the other, and keeps them while there is no connection. */
 final class Outbox {
 
   private static final int MAX_WAITING = 100;
@@ -30,7 +33,13 @@ final class Outbox {
   /** The id of the first queued message if it may already be stored, otherwise null. */
   private Hash unconfirmed;
 
-  private record Letter(Chat chat, Entry entry, Outgoing message) {}
+  private sealed interface Letter {
+    Chat chat();
+  }
+
+  private record Text(Chat chat, Entry entry, Outgoing message) implements Letter {}
+
+  private record Change(Chat chat, Posted change, long replacedTs) implements Letter {}
 
   Outbox(ChatModel model) {
     this.model = model;
@@ -41,13 +50,31 @@ final class Outbox {
     boolean isFull =
         letters.size() >= MAX_WAITING
             || message.file() != null
-                && letters.stream().filter(letter -> letter.message().file() != null).count()
+                && letters.stream()
+                        .filter(letter -> letter instanceof Text it && it.message.file() != null)
+                        .count()
                     >= MAX_FILES;
     if (isFull) {
       return false;
     }
-    Instant now = Instant.ofEpochMilli(model.client.encrypted().plain().nowMs());
-    letters.add(new Letter(chat, chat.send(message.content(), now, model.self), message));
+    letters.add(new Text(chat, chat.send(message.content()), message));
+    sendNext();
+    return true;
+  }
+
+  /**
+   * Sends a reaction, edit, delete or timer; returns false if too many messages are waiting
+   * already.
+   *
+   * @param replacedTs the signed time of the user's last change of its target, or 0
+   */
+  boolean change(Chat chat, Content content, long replacedTs) {
+    if (letters.size() >= MAX_WAITING) {
+      return false;
+    }
+    Posted change = chat.changes.unsent(content, replacedTs);
+    chat.changes.addPending(change);
+    letters.add(new Change(chat, change, replacedTs));
     sendNext();
     return true;
   }
@@ -72,28 +99,63 @@ final class Outbox {
   private void resolve(boolean isStored) {
     unconfirmed = null;
     if (isStored) {
-      Letter letter = letters.remove();
-      letter.chat().remove(letter.entry());
+      withdraw(letters.remove());
       finishAndSendNext();
     } else {
       send(letters.element());
     }
   }
 
-  private void send(Letter letter) {
-    model.use(
-        model.client.send(letter.chat().recipient, letter.message()),
-        sent -> sent(letters.remove(), sent),
-        this::failed);
+  /** Removes what was shown of a message while it waited. */
+  private void withdraw(Letter letter) {
+    if (letter instanceof Text text) {
+      text.chat.remove(text.entry);
+    } else if (letter instanceof Change it) {
+      it.chat.changes.removePending(it.change, null);
+    }
   }
 
-  private void sent(Letter letter, Sent sent) {
-    Entry entry = letter.entry();
-    boolean isExpected = sent.isEncrypted() || letter.chat().isChannel();
-    letter.chat().encrypted = sent.isEncrypted();
-    letter.chat().remove(entry);
-    // The content again, since the upload of a file has completed its description.
-    letter.chat().arrived(entry.sent(sent.receipt(), letter.message().content(), !isExpected));
+  private void send(Letter letter) {
+    ChatWriter writer = model.client.writer();
+    Recipient to = letter.chat().recipient;
+    if (letter instanceof Text text) {
+      model.use(writer.send(to, text.message), written -> sent(text, written), this::failed);
+    } else if (letter instanceof Change it && it.change.content() instanceof Content.Timer timer) {
+      model.use(
+          writer.setTimer(to, timer.duration()),
+          receipt -> {
+            it.chat.timer = timer.duration();
+            sent(it, null);
+          },
+          this::failed);
+    } else if (letter instanceof Change it) {
+      Content content = it.change.content();
+      model.use(
+          writer.change(to, content, it.replacedTs),
+          sent -> sent(it, writer.posted(sent, content)),
+          this::failed);
+    }
+  }
+
+  private void sent(Change letter, Posted stored) {
+    letters.remove();
+    letter.chat.changes.removePending(letter.change, stored);
+    finishAndSendNext();
+  }
+
+  private void sent(Text letter, ChatWriter.Written written) {
+    letters.remove();
+    Chat chat = letter.chat;
+    Sent sent = written.sent();
+    Posted stored = model.client.writer().posted(sent, written.content());
+    model.client.reader().ledger(chat.recipient).addText(stored);
+    chat.encrypted = sent.isEncrypted();
+    chat.remove(letter.entry);
+    chat.arrived(
+        Entry.stored(chat.changes.stateOf(stored), null, !sent.isEncrypted() && !chat.isChannel()));
+    if (written.content().replyTo() != null) {
+      chat.changes.apply(List.of(written.content().replyTo()));
+    }
     if (!sent.excluded().isEmpty()) {
       model.listener.excluded(sent.excluded());
     }
@@ -116,8 +178,12 @@ final class Outbox {
       wait(failure);
     } else {
       Letter letter = letters.remove();
-      letter.chat().remove(letter.entry());
-      model.listener.refused(letter.chat(), letter.message(), failure);
+      withdraw(letter);
+      if (letter instanceof Text text) {
+        model.listener.refused(text.chat, text.message, failure);
+      } else if (letter instanceof Change it) {
+        model.listener.refusedChange(it.chat, it.change.content(), failure);
+      }
       finishAndSendNext();
     }
   }
@@ -128,6 +194,10 @@ final class Outbox {
   }
 
   private void remarkAll(String reason) {
-    letters.forEach(letter -> letter.chat().remark(letter.entry(), reason));
+    for (Letter letter : letters) {
+      if (letter instanceof Text text) {
+        text.chat.remark(text.entry, reason);
+      }
+    }
   }
 }

@@ -2,10 +2,12 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
+import dev.parley.client.Markup;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;
 import dev.parley.protocol.Hash;
+import java.util.List;
 
 /**
  * A text to send, with its options.
@@ -13,33 +15,67 @@ import dev.parley.protocol.Hash;
  * @param text may be empty if there is a file
  * @param replyTo the id of the message that it answers, or null
  * @param file null for none
+ * @param forwarded whether it is marked as taken from another chat
  */
 @Stable
 public record Outgoing(
-    String text, Hash replyTo, FileUpload file, WriteConcern concern, Fallback fallback) {
+    String text,
+    Hash replyTo,
+    FileUpload file,
+    Markup markup,
+    boolean forwarded,
+    WriteConcern concern,
+    Fallback fallback) {
+
+  public Outgoing(
+      String text, Hash replyTo, FileUpload file, WriteConcern concern, Fallback fallback) {
+    this(text, replyTo, file, Markup.NONE, false, concern, fallback);
+  }
 
   /** A text that is sent only if it can be encrypted, except in channels and very large groups. */
   public static Outgoing of(String text) {
     return new Outgoing(text, null, null, WriteConcern.ACCEPTED, Fallback.NONE);
   }
 
+  /**
+   * A text of another chat. Its mentions become plain text: they name people of that chat.
+   *
+   * @param file the content of its file, which gets a new key; null if it has none
+   */
+  static Outgoing forwarding(Content.Text text, byte[] file) {
+    return new Outgoing(
+        text.text(),
+        null,
+        file == null ? null : FileUpload.of(text.file().name(), file),
+        new Markup(text.markup().markdown(), List.of()),
+        true,
+        WriteConcern.COMMITTED,
+        Fallback.NONE);
+  }
+
   public Outgoing withReplyTo(Hash id) {
-    return new Outgoing(text, id, file, concern, fallback);
+    return new Outgoing(text, id, file, markup, forwarded, concern, fallback);
   }
 
   public Outgoing withFile(FileUpload upload) {
-    return new Outgoing(text, replyTo, upload, concern, fallback);
+    return new Outgoing(text, replyTo, upload, markup, forwarded, concern, fallback);
+  }
+
+  public Outgoing withMarkup(Markup other) {
+    return new Outgoing(text, replyTo, file, other, forwarded, concern, fallback);
   }
 
   public Outgoing withConcern(WriteConcern other) {
-    return new Outgoing(text, replyTo, file, other, fallback);
+    return new Outgoing(text, replyTo, file, markup, forwarded, other, fallback);
   }
 
   public Outgoing withFallback(Fallback other) {
-    return new Outgoing(text, replyTo, file, concern, other);
+    return new Outgoing(text, replyTo, file, markup, forwarded, concern, other);
   }
 
   Content.Text content() {
-    return new Content.Text(text, replyTo, file == null ? null : file.file());
+    return new Content.Text(text, replyTo, file == null ? null : file.file())
+        .withMarkup(markup)
+        .withForwarded(forwarded);
   }
 }

@@ -1,25 +1,49 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
+import dev.parley.client.Content;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import java.time.Instant;
 
 /**
  * The message that a reply answers. A reply carries only its id: the author and the text are from
  * the message itself, which this device has verified in the same chat.
  *
- * @param author null if this device does not have the message, cannot read it, or hides it
+ * @param author null if this device does not have the message, cannot read it, or hides it, or if
+ *     it was deleted or has disappeared
  * @param text its first 140 characters, not escaped; empty if the author is null
+ * @param disappearsAt when the message disappears, and its quote with it; null for never
  */
 @Stable
-public record Quote(Hash id, Address author, String text) {
+public record Quote(Hash id, Address author, String text, Instant disappearsAt) {
 
   private static final int CHARACTERS = 140;
 
   public Quote {
-    if (text.codePointCount(0, text.length()) > CHARACTERS) {
-      text = text.substring(0, text.offsetByCodePoints(0, CHARACTERS - 1)) + '…';
-    }
+    text = shorten(text);
+  }
+
+  public Quote(Hash id, Address author, String text) {
+    this(id, author, text, null);
+  }
+
+  static String shorten(String text) {
+    return text.length() > CHARACTERS && text.codePointCount(0, text.length()) > CHARACTERS
+        ? text.substring(0, text.offsetByCodePoints(0, CHARACTERS - 1)) + '…'
+        : text;
+  }
+
+  static Quote of(Posted message, MessageView view) {
+    return view.state() == MessageView.State.SHOWN && view.content() instanceof Content.Text text
+        ? new Quote(
+            message.id(),
+            message.author(),
+            text.summary(),
+            MessageState.timeOrNull(view.disappearsAt()))
+        : unknown(message.id());
   }
 
   static Quote unknown(Hash id) {

@@ -1,6 +1,7 @@
 package dev.parley.client.conversation;
 
 import dev.parley.base.Emoji;
+import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.protocol.Address;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.function.BinaryOperator;
  * @param counts the most used emoji first; of two with one count, the one that was used first
  * @param reactors who reacts with what, oldest first
  */
+@Stable
 public record Reactions(List<Count> counts, List<Reactor> reactors) {
 
   /** How many different emoji are shown. */

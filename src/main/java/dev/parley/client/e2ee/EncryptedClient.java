@@ -4,6 +4,7 @@ import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -13,6 +14,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -22,6 +24,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -155,7 +158,15 @@ public final class EncryptedClient {
    *     with {@link MissingKeysException} if this device lacks the user's keys
    */
   public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
-    return keys.status().compose(status -> sender.send(to, draft, concern, fallback));
+    return send(to, draft, concern, fallback, 0);
+  }
+
+  /** Sends a message that replaces one with this signed time, and so must be signed later. */
+  @Internal
+  public Future<Sent> send(
+      Recipient to, Draft draft, WriteConcern concern, Fallback fallback, long replacedTs) {
+    MessageSender.Delivery delivery = new MessageSender.Delivery(concern, replacedTs);
+    return keys.status().compose(status -> sender.send(to, draft, delivery, fallback));
   }
 
   /**
@@ -178,7 +189,14 @@ public final class EncryptedClient {
       Hash replyTo,
       WriteConcern concern,
       Fallback fallback) {
-    return keys.status().compose(status -> files.send(to, file, text, replyTo, concern, fallback));
+    return send(to, file, Content.Text.of(text).withReplyTo(replyTo), concern, fallback);
+  }
+
+  /** The same with all the other items of a text. */
+  @Internal
+  public Future<Sent> send(
+      Recipient to, FileUpload file, Content.Text text, WriteConcern concern, Fallback fallback) {
+    return keys.status().compose(status -> files.send(to, file, text, concern, fallback));
   }
 
   /**
@@ -240,6 +258,21 @@ public final class EncryptedClient {
   @Internal
   public Future<GroupState> groupState(Hash chat) {
     return groups.find(chat).map(VerifiedGroup::state);
+  }
+
+  /** The state of a group as this device last saw it; null if it has not. It blocks on the disk. */
+  @Internal
+  public GroupState knownGroupState(Hash chat) {
+    return groups.knownState(chat);
+  }
+
+  /** The timer of a group, from its signed ops. It asks the node for new ones. */
+  @Internal
+  public Future<Duration> groupTimer(Hash chat) {
+    return groups
+        .read(chat)
+        .compose(
+            group -> client.compute(() -> ChatTimer.ofGroup(group.history().ops(), group.state())));
   }
 
   /** The signed ops from which {@link #groupState} follows, also those that do not count. */

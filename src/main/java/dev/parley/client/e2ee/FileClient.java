@@ -38,17 +38,9 @@ final class FileClient {
   /**
    * Sends a file, and then the message with it as attachment. After a failure, sending the same
    * upload again resumes it. An {@link UnconfirmedException} refers to the message, not to a part.
-   *
-   * @param text may be empty
-   * @param replyTo null if it is not a reply
    */
   Future<Sent> send(
-      Recipient to,
-      FileUpload upload,
-      String text,
-      Hash replyTo,
-      WriteConcern concern,
-      Fallback fallback) {
+      Recipient to, FileUpload upload, Content.Text text, WriteConcern concern, Fallback fallback) {
     upload.begin(client.nowMs(), MAX_AGE_MS);
     return sender
         .check(to, fallback)
@@ -57,8 +49,8 @@ final class FileClient {
             done ->
                 sender.send(
                     to,
-                    new Content.Text(text, replyTo, upload.file()).toDraft(),
-                    concern,
+                    text.withFile(upload.file()).toDraft(),
+                    new MessageSender.Delivery(concern, 0),
                     fallback));
   }
 

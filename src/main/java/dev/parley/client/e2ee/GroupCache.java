@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.base.Stable;
@@ -9,6 +10,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.RecordCodec;
@@ -51,6 +53,13 @@ public final class GroupCache {
   public static GroupCache in(Path directory, SigningKey user) {
     Bytes purpose = Bytes.of("groups".getBytes(StandardCharsets.UTF_8));
     return new GroupCache(directory, StorageKey.of(user).derive(purpose));
+  }
+
+  /** The state that follows from the kept ops of a group; null if there are none. */
+  @Internal
+  public GroupState state(Hash chat) {
+    List<MemberOp> ops = read(chat).ops();
+    return ops.isEmpty() ? null : GroupState.of(ops);
   }
 
   History read(Hash chat) {

@@ -37,13 +37,19 @@ final class MessageSender {
     this.sealer = new Sealer(client.address());
   }
 
-  Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
+  /** See {@link ParleyClient#send(Recipient, Draft, WriteConcern, long)}. */
+  record Delivery(WriteConcern concern, long replacedTs) {}
+
+  private Future<Receipt> post(Recipient to, Draft draft, Delivery delivery) {
+    return client.send(to, draft, delivery.concern, delivery.replacedTs);
+  }
+
+  Future<Sent> send(Recipient to, Draft draft, Delivery delivery, Fallback fallback) {
     if (to instanceof Recipient.Peer peer) {
       return toPeer(peer.address(), draft, fallback)
           .compose(
               encrypted ->
-                  client
-                      .send(to, encrypted.orElse(draft), concern)
+                  post(to, encrypted.orElse(draft), delivery)
                       .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of())));
     }
     Hash chat = ((Recipient.Group) to).chat();
@@ -55,8 +61,8 @@ final class MessageSender {
                 group.isEncrypted()
                     ? contacts
                         .refresh(group.members())
-                        .compose(state -> toMembers(chat, group, draft, concern, fallback))
-                    : sendPlain(to, draft, concern));
+                        .compose(state -> toMembers(chat, group, draft, delivery, fallback))
+                    : sendPlain(to, draft, delivery));
   }
 
   /** Fails as {@link #send} does if the user has to agree to plain text first. */
@@ -104,12 +110,12 @@ final class MessageSender {
     return Optional.empty();
   }
 
-  private Future<Sent> sendPlain(Recipient to, Draft draft, WriteConcern concern) {
-    return client.send(to, draft, concern).map(receipt -> new Sent(receipt, false, List.of()));
+  private Future<Sent> sendPlain(Recipient to, Draft draft, Delivery delivery) {
+    return post(to, draft, delivery).map(receipt -> new Sent(receipt, false, List.of()));
   }
 
   private Future<Sent> toMembers(
-      Hash chat, VerifiedGroup group, Draft draft, WriteConcern concern, Fallback fallback) {
+      Hash chat, VerifiedGroup group, Draft draft, Delivery delivery, Fallback fallback) {
     Recipient to = new Recipient.Group(chat);
     return client
         .compute(() -> sealer.readers(device.state(), group.members()))
@@ -118,9 +124,9 @@ final class MessageSender {
               List<Address> excluded =
                   group.members().stream().filter(user -> !readers.containsKey(user)).toList();
               return excluded.isEmpty() || fallback == Fallback.NONE
-                  ? send(chat, group, readers, draft, concern)
+                  ? send(chat, group, readers, draft, delivery)
                       .map(receipt -> new Sent(receipt, true, excluded))
-                  : sendPlain(to, draft, concern);
+                  : sendPlain(to, draft, delivery);
             });
   }
 
@@ -129,15 +135,14 @@ final class MessageSender {
       VerifiedGroup group,
       SortedMap<Address, Bytes> readers,
       Draft draft,
-      WriteConcern concern) {
+      Delivery delivery) {
     return client
         .compute(
             () ->
                 sealer.toGroup(device.state(), chat, group.heads(), readers, draft, client.nowMs()))
         .compose(
             toGroup ->
-                client
-                    .send(new Recipient.Group(chat), toGroup.draft(), concern)
+                post(new Recipient.Group(chat), toGroup.draft(), delivery)
                     .compose(
                         receipt -> client.compute(() -> remember(chat, toGroup.key(), receipt))));
   }

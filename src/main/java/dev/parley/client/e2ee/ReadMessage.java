@@ -23,12 +23,11 @@ public record ReadMessage(Message message, Message record, Protection protection
 
   /**
    * Whether to hide the message from the user: it is a control message between clients, a change of
-   * another message, a part of a file, or a non-text message for other readers.
+   * another message, a part of a file, or a non-text message whose key is missing.
    */
   public boolean isSilent() {
     Content.Type type = content().type();
-    boolean isForOthers =
-        isUnreadable(Protection.Reason.NO_KEY) && message.type() != Content.Type.TEXT.number();
+    boolean isForOthers = lacksKey() && message.type() != Content.Type.TEXT.number();
     boolean isReserved =
         type == Content.Type.UNKNOWN
             && protection instanceof Protection.Encrypted

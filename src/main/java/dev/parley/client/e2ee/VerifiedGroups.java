@@ -4,6 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.GroupClient.OpStore;
 import dev.parley.client.ParleyClient;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
@@ -67,6 +68,12 @@ final class VerifiedGroups {
             old ->
                 download(chat, old)
                     .compose(now -> client.compute(() -> resolve(chat, old, now, nowMs))));
+  }
+
+  /** Null if the device has no ops of the group. It asks no node, and blocks on the disk. */
+  GroupState knownState(Hash chat) {
+    Entry entry = memory.get(chat);
+    return entry == null ? disk.state(chat) : entry.group.state();
   }
 
   private Future<History> known(Hash chat) {

@@ -10,9 +10,9 @@ import java.util.HexFormat;
  * The position of a message in its chat, in the nodes' cursor format: the hlc and the first 8
  * digits of the id. So paging that started at a node can continue in the local history.
  */
-record Cursor(long hlc, int id) implements Comparable<Cursor> {
+public record Cursor(long hlc, int id) implements Comparable<Cursor> {
 
-  static Cursor of(Message message) {
+  public static Cursor of(Message message) {
     return new Cursor(message.hlc(), ByteBuffer.wrap(message.key().view()).getInt());
   }
 
@@ -21,7 +21,7 @@ record Cursor(long hlc, int id) implements Comparable<Cursor> {
    *
    * @param isAscending whether an hlc alone means the end of its messages, and not their beginning
    */
-  static Cursor parse(String text, boolean isAscending) {
+  public static Cursor parse(String text, boolean isAscending) {
     if (text == null) {
       return null;
     }

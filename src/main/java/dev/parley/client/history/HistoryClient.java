@@ -1,5 +1,6 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
@@ -49,8 +50,15 @@ public final class HistoryClient {
    * @param filter if it lists the oldest first, a node's page is not extended from the history
    */
   public Future<Answer<ReadPage>> messages(Recipient with, MessageFilter filter) {
+    return messages(with, filter, client.messages(with, filter));
+  }
+
+  /** The same for a page that the caller has asked the node for. */
+  @Internal
+  public Future<Answer<ReadPage>> messages(
+      Recipient with, MessageFilter filter, Future<ReadPage> asked) {
     return answer(
-        client.messages(with, filter),
+        asked,
         page -> {
           history.add(page.messages());
           return withOlder(with, filter, page);
@@ -76,8 +84,15 @@ public final class HistoryClient {
    * fails if nothing is stored.
    */
   public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
+    return conversations(only, limit, after, client.conversations(only, limit, after));
+  }
+
+  /** The same for a page that the caller has asked the node for. */
+  @Internal
+  public Future<Answer<ConversationPage>> conversations(
+      InboxFilter only, int limit, String after, Future<ConversationPage> asked) {
     return answer(
-        client.conversations(only, limit, after),
+        asked,
         page -> {
           history.addConversations(page.conversations());
           return page;

@@ -1,6 +1,7 @@
 package dev.parley.client.history;
 
 import dev.parley.client.e2ee.StorageKey;
+import dev.parley.protocol.Hash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -34,6 +35,23 @@ final class HistoryFiles {
 
   SealedLog log(Partition part) {
     return new SealedLog(directory.resolve(part.fileName()), key);
+  }
+
+  PartitionFile file(Partition part) {
+    return new PartitionFile(log(part));
+  }
+
+  int shard(Hash chat) {
+    return Math.floorMod(key.hash(chat), Partition.SHARDS);
+  }
+
+  /** The partitions that may have messages of a chat, the newest first. */
+  List<Partition> partitions(Hash chat) {
+    int shard = shard(chat);
+    return partitions().stream()
+        .filter(part -> part.shard() == shard)
+        .sorted(Comparator.comparingInt(Partition::period).reversed())
+        .toList();
   }
 
   /** The partitions that have a file. */

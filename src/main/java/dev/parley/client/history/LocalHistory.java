@@ -1,34 +1,40 @@
 package dev.parley.client.history;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.MessageView;
+import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedFile;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.e2ee.StorageKey;
-import dev.parley.client.history.SealedLog.Batch;
+import dev.parley.client.history.Deadlines.Place;
 import dev.parley.client.history.SearchPage.Found;
 import dev.parley.client.history.Selection.Page;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +43,10 @@ import java.util.stream.Stream;
  * The messages that a user has read on this device, in encrypted files. Thread-safe, and several
  * processes may use it at the same time. The methods block; do not call them on event loops.
  *
+ * <p>It erases a message that its author deletes or whose timer runs out, and never stores it
+ * again. Only its id, author and times stay. It lists messages as they were written; {@code
+ * ChatClient} applies their edits and reactions, and the deletes of admins.
+ *
  * <p>It keeps up to a gigabyte, then it deletes the oldest 30 days.
  */
 @Stable
@@ -44,18 +54,23 @@ public final class LocalHistory {
 
   private static final long MAX_BYTES = 1L << 30;
 
-  private static final BiPredicate<Hash, String> ALL = (chat, text) -> true;
-
   private final Address self;
-  private final StorageKey key;
   private final HistoryFiles files;
   private final StoredChats chats;
+  private final Deadlines deadlines;
+  private final LongSupplier clock;
 
-  private LocalHistory(Path directory, SigningKey user, long maxBytes) {
-    self = user.address();
-    key = StorageKey.of(user);
-    files = new HistoryFiles(directory, key, maxBytes);
-    chats = new StoredChats(new EncryptedFile(directory.resolve("chats"), user));
+  private LocalHistory(
+      Address self,
+      HistoryFiles files,
+      StoredChats chats,
+      Deadlines deadlines,
+      LongSupplier clock) {
+    this.self = self;
+    this.files = files;
+    this.chats = chats;
+    this.deadlines = deadlines;
+    this.clock = clock;
   }
 
   /** Opens a user's history in a directory, which does not have to exist yet. */
@@ -64,7 +79,18 @@ public final class LocalHistory {
   }
 
   static LocalHistory in(Path directory, SigningKey user, long maxBytes) {
-    return new LocalHistory(directory.toAbsolutePath(), user, maxBytes);
+    return new LocalHistory(
+        user.address(),
+        new HistoryFiles(directory.toAbsolutePath(), StorageKey.of(user), maxBytes),
+        new StoredChats(new EncryptedFile(directory.resolve("chats"), user)),
+        new Deadlines(new EncryptedFile(directory.resolve("deadlines"), user)),
+        System::currentTimeMillis);
+  }
+
+  /** The same history with another clock, in Unix milliseconds. */
+  @Internal
+  public LocalHistory withClock(LongSupplier other) {
+    return new LocalHistory(self, files, chats, deadlines, other);
   }
 
   public Address user() {
@@ -72,79 +98,190 @@ public final class LocalHistory {
   }
 
   /**
-   * Adds messages. Skips duplicates, and messages that could not be decrypted, are hidden from the
-   * user, or have a time far in the future.
+   * Adds messages, and the changes of those that it has. Skips duplicates, and messages that could
+   * not be decrypted, are hidden from the user, or have a time far in the future.
    */
   public void add(Collection<ReadMessage> messages) {
-    int next = Partition.periodOf(System.currentTimeMillis()) + 1;
-    Map<Hash, Integer> hashes = new HashMap<>();
-    Map<Partition, List<ReadMessage>> parts =
+    eraseExpired();
+    long nowMs = clock.getAsLong();
+    int next = Partition.periodOf(nowMs) + 1;
+    Map<Hash, List<Kept>> byChat =
         messages.stream()
             .filter(read -> !(read.protection() instanceof Protection.Unreadable))
-            .filter(read -> !read.isSilent())
-            .collect(
-                Collectors.groupingBy(
-                    read ->
-                        Partition.of(
-                            read.message().hlc(),
-                            hashes.computeIfAbsent(read.message().chat(), key::hash))));
-    parts.keySet().removeIf(part -> part.period() > next);
-    if (!parts.isEmpty()) {
+            .filter(read -> Partition.periodOf(Hlc.physicalMs(read.message().hlc())) <= next)
+            .map(read -> Kept.of(read, nowMs))
+            .filter(kept -> kept.isChange() || !kept.read().isSilent())
+            .collect(Collectors.groupingBy(Kept::chat));
+    if (!byChat.isEmpty()) {
       files.change(
           () -> {
-            for (Map.Entry<Partition, List<ReadMessage>> part : parts.entrySet()) {
-              append(part.getKey(), part.getValue());
+            for (Map.Entry<Hash, List<Kept>> chat : byChat.entrySet()) {
+              writer(chat.getKey(), null).add(chat.getValue());
             }
           });
     }
   }
 
-  private void append(Partition part, List<ReadMessage> messages) throws IOException {
-    SealedLog log = files.log(part);
-    List<Batch> batches = log.read(summary -> true);
-    List<ReadMessage> all = new ArrayList<>();
-    batches.forEach(batch -> all.addAll(MessageBatch.decode(batch, ALL)));
-    Set<Hash> known = new HashSet<>();
-    all.forEach(read -> known.add(read.message().key()));
-    List<ReadMessage> added =
-        messages.stream().filter(read -> known.add(read.message().key())).toList();
-    if (all.isEmpty()) {
-      files.makeRoom();
-    }
-    if (MessageBatch.needsCompaction(batches)) {
-      all.addAll(added);
-      log.replace(MessageBatch.encode(all));
-    } else if (!added.isEmpty()) {
-      log.append(MessageBatch.encode(added));
+  private HistoryWriter writer(Hash chat, GroupState group) {
+    return new HistoryWriter(files, deadlines, chats, chat, facts(group), clock.getAsLong());
+  }
+
+  private ChatFacts facts(GroupState group) {
+    return ChatFacts.ofGroup(self, group, user -> false);
+  }
+
+  /** Erases the messages whose timer has run out. Adding, listing and searching do that too. */
+  public void eraseExpired() {
+    erase(place -> !place.needsGroup(), null);
+  }
+
+  /** A disk that is full or read-only must not keep the user from reading. */
+  private void eraseExpiredIfPossible() {
+    try {
+      eraseExpired();
+    } catch (UncheckedIOException e) {
+      // They are not listed, and the next call tries again.
     }
   }
 
-  /** Lists messages of a chat, with the same pages and cursors as a node. */
+  /** The groups with a delete that is final now, if its author is still an admin. */
+  @Internal
+  public List<Hash> groupsToCheck() {
+    return deadlines.due(clock.getAsLong()).stream()
+        .filter(Place::needsGroup)
+        .map(Place::chat)
+        .distinct()
+        .toList();
+  }
+
+  /** Erases the messages of one of the {@link #groupsToCheck} that its admins have deleted. */
+  @Internal
+  public void eraseHidden(Hash chat, GroupState current) {
+    erase(place -> place.needsGroup() && place.chat().equals(chat), current);
+  }
+
+  private void erase(Predicate<Place> wanted, GroupState group) {
+    for (Place place : deadlines.due(clock.getAsLong())) {
+      if (wanted.test(place)) {
+        files.change(() -> writer(place.chat(), group).eraseDue(place));
+      }
+    }
+  }
+
+  /**
+   * Lists messages of a chat, with the same pages and cursors as a node. A deleted message has an
+   * empty text. Changes, and messages that have disappeared, are left out.
+   */
   public ReadPage messages(Recipient with, MessageFilter filter) {
     Hash chat = with.chat(self);
-    int hash = key.hash(chat);
+    int shard = files.shard(chat);
     Page page =
         select(
             filter,
-            part ->
-                part.equals(new Partition(part.period(), Math.floorMod(hash, Partition.SHARDS))),
-            (in, text) -> in.equals(chat));
+            part -> part.shard() == shard,
+            file -> file.messages(chat).stream().filter(kept -> !hasDisappeared(kept)));
     List<Message> records = page.messages().stream().map(ReadMessage::record).toList();
     MessagePage listed = new MessagePage(records, List.of(), page.next(), null);
     return new ReadPage(listed, page.messages(), List.of());
   }
 
+  private boolean hasDisappeared(Kept kept) {
+    return view(kept, List.of(), null).state() == MessageView.State.DISAPPEARED;
+  }
+
+  private MessageView view(Kept kept, List<Posted> changes, GroupState group) {
+    return MessageView.of(kept.posted(), changes, facts(group), clock.getAsLong());
+  }
+
   /**
-   * Searches all chats.
+   * The stored changes of messages, and those of the messages that are erased.
+   *
+   * @param times the ids of the messages, each with the time of its stamp
+   */
+  @Internal
+  public List<Kept> changes(Hash chat, Map<Hash, Long> times) {
+    int shard = files.shard(chat);
+    return times.values().stream()
+        .map(Partition::periodOf)
+        .distinct()
+        .flatMap(
+            period -> files.file(new Partition(period, shard)).about(chat, times.keySet()).stream())
+        .toList();
+  }
+
+  /**
+   * Searches all chats. An edited message is found by its latest words.
    *
    * @param words a message must contain all of them, ignoring case and accents
    */
   public SearchPage search(String words, MessageFilter filter) {
-    SearchWords wanted = SearchWords.parse(words);
-    Page page = select(filter, part -> true, (chat, text) -> wanted.areIn(text));
+    return search(words, null, null, filter, chat -> null);
+  }
+
+  /**
+   * Searches a chat, the messages of an author, or both; null means all. With either, the words may
+   * be empty.
+   *
+   * @param groups returns the state of a group, or null; what its admins have deleted is not found
+   */
+  @Internal
+  public SearchPage search(
+      String words,
+      Recipient in,
+      Address author,
+      MessageFilter filter,
+      Function<Hash, GroupState> groups) {
+    boolean isNarrowed = in != null || author != null;
+    SearchWords wanted =
+        isNarrowed && words.isBlank() ? new SearchWords(List.of()) : SearchWords.parse(words);
+    Hash chat = in == null ? null : in.chat(self);
+    Page page =
+        select(
+            filter,
+            part -> chat == null || part.shard() == files.shard(chat),
+            file ->
+                file
+                    .read(
+                        one ->
+                            (chat == null || chat.equals(one.chat())) && wanted.areIn(one.text()))
+                    .stream()
+                    .filter(kept -> author == null || author.equals(kept.read().message().author()))
+                    .collect(Collectors.groupingBy(Kept::chat))
+                    .entrySet()
+                    .stream()
+                    .flatMap(hits -> matching(file, hits.getKey(), hits.getValue(), wanted, groups))
+                    .filter(
+                        kept -> author == null || author.equals(kept.read().message().author())));
     return new SearchPage(
         page.messages().stream().map(read -> new Found(chat(read.message()), read)).toList(),
         page.next());
+  }
+
+  /**
+   * The messages that are shown with the words now.
+   *
+   * @param hits the messages and edits that have the words
+   */
+  private Stream<Kept> matching(
+      PartitionFile file,
+      Hash chat,
+      List<Kept> hits,
+      SearchWords wanted,
+      Function<Hash, GroupState> groups) {
+    Set<Hash> ids = new HashSet<>();
+    hits.forEach(hit -> ids.addAll(hit.isChange() ? hit.targets() : List.of(hit.id())));
+    List<Kept> messages = hits.stream().anyMatch(Kept::isChange) ? file.messages(chat) : hits;
+    ChangeIndex changes = file.changes(chat, ids);
+    GroupState group = changes.all().stream().anyMatch(Kept::isDelete) ? groups.apply(chat) : null;
+    return messages.stream()
+        .filter(kept -> ids.contains(kept.id()))
+        .filter(
+            kept -> {
+              MessageView view = view(kept, changes.posted(kept.id()), group);
+              boolean isUnchanged = changes.of(kept.id()).isEmpty();
+              return view.state() == MessageView.State.SHOWN
+                  && (isUnchanged || wanted.areIn(SearchWords.fold(view.content().searchText())));
+            });
   }
 
   private Recipient chat(Message message) {
@@ -156,7 +293,10 @@ public final class LocalHistory {
   }
 
   private Page select(
-      MessageFilter filter, Predicate<Partition> inParts, BiPredicate<Hash, String> wanted) {
+      MessageFilter filter,
+      Predicate<Partition> inParts,
+      Function<PartitionFile, Stream<Kept>> wanted) {
+    eraseExpiredIfPossible();
     Selection selection = Selection.of(filter);
     Map<Integer, List<Partition>> periods =
         files.partitions().stream()
@@ -172,17 +312,14 @@ public final class LocalHistory {
         break;
       }
       period.stream()
-          .flatMap(part -> read(part, wanted))
+          .map(files::file)
+          .flatMap(wanted)
+          .map(Kept::read)
           .filter(read -> selection.contains(read.message()))
           .sorted(selection.messages())
           .forEach(found::add);
     }
     return selection.page(found);
-  }
-
-  private Stream<ReadMessage> read(Partition part, BiPredicate<Hash, String> wanted) {
-    return files.log(part).read(summary -> MessageBatch.matches(summary, wanted)).stream()
-        .flatMap(batch -> MessageBatch.decode(batch, wanted).stream());
   }
 
   /** Stores conversations from a page of the inbox. */
@@ -195,46 +332,53 @@ public final class LocalHistory {
    * The unread counts are those from when the conversations were stored.
    */
   public List<Conversation> conversations() {
+    eraseExpiredIfPossible();
     Map<Hash, Conversation> all = chats.read();
     List<Partition> parts = files.partitions();
     int newest = parts.stream().mapToInt(Partition::period).max().orElse(0);
     parts.stream()
         .filter(part -> part.period() >= newest - 1)
-        .flatMap(part -> read(part, ALL))
-        .map(ReadMessage::message)
-        .forEach(
-            message ->
-                all.compute(
-                    message.chat(),
-                    (id, noted) -> StoredChats.with(noted, chat(message), message)));
+        .forEach(part -> addPreviews(files.file(part).read(summary -> true), all));
     return StoredChats.latestFirst(all.values());
+  }
+
+  /** The admins are not known here, so a message with any delete gives no preview. */
+  private void addPreviews(List<Kept> stored, Map<Hash, Conversation> all) {
+    ChangeIndex changes = new ChangeIndex();
+    stored.stream().filter(Kept::isChange).forEach(changes::add);
+    for (Kept kept : stored) {
+      MessageView view = view(kept, changes.posted(kept.id()), null);
+      if (!kept.isChange()
+          && view.state() == MessageView.State.SHOWN
+          && changes.of(kept.id()).stream().noneMatch(Kept::isDelete)) {
+        Message message = kept.read().message();
+        all.compute(
+            kept.chat(),
+            (id, noted) -> StoredChats.with(noted, chat(message), message, view.content()));
+      }
+    }
   }
 
   /** Deletes what is stored of a chat. */
   public void forget(Recipient with) {
     Hash chat = with.chat(self);
-    int shard = Math.floorMod(key.hash(chat), Partition.SHARDS);
     files.change(
         () -> {
-          for (Partition part : files.partitions()) {
-            if (part.shard() == shard) {
-              remove(part, chat);
-            }
+          for (Partition part : files.partitions(chat)) {
+            files.file(part).remove(chat);
           }
+          deadlines.removeIf(chat::equals);
         });
     chats.remove(chat);
   }
 
-  private void remove(Partition part, Hash chat) throws IOException {
-    if (read(part, (in, text) -> in.equals(chat)).findAny().isPresent()) {
-      List<ReadMessage> others = read(part, (in, text) -> !in.equals(chat)).toList();
-      files.log(part).replace(MessageBatch.encode(others));
-    }
-  }
-
   /** Deletes everything. */
   public void forgetAll() {
-    files.change(files::deleteAll);
+    files.change(
+        () -> {
+          files.deleteAll();
+          deadlines.removeIf(chat -> true);
+        });
     chats.clear();
   }
 }

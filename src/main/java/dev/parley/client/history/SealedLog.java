@@ -153,6 +153,11 @@ final class SealedLog {
     return batches;
   }
 
+  /** The length of the file, 0 if there is none. */
+  long bytes() {
+    return file.toFile().length();
+  }
+
   private byte[] content() {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(MAX_BYTES);

@@ -1,5 +1,6 @@
 package dev.parley.client.history;
 
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Recipient;
@@ -18,6 +19,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** The conversations of a user as a node listed them last, up to 10 000. */
 final class StoredChats {
@@ -39,9 +42,30 @@ final class StoredChats {
     store.update(
         stored -> {
           Map<Hash, Conversation> all = decode(stored);
-          conversations.forEach(added -> all.put(added.chat(), added));
+          conversations.forEach(
+              added -> all.put(added.chat(), mayStay(added.last()) ? added : added.withLast(null)));
           return changed(stored, all);
         });
+  }
+
+  /** Nothing here would erase the preview of a message that disappears, or that of a change. */
+  private static boolean mayStay(Preview last) {
+    return last != null
+        && !Content.Type.of(last.type()).isChange()
+        && !(last.content() instanceof Content.Text text && !text.timer().isZero());
+  }
+
+  /** Removes the previews of messages that were edited or deleted. */
+  void removePreviews(Set<Hash> ids) {
+    Predicate<Conversation> isChanged = one -> one.last() != null && ids.contains(one.last().id());
+    if (read().values().stream().anyMatch(isChanged)) {
+      store.update(
+          stored -> {
+            Map<Hash, Conversation> all = decode(stored);
+            all.replaceAll((chat, one) -> isChanged.test(one) ? one.withLast(null) : one);
+            return changed(stored, all);
+          });
+    }
   }
 
   void remove(Hash chat) {
@@ -71,11 +95,11 @@ final class StoredChats {
    *
    * @param noted null if it was never listed
    */
-  static Conversation with(Conversation noted, Recipient chat, Message message) {
+  static Conversation with(Conversation noted, Recipient chat, Message message, Content shown) {
     if (noted != null && noted.last() != null && noted.last().hlc() >= message.hlc()) {
       return noted;
     }
-    Preview last = summary(Preview.of(message));
+    Preview last = Preview.of(message).with(message.type(), shown.summary(), Bytes.EMPTY);
     if (noted != null) {
       return noted.withLast(last);
     }

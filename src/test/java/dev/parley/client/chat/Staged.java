@@ -4,6 +4,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.Posted;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -11,7 +12,6 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.ReadPosition;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -65,20 +65,27 @@ public final class Staged {
   }
 
   private Entry add(Chat chat, Address author, Quote quote, String text) {
+    return add(chat, author, quote, Content.Text.of(text));
+  }
+
+  /** Somebody sends a text with any items, or a timer. */
+  public Entry add(Chat chat, Address author, Quote quote, Content content) {
+    Entry entry = Entry.stored(chat.changes.stateOf(posted(author, content)), quote, false);
+    chat.arrived(entry);
+    return chat.entry(entry.id()).orElse(entry);
+  }
+
+  /** Somebody sends a reaction, an edit or a delete. */
+  public void changes(Chat chat, Address author, Content change) {
+    Posted posted = posted(author, change);
+    chat.changes.removePending(posted, posted);
+  }
+
+  private Posted posted(Address author, Content content) {
     long ts = NOON + 1_000L * ++sent;
     Hash id = Hash.of(ByteBuffer.allocate(Hash.LENGTH).putInt(sent).array());
-    Entry entry =
-        new Entry(
-            Hlc.of(ts, 0),
-            id,
-            Instant.ofEpochMilli(ts),
-            author,
-            Content.Text.of(text),
-            quote,
-            "",
-            null);
-    chat.arrived(entry);
-    return entry;
+    return new Posted(
+        id, author, ts, Hlc.of(ts, 0), content instanceof Content.Text, true, content, ts, null);
   }
 
   public void unread(Chat chat, int count) {
