@@ -1,7 +1,19 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { base64, concat, hex, unhex } from 'engine/bytes';
-import { decodeFileItem, decodeReplyTo, encodeFileItem, encodeReplyTo } from 'engine/content';
+import { base64, hex, unhex } from 'engine/bytes';
+import {
+  ALL,
+  decodeContent,
+  encodeContent,
+  MAX_MENTIONS,
+  MAX_TEXT,
+  targetsOf,
+  type Text,
+  TEXT,
+  TIMER,
+} from 'engine/content';
+import { isOneEmoji } from 'engine/conversation/emoji';
+import { MAX_CONTENT } from 'engine/e2ee/sealed';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, nodes, person, texts, until } from './people';
 import { vectors } from './vectors';
@@ -11,22 +23,53 @@ after(closeAll);
 for (const example of vectors('content').messages) {
   test(`content is read and written as the example says: ${example.name}`, () => {
     const control = unhex(example.control);
-    const content = contentOf({ type: example.type, text: example.text, control: base64(control) });
+    const { type, text } = example;
+    const content = decodeContent({ type, text, control });
 
-    assert.equal(content.type, example.is === 'unknown' ? 'closed' : example.is);
-    if (content.type === 'moved') assert.equal(content.to, example.to);
-    if (content.type !== 'text') return;
-    assert.equal(content.text, example.text);
-    assert.equal(content.file?.name, example.file);
-    assert.equal(decodeReplyTo(control), example.reply_to);
-    if (!example.written) return;
-    const file = decodeFileItem(control);
-    assert.equal(
-      hex(concat(encodeReplyTo(example.reply_to), ...(file ? [encodeFileItem(file)] : []))),
-      example.control,
+    if (type === TEXT || type === 10) {
+      const shown = contentOf({ type, text, control: base64(control) });
+      assert.equal(shown.type, example.is === 'unknown' ? 'closed' : example.is);
+      if (shown.type === 'moved') return assert.equal(shown.to, example.to);
+      if (type !== TEXT) return;
+    }
+    assert.equal(content?.type, example.is === 'unknown' ? undefined : type);
+    if (!content) return;
+    const items = content as Partial<Text>;
+    assert.equal(items.file?.name, example.file);
+    assert.equal(items.replyTo, example.reply_to);
+    assert.deepEqual(targetsOf(content), example.targets ?? []);
+    assert.equal((content.type === TIMER ? content.seconds : items.timer) ?? 0, example.timer ?? 0);
+    assert.equal(items.markdown, example.markdown);
+    assert.equal(items.forwarded, example.forwarded);
+    assert.deepEqual(
+      items.mentions?.map(({ start, end, user }) => [start, end, user]),
+      example.mentions,
     );
+    assert.deepEqual(items.previous && [items.previous.id, items.previous.ts], example.previous);
+    const written = encodeContent(content);
+    assert.equal(written.text, text);
+    if (example.written) assert.equal(hex(written.control), example.control);
   });
 }
+
+test('one emoji is recognized by its form', () => {
+  const { emoji, not_emoji } = vectors('content');
+
+  assert.deepEqual(emoji.filter(isOneEmoji), emoji);
+  assert.deepEqual(not_emoji.filter(isOneEmoji), []);
+});
+
+test('the longest text with all items can be encrypted', () => {
+  const id = 'ab'.repeat(32);
+  const { control } = encodeContent({
+    ...{ type: TEXT, text: 'a'.repeat(MAX_TEXT), replyTo: id, timer: 1, markdown: true, forwarded: true },
+    file: { key: id, hash: id, size: 1, since: 1, width: 0, height: 0, name: 'n'.repeat(300) },
+    mentions: Array.from({ length: 2 * MAX_MENTIONS }, (_, start) => ({ start, end: start + 1, user: ALL })),
+    previous: { id, ts: 1 },
+  });
+
+  assert.ok(1 + 4 + MAX_TEXT + 4 + control.length <= MAX_CONTENT);
+});
 
 test('a reply does not quote a message of another chat', { skip: nodes.length === 0 }, async () => {
   const [ada, ben, mallory] = [await person('Ada'), await person('Ben'), await person('Mallory')];

@@ -38,6 +38,7 @@ class PagesTest {
     "/,text/html",
     "/docs,text/html",
     "/docs/protocol/records,text/html",
+    "/docs/protocol/stories.json,application/json",
     "/api,text/html",
     "/openapi.json,application/json",
     "/style.css,text/css",

@@ -14,6 +14,9 @@ public final class Documentation {
 
   static final String INDEX = "index";
 
+  /** A file that is served beside the pages. */
+  static final String STORIES = "protocol/stories.json";
+
   private Documentation() {}
 
   /** Reads and renders all pages, which takes a few tenths of a second. */

@@ -33,6 +33,7 @@ public final class DocumentationFiles {
     }
     files.put(SearchIndex.FILE, SearchIndex.of(articles, Target.FILES));
     files.put("openapi.json", Resources.bytes("/openapi.json"));
+    files.put(Documentation.STORIES, Resources.bytes("/docs/" + Documentation.STORIES));
     SHARED.forEach(name -> files.put(name, Resources.bytes("/web/" + name)));
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       Path path = directory.resolve(file.getKey());

@@ -117,6 +117,8 @@ public final class Pages {
           Page.html(PageLayout.POLICY, layout.page(i)));
     }
     rendered.put("/" + SearchIndex.FILE, Page.file(Page.SCRIPT, SearchIndex.of(all, Target.NODE)));
+    String stories = "/docs/" + Documentation.STORIES;
+    rendered.put(stories, Page.file("application/json", Resources.bytes(stories)));
     return Map.copyOf(rendered);
   }
 }

@@ -1,0 +1,207 @@
+package dev.parley.client.conversation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.client.Attachment;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A story of the documentation, as the records that a device would have. */
+record Story(JsonNode json) {
+
+  private static final JsonNode FILE = read();
+  private static final NodeId NODE =
+      NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm");
+  private static final Signature UNSIGNED = Signature.parse("01".repeat(Signature.LENGTH));
+
+  private static JsonNode read() {
+    try {
+      return new ObjectMapper()
+          .readTree(Path.of("src/main/resources/docs/protocol/stories.json").toFile());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static List<Story> all() {
+    return map(FILE.get("stories"), Story::new);
+  }
+
+  static Address user(String name) {
+    return Address.parse(FILE.get("users").get(name).asText());
+  }
+
+  static String name(Address user) {
+    return FILE.get("users").properties().stream()
+        .filter(one -> one.getValue().asText().equals(user.toString()))
+        .findFirst()
+        .orElseThrow()
+        .getKey();
+  }
+
+  static Hash id(int number) {
+    return Hash.of(ByteBuffer.allocate(Hash.LENGTH).putInt(Hash.LENGTH - 4, number).array());
+  }
+
+  static int number(Hash id) {
+    return ByteBuffer.wrap(id.view()).getInt(Hash.LENGTH - 4);
+  }
+
+  static <T> List<T> map(JsonNode array, Function<JsonNode, T> convert) {
+    List<T> all = new ArrayList<>();
+    array.forEach(one -> all.add(convert.apply(one)));
+    return all;
+  }
+
+  long now() {
+    return json.get("now").asLong();
+  }
+
+  boolean isDialog() {
+    return json.get("chat").asText().equals("dialog");
+  }
+
+  ChatFacts facts(List<MemberOp> ops) {
+    Address reader = user(json.get("reader").asText());
+    Predicate<Address> blocked = map(json.path("blocked"), name -> user(name.asText()))::contains;
+    return isDialog()
+        ? ChatFacts.ofDialog(reader, user(reader.equals(user("ada")) ? "ben" : "ada"), blocked)
+        : ChatFacts.ofGroup(reader, GroupState.of(ops), blocked);
+  }
+
+  /** The ops with which every group begins, and then the story's own. */
+  List<MemberOp> ops() {
+    Map<String, Hash> ids = new HashMap<>();
+    List<MemberOp> ops = new ArrayList<>();
+    if (!isDialog()) {
+      ops.addAll(map(FILE.get("ops"), op -> op(op, ids)));
+      ops.addAll(map(json.path("ops"), op -> op(op, ids)));
+    }
+    return ops;
+  }
+
+  private MemberOp op(JsonNode op, Map<String, Hash> ids) {
+    ChatKind kind = ChatKind.valueOf(upper(json.get("chat").asText()));
+    OpType type = OpType.valueOf(upper(op.get("op").asText()));
+    Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
+    long ts = op.get("ts").asLong();
+    MemberOp made =
+        MemberOp.of(
+            Ids.groupChat(user("ada"), kind, nonce),
+            user(op.get("target").asText()),
+            type,
+            Role.valueOf(upper(op.path("role").asText("member"))),
+            kind,
+            type == OpType.CREATE ? nonce : Bytes.EMPTY,
+            "",
+            map(op.get("prev"), name -> ids.get(name.asText())),
+            op.has("timer") ? Terms.NONE.with(Term.TIMER, op.get("timer").asLong()) : Terms.NONE,
+            new Signed(
+                user(op.get("author").asText()),
+                ts,
+                NODE,
+                SigningString.PLAIN,
+                UNSIGNED,
+                Hlc.of(ts, 0)));
+    ids.put(op.get("name").asText(), made.key());
+    return made;
+  }
+
+  List<Posted> messages() {
+    return map(json.get("messages"), Story::message);
+  }
+
+  private static Posted message(JsonNode message) {
+    long ts = message.get("ts").asLong();
+    boolean isEncrypted = !message.has("plain");
+    return new Posted(
+        id(message.get("id").asInt()),
+        user(message.get("author").asText()),
+        ts,
+        Hlc.of(message.path("stamp").asLong(ts), 0),
+        message.get("type").asInt() == 0,
+        isEncrypted,
+        message.has("unreadable")
+            ? new Content.Unreadable()
+            : Content.of(content(message).toDraft(), isEncrypted),
+        message.path("received").asLong(ts),
+        null);
+  }
+
+  private static Content content(JsonNode message) {
+    String text = message.path("text").asText();
+    Hash target = id(message.path("target").asInt());
+    Duration timer = Duration.ofSeconds(message.path("timer").asLong());
+    Markup markup =
+        new Markup(
+            message.has("markdown"),
+            map(
+                message.path("mentions"),
+                one ->
+                    new Mention(
+                        one.get(0).asInt(), one.get(1).asInt(), user(one.get(2).asText()))));
+    JsonNode previous = message.get("previous");
+    return switch (Content.Type.of(message.get("type").asInt())) {
+      case REACTION -> new Content.Reaction(target, text);
+      case EDIT -> new Content.Edit(target, text, markup);
+      case DELETE -> new Content.Delete(map(message.get("targets"), one -> id(one.asInt())));
+      case TIMER -> new Content.Timer(timer);
+      default ->
+          new Content.Text(
+              text,
+              message.has("reply_to") ? id(message.get("reply_to").asInt()) : null,
+              message.has("file") ? file() : null,
+              markup,
+              message.has("forwarded"),
+              timer,
+              previous == null
+                  ? null
+                  : new Content.Previous(id(previous.get(0).asInt()), previous.get(1).asLong()));
+    };
+  }
+
+  private static Attachment file() {
+    return Attachment.in(Bytes.of(HexFormat.of().parseHex(FILE.get("file").asText())))
+        .orElseThrow();
+  }
+
+  private static String upper(String name) {
+    return name.toUpperCase(Locale.ROOT);
+  }
+
+  @Override
+  public String toString() {
+    return json.get("name").asText();
+  }
+}

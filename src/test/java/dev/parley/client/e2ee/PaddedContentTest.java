@@ -1,0 +1,39 @@
+package dev.parley.client.e2ee;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.Attachment;
+import dev.parley.client.Content;
+import dev.parley.client.Draft;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PaddedContentTest {
+
+  @Test
+  void the_longest_text_with_all_items_can_be_encrypted() {
+    Hash id = Hash.of(new byte[Hash.LENGTH]);
+    List<Mention> mentions =
+        IntStream.range(0, 2 * Markup.MAX_MENTIONS)
+            .mapToObj(i -> new Mention(i, i + 1, Mention.ALL))
+            .toList();
+    Draft longest =
+        new Content.Text(
+                "a".repeat(Content.MAX_TEXT_BYTES),
+                id,
+                new Attachment(id, id, 1, 1, 0, 0, "n".repeat(175)),
+                new Markup(true, mentions),
+                true,
+                Duration.ofDays(1),
+                new Content.Previous(id, 1))
+            .toDraft();
+
+    assertThat(PaddedContent.decode(Bytes.of(PaddedContent.encode(longest)))).isEqualTo(longest);
+  }
+}
