@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
+import { Preview } from '../chat/quote';
 import { Confirm } from '../components/confirm';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
@@ -33,6 +34,7 @@ export function DeleteMessage({
       onConfirm={confirm}
       onClose={onClose}
     >
+      <Preview chat={chat} message={message} />
       {!own && <p class="centered">{t('deleteMessage.asAdmin', { name: nameOf(author) })}</p>}
       {explains && <small class="inset">{t('serverCopy.readable')}</small>}
     </Confirm>

@@ -1,5 +1,6 @@
 /** The reactions in a bubble, and the ways to add one. */
 import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
+import { withoutSelectors } from '../../engine/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../model';
 import type { MessageContext } from '../chat/message-actions';
 import { Icon } from '../components/icon';
@@ -39,17 +40,18 @@ export function quickReactions(
   const tone = skinTone > 0 ? String.fromCodePoint(BEFORE_TONES + skinTone) : '';
   const usual = QUICK.map(emoji => (/\p{Emoji_Modifier_Base}/u.test(emoji) ? emoji + tone : emoji));
   const own = ownReaction(message);
-  const offered = own && !usual.includes(own) ? [...usual.slice(0, -1), own] : usual;
+  const isOwn = (emoji: string): boolean => own !== undefined && withoutSelectors(emoji) === withoutSelectors(own);
+  const offered = own && !usual.some(isOwn) ? [...usual.slice(0, -1), own] : usual;
   return [
     ...offered.map(emoji => ({
       content: emoji,
-      checked: emoji === own,
-      select: () => react(chat, message, emoji === own ? '' : emoji),
+      checked: isOwn(emoji),
+      select: () => react(chat, message, isOwn(emoji) ? '' : emoji),
     })),
     {
       content: <Icon name="add" />,
       label: t('reaction.more'),
-      select: () => pickEmoji(anchor, emoji => emoji !== own && react(chat, message, emoji)),
+      select: () => pickEmoji(anchor, emoji => !isOwn(emoji) && react(chat, message, emoji)),
     },
   ];
 }

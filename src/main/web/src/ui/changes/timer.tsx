@@ -3,11 +3,12 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat } from '../../model';
 import { canReply } from '../chat/message-actions';
-import { Form } from '../components/form';
+import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { RadioRow } from '../components/switch';
+import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { exactDuration } from '../shared/units';
@@ -29,6 +30,7 @@ function TimerSheet({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX
   const parley = useParley();
   const { timer, kind, role, encryption } = chat.conversation.value;
   const [chosen, setChosen] = useState(timer);
+  const { busy, problem, run } = useAction();
   const needsAdmin = kind !== 'dialog' && role !== 'admin';
   const isEncrypted = encryption.state === 'encrypted';
   const note = (
@@ -54,22 +56,26 @@ function TimerSheet({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX
   };
   return (
     <Sheet title={t('timer')} text={t('timer.text')} onClose={onClose}>
-      <Form action={t('save')} onSubmit={save}>
-        <div role="radiogroup" aria-label={t('timer')}>
-          <Card>
-            {offered.map(seconds => (
-              <RadioRow
-                key={seconds}
-                group="timer"
-                label={describe(seconds)}
-                checked={seconds === chosen}
-                onChange={() => setChosen(seconds)}
-              />
-            ))}
-          </Card>
-        </div>
-        {note}
-      </Form>
+      <div role="radiogroup" aria-label={t('timer')}>
+        <Card>
+          {offered.map(seconds => (
+            <RadioRow
+              key={seconds}
+              group="timer"
+              label={describe(seconds)}
+              checked={seconds === chosen}
+              onChange={() => setChosen(seconds)}
+            />
+          ))}
+        </Card>
+      </div>
+      {note}
+      <div class="sheet-footer stack">
+        <ErrorMessage of={problem} />
+        <Button look="main" aria-disabled={busy} onClick={() => void run(save)}>
+          {t('save')}
+        </Button>
+      </div>
     </Sheet>
   );
 }

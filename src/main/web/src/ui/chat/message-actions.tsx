@@ -1,8 +1,6 @@
 /** What the user can do with a message. */
 import type { Signal } from '@preact/signals';
-import type { JSX } from 'preact';
 import type { Chat, Message, MessageId, Parley } from '../../model';
-import { currentOf } from '../changes/current';
 import { startEditing, stopEditing } from '../changes/editing';
 import { quickReactions, showReactors } from '../changes/reactions';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
@@ -14,10 +12,9 @@ import { copyText } from '../shared/clipboard';
 import { describeDelivery } from '../shared/descriptions';
 import { focusComposer } from '../shared/focus';
 import { lazy } from '../shared/lazy';
-import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { textToCopy } from '../text/plain-text';
-import { QuoteOf } from './quote';
+import { Preview } from './quote';
 import { whyReadOnly } from './read-only';
 import { replyTarget } from './reply-target';
 import { isRequest } from './request-bar';
@@ -113,12 +110,6 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
 export function mark(row: HTMLElement, reason: 'menu' | 'found'): () => void {
   row.setAttribute('data-marked', reason);
   return () => row.removeAttribute('data-marked');
-}
-
-function Preview({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
-  const current = currentOf(chat, message);
-  if (!current) return null;
-  return <QuoteOf message={current} heading={current.own ? t('message.you') : <Name person={current.author} />} />;
 }
 
 export function openMessageMenu(context: MessageContext, message: Message, anchor: Anchor): void {

@@ -1,7 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact';
-import type { Message, Person } from '../../model';
+import type { Chat, Message, Person } from '../../model';
+import { currentOf } from '../changes/current';
 import { line } from '../shared/descriptions';
-import { colourOf, nameOf } from '../shared/person';
+import { colourOf, Name, nameOf } from '../shared/person';
+import { t } from '../shared/texts';
 
 /** More than one line can hold. */
 const MAX_LENGTH = 300;
@@ -30,4 +32,11 @@ export function Quote({ author, heading, text, onClick }: Props): JSX.Element {
 export function QuoteOf({ message, heading }: { message: Message; heading: ComponentChildren }): JSX.Element {
   const { author, own, content } = message;
   return <Quote author={own ? undefined : author} heading={heading} text={line(content, nameOf(author), own)} />;
+}
+
+/** Shows which message a sheet is about, until the message is deleted or disappears. */
+export function Preview({ chat, message }: { chat: Chat; message: Message }): JSX.Element | null {
+  const current = currentOf(chat, message);
+  if (!current) return null;
+  return <QuoteOf message={current} heading={current.own ? t('message.you') : <Name person={current.author} />} />;
 }

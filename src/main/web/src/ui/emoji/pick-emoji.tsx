@@ -15,9 +15,11 @@ export function pickEmoji(anchor: Anchor, onPick: (emoji: string) => void): void
 
 /** Inserts an emoji into the composer, as if it was typed. */
 export function EmojiButton(): JSX.Element {
-  const insert = (emoji: string): void => {
-    const field = document.querySelector<HTMLTextAreaElement>('#composer');
-    if (field) replaceRange(field, field.selectionStart, field.selectionEnd, emoji);
+  const open = (button: Element): void => {
+    const field = document.querySelector<HTMLTextAreaElement>('#composer')!;
+    // Chromium forgets the caret while the picker is open.
+    const { selectionStart, selectionEnd } = field;
+    pickEmoji(button, emoji => field.isConnected && replaceRange(field, selectionStart, selectionEnd, emoji));
   };
   return (
     <IconButton
@@ -26,7 +28,7 @@ export function EmojiButton(): JSX.Element {
       aria-haspopup="dialog"
       // The focus stays in the field, so that it returns there from the picker.
       onMouseDown={event => event.preventDefault()}
-      onClick={event => pickEmoji(event.currentTarget, insert)}
+      onClick={event => open(event.currentTarget)}
     />
   );
 }
