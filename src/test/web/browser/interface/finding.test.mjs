@@ -63,7 +63,7 @@ test('a missing message is explained, and an admin can share messages with someb
   visit('', {}, async page => {
     await steps(chat('Rowing club'), gap, press('Why?'), see(/Ada Ferreira.* sent a message that never reached/))(page);
     await page.keyboard.press('Escape');
-    await steps(noorJoins, press(/^Share earlier messages with/), see('12 messages'))(page);
+    await steps(noorJoins, press(/^Share earlier messages with/), see('12 earlier messages'))(page);
     assert.ok(!(await calls(page)).some(call => call.startsWith('giveKeys')));
     await page.getByRole('dialog').getByRole('button', { name: 'Share messages' }).click();
     await page.waitForFunction(() => window.parley.calls.includes(`giveKeys ${window.people.noor.address}`));
