@@ -34,7 +34,3 @@ export const compareIds = (a: MessageId, b: MessageId): number => (a < b ? -1 : 
 
 /** Of two changes, the later one in this order wins. */
 export const bySignedTime = (a: Signed, b: Signed): number => a.ts - b.ts || compareIds(a.id, b.id);
-
-/** The time to sign for a change that replaces another one. It wins even if the clock is behind. */
-export const nextTs = (replaced: Pick<Posted, 'ts'> | undefined, now: Time): Time =>
-  replaced ? Math.max(now, replaced.ts + 1) : now;

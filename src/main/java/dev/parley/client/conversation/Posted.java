@@ -61,9 +61,4 @@ public record Posted(
     return new Posted(
         id, author, ts, hlc, isText, isEncrypted, Content.Text.of(""), receivedAt, rest);
   }
-
-  /** The time to sign for a change that replaces this one. It wins even if the clock is behind. */
-  public long nextTs(long now) {
-    return Math.max(now, ts + 1);
-  }
 }

@@ -1,0 +1,90 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.Content;
+import dev.parley.client.Draft;
+import dev.parley.client.Markup;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mallory's client skips its checks, and sends changes of other people's messages to a node. */
+class ForeignChangeAttackTest {
+
+  @TempDir private static Path directory;
+  private static Chatters chatters;
+  private final User alice = chatters.user();
+  private final User mallory = chatters.user();
+
+  @BeforeAll
+  static void start() {
+    chatters = new Chatters(directory);
+  }
+
+  @AfterAll
+  static void stop() {
+    chatters.close();
+  }
+
+  @Test
+  void changes_of_anothers_text_and_malformed_ones_show_nothing() {
+    Recipient crew = alice.createsGroup(mallory);
+    Hash id = alice.says(crew, "I agree");
+    Draft reaction = new Content.Reaction(id, "👍").toDraft();
+
+    sends(crew, new Content.Edit(id, "I pay", Markup.NONE).toDraft());
+    sends(crew, new Content.Delete(List.of(id)).toDraft());
+    sends(crew, new Draft("Alice pays", reaction.type(), reaction.control()));
+
+    List<ChatMessage> read = alice.reads(crew);
+    assertThat(read).extracting(ChatMessage::text).containsExactly("I agree");
+    assertThat(read.get(0).reactions().counts()).isEmpty();
+  }
+
+  @Test
+  void an_admin_of_one_group_deletes_nothing_in_another_chat() {
+    Hash id = alice.says(mallory.dialog, "I agree");
+    Recipient own = mallory.createsGroup(alice);
+    alice.reads(mallory.dialog);
+
+    sends(own, new Content.Delete(List.of(id)).toDraft());
+    alice.reads(own);
+
+    assertThat(alice.reads(mallory.dialog))
+        .extracting(ChatMessage::text)
+        .containsExactly("I agree");
+  }
+
+  @Test
+  void what_an_admin_deleted_returns_when_the_admin_is_removed() {
+    Recipient crew = alice.createsGroup(mallory);
+    Hash chat = crew.chat(alice.address);
+    await(alice.chat.groups().add(chat, mallory.address, Role.ADMIN));
+    Hash id = alice.says(crew, "I agree");
+    sends(crew, new Content.Delete(List.of(id)).toDraft());
+    assertThat(alice.reads(crew))
+        .extracting(ChatMessage::deletedBy)
+        .containsExactly(mallory.address);
+
+    await(alice.chat.groups().remove(chat, mallory.address));
+    await(alice.chat.groups().add(chat, mallory.address, Role.MEMBER));
+    sends(crew, new Content.Delete(List.of(id)).toDraft());
+
+    assertThat(alice.reads(crew)).extracting(ChatMessage::text).containsExactly("I agree");
+  }
+
+  private void sends(Recipient to, Draft draft) {
+    await(mallory.chat.encrypted().send(to, draft, WriteConcern.COMMITTED, Fallback.NONE));
+  }
+}
