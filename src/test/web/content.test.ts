@@ -13,6 +13,7 @@ import {
   TIMER,
 } from 'engine/content';
 import { isOneEmoji } from 'engine/conversation/emoji';
+import { NO_REACTIONS } from 'engine/conversation/reactions';
 import { MAX_CONTENT } from 'engine/e2ee/sealed';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, nodes, person, texts, until } from './people';
@@ -27,7 +28,9 @@ for (const example of vectors('content').messages) {
     const content = decodeContent({ type, text, control });
 
     if (type === TEXT || type === 10) {
-      const shown = contentOf({ type, text, control: base64(control) });
+      const view = { state: 'shown', content, reactions: NO_REACTIONS, mentionsUser: false } as const;
+      const reader = { isSelf: () => false, person: (address: string) => ({ address, name: '' }) };
+      const shown = contentOf({ type, text, control: base64(control) }, view, reader);
       assert.equal(shown.type, example.is === 'unknown' ? 'closed' : example.is);
       if (shown.type === 'moved') return assert.equal(shown.to, example.to);
       if (type !== TEXT) return;

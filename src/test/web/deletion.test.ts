@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { openDB } from 'idb';
 import type { Parley } from 'model';
 import { startProxy } from './proxy';
 import {
@@ -8,7 +7,6 @@ import {
   afterLongAbsence,
   closeAll,
   closeTabs,
-  databaseOf,
   dialog,
   nodes,
   openGroup,
@@ -17,19 +15,12 @@ import {
   restored,
   rowOf,
   say,
+  storedIn,
   texts,
   until,
 } from './people';
 
 after(closeAll);
-
-/** Everything in a browser's database, as text. */
-async function storedIn(one: Parley): Promise<string> {
-  const db = await openDB(databaseOf(one));
-  const stores = await Promise.all([...db.objectStoreNames].map(store => db.getAll(store)));
-  db.close();
-  return JSON.stringify(stores, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString() : value));
-}
 
 const file = (text: string) => ({ name: 'notes.txt', width: 0, height: 0, bytes: new TextEncoder().encode(text) });
 

@@ -132,3 +132,11 @@ export async function closeAll(): Promise<void> {
   open.clear();
   await Promise.all(all.map(parley => parley.account.remove()));
 }
+
+/** Everything in a browser's database, as text. */
+export async function storedIn(one: Parley): Promise<string> {
+  const db = await openDB(databaseOf(one));
+  const stores = await Promise.all([...db.objectStoreNames].map(store => db.getAll(store)));
+  db.close();
+  return JSON.stringify(stores, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString() : value));
+}

@@ -1,11 +1,11 @@
 /** Notifies the user of new messages once, however many tabs are open. */
-import type { Address, Arrival, ChatId } from '../model';
+import type { Arrival, ChatId } from '../model';
+import type { Messages } from './messages/messages';
 import type { People } from './people';
+import type { Session } from './session';
 import type { Message } from './store/documents';
-import type { WriteNotice } from './store/store';
-import type { Tabs } from './browser/tabs';
 import type { Conversations } from './views/conversations';
-import { messageOf } from './views/contents';
+import type { Contents } from './views/contents';
 
 /** How long to wait for a visible tab to answer. */
 const ANSWER_MS = 150;
@@ -16,18 +16,20 @@ export class Arrivals {
   private seen = (): void => undefined;
 
   constructor(
-    private readonly self: Address,
-    private readonly tabs: Tabs<WriteNotice>,
+    private readonly session: Session,
+    private readonly messages: Messages,
+    private readonly contents: Contents,
     private readonly people: People,
     private readonly conversations: Conversations,
     private readonly isOpen: (chat: ChatId) => boolean,
     private readonly tell: (arrival: Arrival) => void,
   ) {
+    const { tabs } = session.store;
     tabs.subscribe(({ arrived, seen }) => {
       if (seen) this.seen();
       if (arrived && isVisible()) {
         tabs.broadcast({ seen: true });
-        this.show(arrived.chat, arrived.messages);
+        session.background(this.show(arrived.chat, arrived.messages));
       }
     });
   }
@@ -41,15 +43,22 @@ export class Arrivals {
       this.seen = () => resolve(true);
       setTimeout(() => resolve(false), ANSWER_MS);
     });
-    this.tabs.broadcast({ arrived: { chat, messages } });
-    if (isVisible() || !(await seenElsewhere)) this.show(chat, messages);
+    this.session.store.tabs.broadcast({ arrived: { chat, messages } });
+    if (isVisible() || !(await seenElsewhere)) await this.show(chat, messages);
   }
 
-  /** Requests are not announced, and a muted chat only while it is open. */
-  private show(id: ChatId, messages: readonly Message[]): void {
+  /** Requests are not announced. A muted chat only while it is open, and a muted group also for a mention. */
+  private async show(id: ChatId, messages: readonly Message[]): Promise<void> {
+    const { db, tables } = this.session.store;
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
-    if (!chat || (chat.muted && !this.isOpen(id))) return;
-    const heard = messages.filter(({ author }) => !this.people.isBlocked(author));
-    for (const message of heard) this.tell({ chat, message: messageOf(message, this.people, this.self) });
+    if (!chat) return;
+    await this.messages.loadFacts(id);
+    for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author))) {
+      // It may have been deleted since.
+      const message = (await db.message(tables.chat.numberOf(id)!, arrived.id)) ?? arrived;
+      const view = this.contents.view(id, message);
+      const isHeard = !chat.muted || this.isOpen(id) || (view.mentionsUser && !chat.peer);
+      if (isHeard && view.state === 'shown') this.tell({ chat, message: this.contents.message(id, message, view) });
+    }
   }
 }

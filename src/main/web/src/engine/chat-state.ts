@@ -1,5 +1,7 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../model';
+import { TEXT, TIMER } from './content';
+import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
 import { compareHlc, hlcAt, laterHlc } from './records';
 import type { Chat, Deleted, Message, Outgoing } from './store/documents';
 
@@ -7,6 +9,15 @@ type Stamped = Pick<Message, 'author' | 'hlc'>;
 
 /** A message with a stamp from this period may still be on its way. */
 export const IN_TRANSIT_MS = 60_000;
+
+/** The type of a message that says that a group continues as another one. */
+export const MOVED = 10;
+
+const SHOWN: readonly number[] = [TEXT, MOVED, ASKS_FOR_KEYS, GIVES_KEYS, TIMER];
+
+/** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
+export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
+  closed ? type === TEXT : SHOWN.includes(type) && !erased?.hasDisappeared;
 
 const stampOf = ({ hlc, author }: Stamped): string => `${hlc} ${author}`;
 const stampSets = new WeakMap<Deleted, ReadonlySet<string>>();

@@ -1,24 +1,20 @@
 /** The list of conversations, with their details, newest messages and read positions. */
 import type { Address, ChatId } from '../model';
-import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
-import { accepts, backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from './chat-state';
+import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from './chat-state';
 import { entryOf, type GroupState, memberSince, membersOf, removedAt, roleOf } from './group';
-import { attachmentIn } from './content';
 import type { Groups } from './groups';
 import { requestsAfter } from './e2ee/key-requests';
+import type { Messages } from './messages/messages';
 import { clean } from './names';
 import { compareHlc, dialogId, laterHlc, pathOf, readContent, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
-import type { Chat, Message, Preview } from './store/documents';
+import type { Chat, Message } from './store/documents';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from './wire';
 
-const PREVIEW_CHARS = 140;
 const MAX_UNREAD = 1_000;
 /** The maximum number of read positions kept for a group. */
 const MAX_READINGS = 256;
-/** The type of a message that says that a group continues as another one. */
-export const MOVED = 10;
 
 export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
   id,
@@ -34,12 +30,6 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat =>
   draft: '',
   plain: false,
 });
-
-const SHOWN: readonly number[] = [0, MOVED, ASKS_FOR_KEYS, GIVES_KEYS];
-
-/** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
-export const isShown = ({ type, closed }: Pick<Message, 'type' | 'closed'>): boolean =>
-  closed ? type === 0 : SHOWN.includes(type);
 
 export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
   const news = [...readings].filter(
@@ -92,6 +82,7 @@ export class Chats {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
+    private readonly messages: Messages,
   ) {}
 
   private get table() {
@@ -116,10 +107,15 @@ export class Chats {
     const title = clean(state.title);
     const changed = await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind });
-      const next = withMembership({ ...chat, title, hasLinks: state.hasLinks || undefined }, state, self);
+      const next = withMembership(
+        { ...chat, title, hasLinks: state.hasLinks || undefined, timer: state.timer || undefined },
+        state,
+        self,
+      );
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
     await this.storeMembers(changed!, state);
+    if (changed!.last?.hasDeletes) await this.messages.changeChat(id);
     return changed;
   }
 
@@ -144,8 +140,8 @@ export class Chats {
   /** Updates a conversation after new messages were stored; `live` ones count as unread. */
   async received(id: ChatId, messages: readonly Message[], live: boolean): Promise<void> {
     const { self } = this.session;
-    await this.table.change(id, old => {
-      if (!old) return old;
+    if (!messages.some(isShown)) return;
+    await this.messages.changeChat(id, old => {
       const shown = messages.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(old, one));
       if (shown.length === 0) return old;
       const newest = shown.reduce((a, b) => (compareHlc(a.hlc, b.hlc) >= 0 ? a : b));
@@ -161,7 +157,7 @@ export class Chats {
         accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
         asking: requestsAfter(messages, old, self),
-        ...(order >= 0 && { last: previewOf(newest), time: timeOf(newest.hlc) }),
+        ...(order >= 0 && { last: this.messages.previewOf(id, newest), time: timeOf(newest.hlc) }),
         unread: Math.min(MAX_UNREAD, old.unread + unread),
         unreadCapped: old.unreadCapped || old.unread + unread > MAX_UNREAD,
       };
@@ -183,11 +179,14 @@ export class Chats {
         ? await store.db.messagesBefore(this.table.numberOf(id)!, orderAfter(chat.last!.hlc), MAX_UNREAD)
         : [];
       const shown = earlier.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(chat, one)).at(-1);
-      await this.table.change(id, old => {
-        if (!old) return old;
+      await this.messages.changeChat(id, old => {
         const counted = { ...old, unread: Math.max(old.unread - hidden, Math.min(old.unread, others)) };
         if (old.last?.author !== blocked) return counted;
-        return { ...counted, last: shown && previewOf(shown), time: shown ? timeOf(shown.hlc) : old.time };
+        return {
+          ...counted,
+          last: shown && this.messages.previewOf(id, shown),
+          time: shown ? timeOf(shown.hlc) : old.time,
+        };
       });
     }
   }
@@ -236,6 +235,14 @@ export class Chats {
     });
   }
 
+  /** Corrects the node's count, which includes messages that have disappeared. All unread ones must be stored. */
+  async recount(id: ChatId): Promise<void> {
+    const chat = this.table.at(id).peek()!;
+    const unread = (await this.storedUnread(chat)).filter(({ author }) => !this.isBlocked(author)).length;
+    if (unread < Math.min(chat.unread, MAX_UNREAD))
+      await this.table.change(id, old => (old?.unread === chat.unread ? { ...old, unread, unreadCapped: false } : old));
+  }
+
   /** The unread messages on this device, also those of blocked people. */
   private async storedUnread(chat: Chat): Promise<Message[]> {
     const { store, self } = this.session;
@@ -270,17 +277,3 @@ export class Chats {
     }
   }
 }
-
-export const previewOf = ({ author, hlc, type, text, control, closed, encrypted, sealedFor }: Message): Preview => {
-  const file = closed ? undefined : attachmentIn(control);
-  return {
-    author,
-    hlc,
-    type,
-    text: clean(text.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS),
-    encrypted,
-    ...(sealedFor && { sealedFor }),
-    ...(file && { file }),
-    ...(closed && { closed }),
-  };
-};

@@ -5,6 +5,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, Deletion } from '../model';
 import { deleteAll, IN_TRANSIT_MS, isDeleted } from './chat-state';
+import type { Messages } from './messages/messages';
 import { compareHlc, hlcAt, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
@@ -74,7 +75,10 @@ export class Deletions {
   /** The chats whose deletion is not stored yet. They are hidden already. */
   readonly beginning: ReadonlySignal<readonly ChatId[]> = this.marking;
 
-  constructor(private readonly session: Session) {}
+  constructor(
+    private readonly session: Session,
+    private readonly messages: Messages,
+  ) {}
 
   private get chats() {
     return this.session.store.tables.chat;
@@ -102,7 +106,7 @@ export class Deletions {
         this.marking.value = this.marking.peek().filter((_, i, all) => i !== all.indexOf(id));
       }
       if (await decision) await this.erase(id);
-      else await this.chats.change(id, old => old && restored(old));
+      else await this.messages.changeChat(id, restored);
     });
     this.session.background(done);
     const deletion = { undo: () => decide(false), commit: () => (decide(true), done) };

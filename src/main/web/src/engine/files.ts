@@ -138,7 +138,7 @@ export async function loadFile(
       if (bytes) {
         if (hex(sha256(bytes)) !== hash) return show({ state: 'failed', reason: 'damaged' });
         // The file is shown even if the disk is full.
-        await session.store.db.addFile(hash, bytes).catch(() => undefined);
+        await session.store.db.addFile(hash, bytes, true).catch(() => undefined);
         return show(loadedState(bytes));
       }
       if (Date.now() - source.ts > LATE_MS) return show({ state: 'failed', reason: 'gone' });

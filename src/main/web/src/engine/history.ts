@@ -1,14 +1,24 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId, MessageId } from '../model';
-import { type Chats, previewOf } from './chats';
+import { IN_TRANSIT_MS, unreadAfter } from './chat-state';
+import type { Chats } from './chats';
+import { TEXT } from './content';
 import type { Opener } from './e2ee/opener';
+import type { Messages } from './messages/messages';
 import type { Reader } from './reader';
-import { compareHlc, pathOf } from './records';
+import { compareHlc, pathOf, timeOf } from './records';
 import type { Session } from './session';
+import { orderAfter } from './store/database';
 import type { Chat, Message } from './store/documents';
 import type { WireMessage } from './wire';
 
 const PAGE = 50;
+/** The most messages that a node sends at once. */
+const LARGEST_PAGE = 500;
+/** How many requests one step back may take to get past reactions, edits and deletes. */
+const REQUESTS = 4;
+/** A hostile node could send pages for ever. */
+const MISSED_PAGES = 200;
 
 interface MessagesPage {
   readonly messages: readonly WireMessage[];
@@ -23,6 +33,7 @@ export class History {
     private readonly reader: Reader,
     private readonly opener: Opener,
     private readonly chats: Chats,
+    private readonly messages: Messages,
   ) {}
 
   /**
@@ -46,7 +57,10 @@ export class History {
     return chat && this.completeFrom(chat) === undefined ? this.fetchEarlier(id, limit) : [];
   }
 
-  /** Fetches the next older page, beginning with the newest messages; does nothing if the history is complete. */
+  /**
+   * Fetches about `limit` older texts and what lies between them, beginning with the newest messages. Does nothing if
+   * the history is complete.
+   */
   fetchEarlier(id: ChatId, limit = PAGE): Promise<Message[]> {
     let under = this.fetching.get(id);
     if (!under) {
@@ -56,10 +70,35 @@ export class History {
     return under;
   }
 
-  private async fetch(id: ChatId, limit: number): Promise<Message[]> {
+  private async fetch(id: ChatId, wanted: number): Promise<Message[]> {
+    const added: Message[] = [];
+    let [fetched, texts] = [0, 0];
+    for (let requests = 0; requests < REQUESTS && texts < wanted; requests++) {
+      // The rest is expected to have the same share of texts.
+      const limit = Math.min(LARGEST_PAGE, Math.ceil(((wanted - texts) * (fetched + 1)) / (texts + 1)));
+      const page = await this.fetchPage(id, limit);
+      if (!page?.wires.length) break;
+      added.push(...page.added);
+      fetched += page.wires.length;
+      texts += page.wires.filter(({ msg_type }) => msg_type === TEXT).length;
+      if (page.wires.length < limit) break;
+    }
+    const chat = this.session.store.tables.chat.at(id).peek();
+    if (chat?.hasDisappeared && chat.unread > 0 && this.isCompleteAfter(chat, unreadAfter(chat)))
+      await this.chats.recount(id);
+    return added;
+  }
+
+  /** Whether this device has all messages of a chat that are newer than an hlc. */
+  isCompleteAfter(chat: Chat, hlc: string): boolean {
+    const from = this.completeFrom(chat);
+    return from === null || (from !== undefined && compareHlc(from.split('-')[0]!, hlc) <= 0);
+  }
+
+  private async fetchPage(id: ChatId, limit: number) {
     const chat = this.session.store.tables.chat.at(id).peek();
     const from = chat && this.completeFrom(chat);
-    if (!chat || from === null) return [];
+    if (!chat || from === null) return undefined;
     const { era } = this;
     const page = await this.session.api.get<MessagesPage>(
       `${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`,
@@ -72,7 +111,38 @@ export class History {
       const restIsDeleted = deleted && page.messages.some(({ hlc }) => compareHlc(hlc, deleted.upTo) <= 0);
       return { ...old, complete: { era, from: restIsDeleted ? null : (page.next ?? null) } };
     });
-    return added;
+    return { added, wires: page.messages };
+  }
+
+  /**
+   * Fetches the changes and timers since an hlc, after events were missed. The texts can wait until the chat is opened,
+   * but a deleted one must not stay on this device until then.
+   */
+  async fetchMissedChanges(chat: Chat, since: string): Promise<void> {
+    const path = `${pathOf(chat)}/messages?limit=${LARGEST_PAGE}&from_ts=${Math.max(0, timeOf(since) - IN_TRANSIT_MS)}`;
+    let next: string | null | undefined = '';
+    for (let pages = 0; pages < MISSED_PAGES && (pages === 0 || next); pages++) {
+      const page: MessagesPage = await this.session.api.get(`${path}${next && `&after=${next}`}`);
+      const changes = page.messages.filter(({ msg_type }) => msg_type !== TEXT);
+      if (changes.length > 0) await this.take(chat.id, changes);
+      next = page.next;
+    }
+  }
+
+  /** Fetches the message of a chat's preview if only the node's list has brought it, so that changes reach it. */
+  async fetchPreviewed(id: ChatId): Promise<void> {
+    const { db, tables } = this.session.store;
+    const chat = tables.chat.at(id).peek()!;
+    if (!chat.last) return;
+    const { hlc } = chat.last;
+    const [stored] = await db.messagesBefore(tables.chat.numberOf(id)!, orderAfter(hlc), 1);
+    if (stored?.hlc === hlc) return;
+    const period = `from_ts=${timeOf(hlc)}&to_ts=${timeOf(hlc) + 1}`;
+    const { messages } = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?${period}`);
+    await this.take(
+      id,
+      messages.filter(wire => wire.hlc === hlc),
+    );
   }
 
   /**
@@ -91,7 +161,10 @@ export class History {
   }
 
   private async openChatAgain(id: ChatId): Promise<Message[]> {
-    return this.store(id, await this.opener.openAgain(id, this.session.store.tables.chat.at(id).peek()?.kind === 'dm'));
+    return this.messages.add(
+      id,
+      await this.opener.openAgain(id, this.session.store.tables.chat.at(id).peek()?.kind === 'dm'),
+    );
   }
 
   /** Verifies and stores messages. Returns the new ones. */
@@ -104,7 +177,7 @@ export class History {
     }
     const keys = this.keysFor(id);
     const messages = await this.reader.read(id, wires);
-    const added = await this.store(
+    const added = await this.messages.add(
       id,
       messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),
     );
@@ -124,21 +197,5 @@ export class History {
   private keysFor(id: ChatId): string {
     const given = this.session.store.tables.chat.at(id).peek()?.given?.at(-1);
     return `${this.opener.ownKeys} ${given?.id} ${given?.until}`;
-  }
-
-  /**
-   * Stores messages and returns the new ones. A preview in the list that could not be decrypted is replaced by its
-   * message.
-   */
-  private async store(id: ChatId, messages: readonly Message[]): Promise<Message[]> {
-    const { store } = this.session;
-    const added = await store.addMessages(id, messages);
-    const { last } = store.tables.chat.at(id).peek() ?? {};
-    const same = last?.closed && added.filter(({ author, hlc }) => author === last.author && hlc === last.hlc).at(-1);
-    if (same)
-      await store.tables.chat.change(id, old =>
-        old?.last?.hlc === same.hlc && old.last.closed ? { ...old, last: previewOf(same) } : old,
-      );
-    return added;
   }
 }

@@ -101,12 +101,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       return () => listeners.delete(listener);
     },
     onOutdated: listener =>
-      device.store.onMessages((chat, messages) =>
-        listener(
-          chat,
-          messages.map(({ id }) => id),
-        ),
-      ),
+      device.store.onMessages(({ chat, outdated }) => outdated.length > 0 && listener(chat, outdated)),
     report: () =>
       JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(base) }, undefined, 2),
   };

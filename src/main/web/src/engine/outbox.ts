@@ -1,14 +1,19 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
-import type { Problem } from '../model';
+import type { MessageId, Problem, Time } from '../model';
 import { Refusal } from '../model';
 import { ApiError, Unreachable } from './node/api';
-import { base64, concat, unbase64 } from './bytes';
+import { base64, unbase64 } from './bytes';
+import { Cache } from './cache';
 import { isHeld } from './chat-state';
 import type { Chats } from './chats';
-import { encodeReplyTo, encodeFileItem, type FileItem } from './content';
+import { DELETE, encodeContent, type FileItem, REACTION, TIMER } from './content';
+import { latestTimer } from './conversation/chat-timer';
+import type { Messages } from './messages/messages';
+import { contentToSend, timerOf } from './messages/outgoing';
 import { messageContent, messageId, pathOf } from './records';
 import type { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
+import type { Edit } from './store/database';
 import type { Chat, Outgoing, OutgoingFile, Signed } from './store/documents';
 
 /** The type of records whose encrypted content does not count as unread. */
@@ -30,10 +35,14 @@ export type Outcome =
   | { readonly problem: Problem; readonly retryMs: number };
 
 export class Outbox {
+  /** The ids of the latest messages, by those that they had in the outbox. Another tab may still name these. */
+  private readonly sentAs = new Cache<string, MessageId>(1_000);
+
   constructor(
     private readonly session: Session,
     private readonly sealer: Sealer,
     private readonly chats: Chats,
+    private readonly messages: Messages,
   ) {}
 
   private get table() {
@@ -53,15 +62,30 @@ export class Outbox {
         const problem = problemOf(e, this.session.store.tables.network.at('current').peek()?.roster?.settings.quota);
         if (problem.code === 'clock') return { problem, retryMs: CLOCK_CHECK_MS };
         if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
-        await this.table.change(id, old => old && { ...old, problem });
+        await this.fail(outgoing, problem);
       }
     }
     return 'done';
   }
 
+  /**
+   * A failed edit or delete of the user's own message stays, and shows at that message. Other changes have no place to
+   * show a failure, so they are taken back.
+   */
+  private async fail({ id, chat, type, targets }: Outgoing, problem: Problem): Promise<void> {
+    const { store, self } = this.session;
+    const target = targets && (await store.db.message(store.tables.chat.numberOf(chat)!, targets[0]!));
+    const stays = type !== TIMER && type !== REACTION && (target?.author ?? self) === self;
+    await this.table.change(id, old => (old && stays ? { ...old, problem } : undefined));
+  }
+
   private async sendOne(outgoing: Outgoing): Promise<void> {
     const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
     if (!chat) throw new Refusal({ code: 'not_member' });
+    // Its target comes first in the outbox, so it has failed if it is still there.
+    const unsent = outgoing.targets && this.table.at(outgoing.targets[0]!).peek();
+    if (unsent && outgoing.type === DELETE) return discard(this.session, unsent.id, () => true).then(() => undefined);
+    if (unsent?.problem) throw new Refusal(unsent.problem);
     let { signed } = outgoing;
     let hlc = signed && (await this.sendAgain(signed));
     if (!hlc) {
@@ -95,24 +119,43 @@ export class Outbox {
     }
   }
 
-  private async sign(chat: Chat, { type, text, replyTo, plain, to, ...outgoing }: Outgoing): Promise<Signed> {
+  private async sign(chat: Chat, outgoing: Outgoing): Promise<Signed> {
+    const { type, text, plain, to } = outgoing;
     await this.session.api.node(this.session.api.isClockWrong);
     if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
     const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
-    const control = concat(
-      unbase64(outgoing.control),
-      encodeReplyTo(replyTo),
-      file ? encodeFileItem(file) : new Uint8Array(),
-    );
+    const content = contentToSend({
+      ...this.withSentIds(outgoing),
+      file: file && { ...file, sent: 0 },
+      // A text that was written to disappear does so, even if the timer was turned off since.
+      timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat),
+    });
+    const control = content ? encodeContent(content).control : unbase64(outgoing.control);
     const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
     const message = sealed
       ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control }
       : { msg_type: type, text, control };
     const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
     const body = { ...message, control: message.control.length > 0 ? base64(message.control) : undefined };
-    const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes);
+    const replaced = await this.replacedBy(chat, this.withSentIds(outgoing));
+    const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes, replaced);
     const id = messageId(this.session.self, write.ts, bytes);
     return { write, id, control: base64(control), encrypted: sealed !== undefined, sealedFor: sealed?.sealedFor };
+  }
+
+  private withSentIds(outgoing: Outgoing): Outgoing {
+    const sent = (id: string): MessageId => this.sentAs.get(id) ?? id;
+    const { replyTo, targets } = outgoing;
+    return { ...outgoing, replyTo: replyTo && sent(replyTo), targets: targets?.map(sent) };
+  }
+
+  /** The signed time of what a change or a timer replaces; 0 if nothing. */
+  private async replacedBy(chat: Chat, { type, targets }: Outgoing): Promise<Time> {
+    const { store, self } = this.session;
+    if (type === TIMER) return latestTimer(chat.timers ?? [], Date.now())?.ts ?? 0;
+    const target = targets && (await store.db.message(store.tables.chat.numberOf(chat.id)!, targets[0]!));
+    const own = target?.changes?.filter(one => one.author === self && one.type === type) ?? [];
+    return Math.max(0, ...own.map(({ ts }) => ts));
   }
 
   /** Sends the parts of a file, which must precede its message. */
@@ -133,14 +176,32 @@ export class Outbox {
     } = signed;
     if (!to) this.sealer.accepted(chat, ts);
     const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, sealedFor, local };
-    await this.session.store.addMessages(chat, [message]);
+    this.sentAs.set(local, id);
+    await this.messages.add(chat, [message]);
     await this.chats.received(chat, [message], false);
-    for (const answer of this.table.ids.peek()) {
-      if (this.table.at(answer).peek()?.replyTo === local)
-        await this.table.change(answer, old => old && { ...old, replyTo: id });
+    for (const later of this.table.ids.peek()) {
+      const { replyTo, targets } = this.table.at(later).peek() ?? {};
+      if (replyTo === local || targets?.includes(local))
+        await this.table.change(later, old => old && this.withSentIds(old));
     }
     await this.table.change(local, () => undefined);
   }
+}
+
+/** The ids of the changes in the outbox that target a message. */
+export const changesOf = ({ store: { tables } }: Session, target: MessageId): string[] =>
+  tables.outgoing.ids.peek().filter(id => tables.outgoing.at(id).peek()!.targets?.includes(target));
+
+/** Takes a message out of the outbox if `mayGo` says so, and its changes with it. Returns whether it is gone. */
+export async function discard(session: Session, id: string, mayGo: (outgoing: Outgoing) => boolean): Promise<boolean> {
+  let goes = false;
+  await session.store.tables.outgoing.changeAll(
+    new Map<string, Edit<'outgoing'>>([
+      [id, old => ((goes = old !== undefined && mayGo(old)) ? undefined : old)],
+      ...changesOf(session, id).map((change): [string, Edit<'outgoing'>] => [change, old => (goes ? undefined : old)]),
+    ]),
+  );
+  return goes;
 }
 
 /** Whether a request must be signed again. */

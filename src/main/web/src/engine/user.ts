@@ -12,6 +12,8 @@ import type { EarlierKeys } from './e2ee/earlier-keys';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
+import { Eraser } from './messages/eraser';
+import { Messages } from './messages/messages';
 import type { Place } from './network/invitations';
 import { Newcomers } from './network/newcomers';
 import { NetworkState } from './network/state';
@@ -31,6 +33,7 @@ import { Sync } from './node/sync';
 import { ChatView } from './views/chat';
 import { Clock } from './views/clock';
 import { Contacts } from './views/contacts';
+import { Contents } from './views/contents';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
 
@@ -41,6 +44,8 @@ export class User {
   readonly groups: Groups;
   readonly network: NetworkState;
   readonly newcomers: Newcomers;
+  readonly messages: Messages;
+  readonly contents: Contents;
   readonly chats: Chats;
   readonly history: History;
   /** Loaded lazily, since few users need it. */
@@ -74,32 +79,45 @@ export class User {
     this.newcomers = new Newcomers(session, this.people, this.end.signal);
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
-    this.chats = new Chats(session, this.groups);
-    this.history = new History(session, reader, opener, this.chats);
-    this.earlierKeys = async () => new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history);
+    const messages = (this.messages = new Messages(session, this.groups));
+    this.contents = new Contents(session, this.people, messages);
+    this.chats = new Chats(session, this.groups, messages);
+    this.history = new History(session, reader, opener, this.chats, messages);
+    this.earlierKeys = async () =>
+      new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history, messages, this.contents);
     this.identity = new OwnIdentity(session, this.people);
     this.contacts = new Contacts(session, this.people);
-    this.deletions = new Deletions(session);
+    this.deletions = new Deletions(session, messages);
     this.conversations = new Conversations(
       session,
       this.people,
       this.groups,
       this.contacts,
+      this.contents,
       this.deletions,
       this.status,
       new Clock(this.end.signal),
     );
-    const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats);
+    const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats, messages);
     const arrivals = new Arrivals(
-      session.self,
-      session.store.tabs,
+      session,
+      messages,
+      this.contents,
       this.people,
       this.conversations,
       id => this.opened.peek()?.id === id,
       arrived,
     );
     const list = async () =>
-      new (await import('./node/chat-list')).ChatList(session, this.chats, this.people, this.history, reader, opener);
+      new (await import('./node/chat-list')).ChatList(
+        session,
+        this.chats,
+        this.people,
+        this.history,
+        reader,
+        opener,
+        messages,
+      );
     this.sync = new Sync(
       {
         session,
@@ -123,6 +141,7 @@ export class User {
     const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
     const user: User = new User({ self: account.address, store, api, background }, base, arrived);
     background(user.deletions.finish());
+    background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
     background(user.run());
     return user;
   }
@@ -189,15 +208,15 @@ export class User {
         .some(one => !one.problem && !isHeld(tables.chat.get(one.chat), one));
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
     });
-    this.end.signal.addEventListener('abort', stop);
-    this.end.signal.addEventListener('abort', this.watchGroups());
-    this.end.signal.addEventListener(
-      'abort',
+    const stops = [
+      stop,
+      this.watchGroups(),
       this.watchPeople(() => [...this.contacts.fellows.value]),
-    );
-    this.end.signal.addEventListener('abort', this.watchLinks());
-    this.end.signal.addEventListener('abort', this.watchNetworkName());
-    this.end.signal.addEventListener('abort', this.watchFriends());
+      this.watchLinks(),
+      this.watchNetworkName(),
+      this.watchFriends(),
+    ];
+    this.end.signal.addEventListener('abort', () => stops.forEach(one => one()));
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -288,6 +307,9 @@ export class User {
       people,
       chats,
       history,
+      messages: this.messages,
+      contents: this.contents,
+      actions: async () => new (await import('./actions/messages')).MessageActions(this, id),
       earlierKeys,
       status,
       conversation: this.conversations.at(id),

@@ -1,7 +1,7 @@
 import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
-import { base64, hex, random, unhex } from '../bytes';
-import { MOVED } from '../chats';
+import { base64, hex, random, uint, unhex } from '../bytes';
+import { MOVED } from '../chat-state';
 import { type GroupState, MAX_HEADS, membershipsOf, membersOf, type Op } from '../group';
 import { GroupWriter } from '../group-writer';
 import { clean } from '../names';
@@ -67,6 +67,10 @@ export class GroupActions implements Groups {
 
   rename(chat: ChatId, title: string): Promise<void> {
     return this.write(chat, () => this.writer.retitle(chat, { title: clean(title) }));
+  }
+
+  setTimer(chat: ChatId, seconds: number): Promise<void> {
+    return this.write(chat, () => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
   }
 
   async leave(chat: ChatId): Promise<void> {

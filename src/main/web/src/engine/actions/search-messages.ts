@@ -1,19 +1,17 @@
 import type { Signal } from '@preact/signals';
 import { fold } from '../../fold';
 import type { Conversation, Found, Time } from '../../model';
-import { isDeleted } from '../chat-state';
-import { isShown } from '../chats';
-import { attachmentIn } from '../content';
+import { isDeleted, isShown } from '../chat-state';
+import { DELETE, TEXT } from '../content';
+import type { MessageView } from '../conversation/message-view';
 import { timeOf } from '../records';
-import type { Message } from '../store/documents';
 import type { User } from '../user';
-import { messageOf } from '../views/contents';
 
 const MAX_MESSAGES = 100;
 
 /** The searchable text of a message: its text and its file name. */
-const wordsOf = ({ text, control }: Message): string =>
-  control ? `${text} ${attachmentIn(control)?.name ?? ''}` : text;
+const wordsOf = ({ content }: MessageView): string | undefined =>
+  content?.type !== TEXT ? undefined : content.file ? `${content.text} ${content.file.name}` : content.text;
 
 /** Adds the newest stored messages that match to `result`, as long as this search is the current one. */
 export async function searchMessages(
@@ -31,6 +29,9 @@ export async function searchMessages(
     const number = store.tables.chat.numberOf(chat.id)!;
     const stored = store.tables.chat.at(chat.id).peek()!;
     for await (const messages of store.db.pagesBack(number)) {
+      // Only a delete needs the ops of a group, which are slow to load.
+      if (messages.some(({ changes }) => changes?.some(({ type }) => type === DELETE)))
+        await user.messages.loadFacts(chat.id);
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
       const shown = messages.filter(
@@ -39,11 +40,14 @@ export async function searchMessages(
       );
       const hits = shown
         .filter(message => !author || message.author === author.address)
-        .filter(message => message.type === 0 && !message.closed && fold(wordsOf(message)).includes(wanted));
+        .filter(message => {
+          const words = wordsOf(user.contents.view(chat.id, message));
+          return words !== undefined && fold(words).includes(wanted);
+        });
       const { messages: before, ...found } = result.peek()!;
       const all = [
         ...before,
-        ...hits.reverse().map(message => ({ chat, message: messageOf(message, user.people, user.session.self) })),
+        ...hits.reverse().map(message => ({ chat, message: user.contents.message(chat.id, message) })),
       ].sort((a, b) => b.message.time - a.message.time);
       const capped = found.capped || all.length > MAX_MESSAGES;
       if (hits.length > 0) result.value = { ...found, capped, messages: all.slice(0, MAX_MESSAGES) };

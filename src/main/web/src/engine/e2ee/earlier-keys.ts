@@ -1,29 +1,33 @@
 /** Requests and shares the keys of earlier messages. Only the user decides who gets them. */
-import type { Address, ChatId, KeyOffer } from '../../model';
-import { base64, concat, hex, random } from '../bytes';
+import type { Address, ChatId, KeyOffer, MessageId } from '../../model';
+import { base64, concat } from '../bytes';
 import { isDeleted } from '../chat-state';
-import { ASKS_FOR_KEYS, encodePeriod, GIVES_KEYS, LATEST, type Period } from './key-messages';
-import { isSealed, type MessageKey, parse } from './sealed';
+import { contentIn, DELETE, EDIT, targetsOf, TEXT } from '../content';
+import { ASKS_FOR_KEYS, encodePeriod, GIVES_KEYS } from './key-messages';
+import { isSealed, type MessageKey, open, parse } from './sealed';
 import type { History } from '../history';
+import type { Messages } from '../messages/messages';
+import { newOutgoing } from '../messages/outgoing';
 import type { Opener } from './opener';
 import { pathOf, timeOf } from '../records';
 import type { Session } from '../session';
-import type { Chat } from '../store/documents';
+import type { Chat, Message } from '../store/documents';
+import type { Contents } from '../views/contents';
 import { controlOf, type WireMessage } from '../wire';
 
 const PAGE = 500;
-/** The newest 20,000 messages of a period. */
+/** The newest 20,000 messages. */
 const MAX_PAGES = 40;
 const KEYS_A_MESSAGE = 1_024;
-/** All messages with the same key of a group are from one day. In a dialog, each message has its own key. */
+/** All messages with the same key of a group are from one day. In a dialog, a key lasts until a side changes its own. */
 const KEY_LIFETIME_MS = 86_400_000;
 
 interface UsedKey {
   readonly key: MessageKey;
   /** The messages that it decrypts. */
-  readonly opens: Pick<WireMessage, 'author' | 'hlc' | 'ts'>[];
-  /** Whether the message that introduced the key is among them. */
-  hasFirst: boolean;
+  readonly opens: Message[];
+  /** Whether the message that introduced the key to a group is among them. */
+  hasSlots: boolean;
 }
 
 export class EarlierKeys {
@@ -31,6 +35,8 @@ export class EarlierKeys {
     private readonly session: Session,
     private readonly opener: Opener,
     private readonly history: History,
+    private readonly messages: Messages,
+    private readonly contents: Contents,
   ) {}
 
   private get chats() {
@@ -55,9 +61,8 @@ export class EarlierKeys {
 
   /** Sends a message that nobody but `to` can read. */
   private async send(chat: ChatId, to: Address, type: number, control: Uint8Array): Promise<void> {
-    const id = hex(random(32));
-    const outgoing = { id, chat, type, text: '', control: base64(control), to, plain: false, time: Date.now() };
-    await this.session.store.tables.outgoing.change(id, () => outgoing);
+    const outgoing = newOutgoing(chat, { type, control: base64(control), to });
+    await this.session.store.tables.outgoing.change(outgoing.id, () => outgoing);
   }
 
   async refuse(id: ChatId, whom: Address): Promise<void> {
@@ -65,22 +70,25 @@ export class EarlierKeys {
   }
 
   /**
-   * Collects the keys of the requested period, or all keys if there is no request. One key can decrypt many messages,
-   * also outside the period. The offer counts all of them, and has no key that decrypts a deleted message.
+   * Collects the keys of the requested period, or all keys if there is no request, and the keys of the changes of those
+   * texts. One key can decrypt many messages, also outside the period. The offer counts all of them. It has no key that
+   * decrypts a deleted or disappearing text, or an edit of one.
    */
   async offer(id: ChatId, askedBy?: Address): Promise<KeyOffer> {
     const chat = this.chats.at(id).peek()!;
     const asked = chat.asking?.find(({ by }) => by === askedBy) ?? { from: 0, to: Date.now() };
     const from = Math.max(asked.from, timeOf(chat.deleted?.upTo ?? '0'));
     const { to } = asked;
-    const margin = chat.kind === 'dm' ? 0 : KEY_LIFETIME_MS;
-    const around = { from: Math.max(0, from - margin), to: Math.min(LATEST, to + margin) };
-    const offered = (from <= to ? await this.keysIn(chat, around) : []).filter(
-      ({ opens }) =>
-        opens.some(({ hlc }) => from <= timeOf(hlc) && timeOf(hlc) <= to) &&
-        !opens.some(message => isDeleted(chat, message)),
+    const found = from <= to ? await this.keysSince(chat, chat.peer ? 0 : Math.max(0, from - KEY_LIFETIME_MS)) : [];
+    const safe = await this.withoutSecrets(chat, found);
+    const isAsked = ({ type, hlc }: Message): boolean => type === TEXT && from <= timeOf(hlc) && timeOf(hlc) <= to;
+    const texts = new Set(
+      safe.filter(({ opens }) => opens.some(isAsked)).flatMap(({ opens }) => opens.map(({ id }) => id)),
     );
-    const opened = offered.flatMap(({ opens }) => opens);
+    const offered = safe.filter(({ opens }) =>
+      opens.some(one => texts.has(one.id) || targetsOf(contentIn(one)).some(target => texts.has(target))),
+    );
+    const opened = offered.flatMap(({ opens }) => opens).filter(({ type }) => type === TEXT);
     const keys = offered.map(({ key }) => key);
     return {
       messages: opened.length,
@@ -89,36 +97,70 @@ export class EarlierKeys {
     };
   }
 
-  /**
-   * Fetches the texts of a period from the node, newest first, and returns the keys that decrypt them. If there are too
-   * many to fetch, a key whose first message was not reached is left out: it decrypts more than was counted.
-   */
-  private async keysIn(chat: Chat, { from, to }: Period): Promise<UsedKey[]> {
-    const found = new Map<string, UsedKey>();
-    let next: string | undefined = '';
-    for (let pages = 0; pages < MAX_PAGES && next !== undefined; pages++) {
-      const query = `limit=${PAGE}&from_ts=${from}&to_ts=${to}${next && `&after=${next}`}`;
-      const page: { messages: WireMessage[]; next?: string | null } = await this.session.api.get(
-        `${pathOf(chat)}/messages?${query}`,
-      );
-      for (const wire of page.messages) await this.addKeyOf(chat, wire, found);
-      next = page.next ?? undefined;
-    }
-    return [...found.values()].filter(({ hasFirst }) => hasFirst || next === undefined);
+  private async withoutSecrets(chat: Chat, keys: readonly UsedKey[]): Promise<UsedKey[]> {
+    const { db } = this.session.store;
+    const number = this.chats.numberOf(chat.id)!;
+    const fetched = new Map(keys.flatMap(({ opens }) => opens.map(one => [one.id, one])));
+    await this.messages.loadFacts(chat.id);
+    /** An unknown text counts as secret: it may have had a timer. */
+    const isSecret = async (id: MessageId): Promise<boolean> => {
+      const stored = await db.message(number, id);
+      const text = (stored?.closed ? undefined : stored) ?? fetched.get(id);
+      if (!text || isDeleted(chat, text)) return true;
+      const changes = stored ? stored.changes : await db.waitingChanges(number, id);
+      const { state, disappearsAt } = this.contents.view(chat.id, { ...text, changes });
+      return state !== 'shown' || disappearsAt !== undefined;
+    };
+    const opensSecret = async ({ opens }: UsedKey): Promise<boolean> => {
+      for (const message of opens) {
+        const texts = message.type === TEXT ? [message.id] : message.type === EDIT ? targetsOf(contentIn(message)) : [];
+        if (texts[0] && (await isSecret(texts[0]))) return true;
+      }
+      return false;
+    };
+    const safe: UsedKey[] = [];
+    for (const key of keys) if (!(await opensSecret(key))) safe.push(key);
+    return safe;
   }
 
-  private async addKeyOf(chat: Chat, wire: WireMessage, found: Map<string, UsedKey>): Promise<void> {
-    const { author, hlc, ts } = wire;
+  /**
+   * Fetches the messages since a time from the node, newest first, and returns the keys that decrypt them. It stores the
+   * deletes among them, which this device may not have seen.
+   */
+  private async keysSince(chat: Chat, from: number): Promise<UsedKey[]> {
+    const found = new Map<string, UsedKey>();
+    let next: string | undefined = '';
+    let oldest: readonly WireMessage[] = [];
+    for (let pages = 0; pages < MAX_PAGES && next !== undefined; pages++) {
+      const page: { messages: WireMessage[]; next?: string | null } = await this.session.api.get(
+        `${pathOf(chat)}/messages?limit=${PAGE}&from_ts=${from}${next && `&after=${next}`}`,
+      );
+      const deletes: WireMessage[] = [];
+      for (const wire of page.messages) if ((await this.addKeyOf(chat, wire, found)) === DELETE) deletes.push(wire);
+      await this.history.take(chat.id, deletes);
+      next = page.next ?? undefined;
+      oldest = page.messages;
+    }
+    if (next === undefined) return [...found.values()];
+    // A key that was in use before the oldest page decrypts more than was checked.
+    const ids = new Set(oldest.map(({ msg_id }) => msg_id));
+    return [...found.values()].filter(({ opens, hasSlots }) => (chat.peer ? !ids.has(opens.at(-1)!.id) : hasSlots));
+  }
+
+  /** Returns the inner type of the message, or the outer one if it cannot be decrypted. */
+  private async addKeyOf(chat: Chat, wire: WireMessage, found: Map<string, UsedKey>): Promise<number> {
+    const { msg_id: id, author, hlc, ts, msg_type: type, text } = wire;
     const control = controlOf(wire);
-    if (wire.msg_type !== 0 || !isSealed(wire.text, control)) return;
     const context = { chat: chat.id, author, dialog: chat.kind === 'dm' };
-    const key = await this.opener.keyOf(context, control);
-    if (!key) return;
-    const { keyId, source } = parse(control, context);
-    const used = found.get(keyId) ?? { key, opens: [], hasFirst: false };
-    used.opens.push({ author, hlc, ts });
-    used.hasFirst ||= source.way !== 3;
-    found.set(keyId, used);
+    const key = isSealed(text, control) && (await this.opener.keyOf(context, control));
+    if (!key) return type;
+    const sealed = parse(control, context);
+    const content = open(sealed, key, context);
+    const used = found.get(sealed.keyId) ?? { key, opens: [], hasSlots: false };
+    used.opens.push({ id, author, hlc, ts, ...content, control: base64(content.control), encrypted: true });
+    used.hasSlots ||= sealed.source.way === 2;
+    found.set(sealed.keyId, used);
+    return content.type;
   }
 
   private async give(id: ChatId, to: Address, keys: readonly MessageKey[]): Promise<void> {

@@ -1,12 +1,14 @@
 /**
  * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
  */
-import type { ChatId } from '../../model';
-import { accepts, backInList, isBeforeJoining, isDeleted, isUnread, unreadAfter } from '../chat-state';
-import { type Chats, isShown, newChat, previewOf, withReadings } from '../chats';
+import type { ChatId, MessageId } from '../../model';
+import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from '../chat-state';
+import { type Chats, newChat, withReadings } from '../chats';
+import { TEXT } from '../content';
 import { ApiError } from './api';
 import { isSealed } from '../e2ee/sealed';
 import type { History } from '../history';
+import type { Messages } from '../messages/messages';
 import type { Opener } from '../e2ee/opener';
 import { isTemporary } from '../outbox';
 import { pacer } from '../pace';
@@ -14,8 +16,8 @@ import type { People } from '../people';
 import type { Reader } from '../reader';
 import { compareHlc, dialogId, laterHlc, pathOf, timeOf } from '../records';
 import type { Session } from '../session';
-import type { Edit } from '../store/database';
-import type { Chat, Preview } from '../store/documents';
+import { type Edit, orderAfter } from '../store/database';
+import type { Chat, Message, Preview } from '../store/documents';
 import { controlOf, isAddress, isHlc, require, type WireConversation, type WireMessage } from '../wire';
 
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
@@ -23,6 +25,8 @@ const PREFETCHED_CHATS = 10;
 const PREFETCHED_MESSAGES = 20;
 /** The most messages that are fetched to count the unread ones of a chat, or to find one that is not hidden. */
 const MAX_COUNTED = 100;
+/** How many texts to fetch, step by step, to find one for the preview. */
+const LOOKUP_STEPS = [2, 20, 100];
 
 interface ConversationsPage {
   readonly conversations: readonly WireConversation[];
@@ -56,6 +60,9 @@ function withListed(chat: Chat, listed: WireConversation, count: Count | undefin
 }
 
 export class ChatList {
+  /** The chats whose preview must come from their history, with the hlc of their newest message. */
+  private readonly lookups = new Map<ChatId, string>();
+
   constructor(
     private readonly session: Session,
     private readonly chats: Chats,
@@ -63,6 +70,7 @@ export class ChatList {
     private readonly history: History,
     private readonly reader: Reader,
     private readonly opener: Opener,
+    private readonly messages: Messages,
   ) {}
 
   private get table() {
@@ -76,6 +84,9 @@ export class ChatList {
   async read(): Promise<void> {
     const recent: WireConversation[] = [];
     const missing = new Set(this.table.ids.peek().filter(id => this.table.at(id).peek()!.role));
+    const known = new Set(this.table.ids.peek().filter(id => this.table.at(id).peek()!.last));
+    const missedAfter = this.session.store.tables.node.at('current').peek()?.missedAfter;
+    const active: ChatId[] = [];
     let failure: unknown;
     const skip = (e: unknown): undefined => {
       if (e instanceof DOMException) throw e; // The device's storage has failed.
@@ -84,10 +95,12 @@ export class ChatList {
     for await (const page of this.pages()) {
       await this.store(page.conversations, skip);
       page.conversations.forEach(({ chat_id: id }) => missing.delete(id));
+      for (const { chat_id: id, last_hlc: last = '0' } of page.conversations)
+        if (missedAfter && known.has(id) && compareHlc(last, missedAfter) > 0) active.push(id);
       const stored = page.conversations.flatMap(({ chat_id: id }) => this.table.at(id).peek() ?? []);
       recent.push(
         ...page.conversations
-          .filter(({ chat_id: id }) => this.table.at(id).peek()?.last)
+          .filter(({ chat_id: id }) => this.table.at(id).peek()?.last || this.lookups.has(id))
           .slice(0, PREFETCHED_CHATS - recent.length),
       );
       // Events of identities may have been missed, so none counts as fresh.
@@ -99,6 +112,8 @@ export class ChatList {
         .catch(e => skip(e) ?? (failure ??= e));
     }
     for (const listed of recent) await this.prefetch(listed).catch(skip);
+    for (const [id, hlc] of this.lookups) await this.lookUp(id, hlc).catch(skip);
+    for (const id of active) await this.history.fetchMissedChanges(this.table.at(id).peek()!, missedAfter!).catch(skip);
     for (const id of missing) await this.checkMembership(id).catch(skip);
     if (failure) throw failure;
   }
@@ -135,6 +150,22 @@ export class ChatList {
     // These were sent after the list was read. Their events will find them stored already, and will change nothing.
     const newer = added.filter(({ hlc }) => compareHlc(hlc, last) > 0);
     if (newer.length > 0) await this.chats.received(id, newer, true);
+  }
+
+  /** Makes the newest message that is shown the preview. Later ones than `hlc` are left to their events. */
+  private async lookUp(id: ChatId, hlc: string): Promise<void> {
+    const { db } = this.session.store;
+    const chat = (): Chat => this.table.at(id).peek()!;
+    let found: Message | undefined;
+    for (let step = 0; ; step++) {
+      const stored = await db.messagesBefore(this.table.numberOf(id)!, orderAfter(hlc), MAX_COUNTED);
+      found = stored.findLast(one => isShown(one) && !this.isHidden(chat(), one));
+      if (step === LOOKUP_STEPS.length || this.history.isCompleteAfter(chat(), found?.hlc ?? '0')) break;
+      await this.history.fetchEarlier(id, LOOKUP_STEPS[step]);
+    }
+    if (!found) return;
+    await this.messages.changeChat(id, old => withLast(old, this.messages.previewOf(id, found)));
+    if (!chat().peer) await this.people.askAll([found.author]);
   }
 
   /** Stores a page of the node's list, in one transaction. */
@@ -175,7 +206,7 @@ export class ChatList {
   }
 
   /** A group hides the messages of blocked people. A dialog with one is hidden as a whole. */
-  private isHidden({ kind }: Pick<Chat, 'kind'>, { author }: WireMessage): boolean {
+  private isHidden({ kind }: Pick<Chat, 'kind'>, { author }: Pick<Message, 'author'>): boolean {
     return kind !== 'dm' && this.people.isBlocked(author);
   }
 
@@ -204,10 +235,14 @@ export class ChatList {
   /** Gets the preview of a chat whose earlier messages came in no event. */
   async fetchLast(chat: Chat): Promise<void> {
     const newest = await this.newest(chat, undefined);
-    await this.table.change(chat.id, old => old && withLast(old, newest));
+    await this.messages.changeChat(chat.id, old => withLast(old, newest));
+    if (this.lookups.has(chat.id)) await this.lookUp(chat.id, this.lookups.get(chat.id)!);
   }
 
-  /** Verifies and decrypts the newest message of a chat that is not hidden. It is fetched unless the list had it. */
+  /**
+   * Verifies and decrypts the newest message of a chat that is not hidden. It is fetched unless the list had it. If it
+   * is no text, will disappear or may have changes, the chat is left to `lookUp`.
+   */
   private async newest(
     chat: Pick<Chat, 'id' | 'kind' | 'peer'>,
     listed: WireMessage | undefined,
@@ -218,19 +253,31 @@ export class ChatList {
     if (wires[0] && this.isHidden(chat, wires[0]))
       wires = (await latest(MAX_COUNTED)).filter(wire => wire.msg_type === 0 && !this.isHidden(chat, wire));
     const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
-    return last && this.preview(chat.id, chat.kind === 'dm', last);
+    if (!last) return undefined;
+    const message = last.msg_type === TEXT ? await this.open(chat.id, chat.kind === 'dm', last) : undefined;
+    const preview = message?.type === TEXT ? this.messages.previewOf(chat.id, message) : undefined;
+    if (preview && !preview.disappears && !(await this.mayHaveChanges(chat.id, last.msg_id))) return preview;
+    this.lookups.set(chat.id, last.hlc);
+    return undefined;
   }
 
-  private async preview(id: ChatId, dialog: boolean, last: WireMessage): Promise<Preview> {
+  private async mayHaveChanges(chat: ChatId, id: MessageId): Promise<boolean> {
+    const { db } = this.session.store;
+    const number = this.table.numberOf(chat);
+    if (number === undefined) return false;
+    const stored = await db.message(number, id);
+    return stored ? Boolean(stored.changes ?? stored.erased) : (await db.waitingChanges(number, id)).length > 0;
+  }
+
+  private async open(id: ChatId, dialog: boolean, last: WireMessage): Promise<Message> {
     const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
-    if (!isSealed(text, controlOf(last)))
-      return previewOf({ id: msg_id, author, ts, hlc, type, text, control, encrypted: false });
+    if (!isSealed(text, controlOf(last))) return { id: msg_id, author, ts, hlc, type, text, control, encrypted: false };
     const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
     const context = { chat: id, author, dialog };
     const opened = this.opener.preview(context, message);
-    if (opened.closed !== 'waiting') return previewOf(opened);
+    if (opened.closed !== 'waiting') return opened;
     // The key is in an earlier message.
     await this.opener.keyOf(context, controlOf(last)).catch(() => undefined);
-    return previewOf(this.opener.preview(context, message));
+    return this.opener.preview(context, message);
   }
 }

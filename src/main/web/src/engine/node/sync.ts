@@ -3,9 +3,10 @@ import type { ChatId, Problem } from '../../model';
 import { ApiError, type NodeInfo, Unreachable } from './api';
 import { hex, random } from '../bytes';
 import type { ChatList } from './chat-list';
-import { isBeforeJoining } from '../chat-state';
-import { type Chats, isShown } from '../chats';
+import { isBeforeJoining, isShown } from '../chat-state';
+import type { Chats } from '../chats';
 import { Connection } from './connection';
+import { TEXT, TIMER } from '../content';
 import { readEvents, type ServerEvent } from './events';
 import { GIVES_KEYS } from '../e2ee/key-messages';
 import { membershipsOf } from '../group';
@@ -16,6 +17,7 @@ import type { NetworkState } from '../network/state';
 import { isRetryable, isTemporary, type Outbox, problemOf } from '../outbox';
 import type { OwnIdentity } from '../own-identity';
 import type { People } from '../people';
+import { laterHlc } from '../records';
 import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from '../store/documents';
@@ -145,7 +147,13 @@ export class Sync {
   /** Starts a new era: everything that was compared with the node must be compared again. */
   private async beginEra(peer: string): Promise<void> {
     this.subscribed = false;
-    await this.node.change('current', () => ({ peer, era: hex(random(8)) }));
+    const { chat } = this.parts.session.store.tables;
+    const newest = chat.ids.peek().reduce((hlc, id) => laterHlc(hlc, chat.at(id).peek()!.last?.hlc ?? '0'), '0');
+    await this.node.change('current', old => ({
+      peer,
+      era: hex(random(8)),
+      missedAfter: old?.missedAfter ?? (newest === '0' ? undefined : newest),
+    }));
   }
 
   private async take({ type, data }: ServerEvent, peer: string): Promise<void> {
@@ -184,6 +192,7 @@ export class Sync {
     if (chat.peer === author && !chat.accepted)
       await this.parts.network.findColleagues([author]).catch(() => undefined);
     const taken = await history.take(id, [wire]);
+    if (wire.msg_type !== TEXT && taken.length === 0) await history.fetchPreviewed(id);
     const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
     // Old messages that were only decrypted now don't count as new.
     const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
@@ -192,6 +201,7 @@ export class Sync {
       message =>
         message.author !== session.self &&
         isShown(message) &&
+        message.type !== TIMER &&
         !isBeforeJoining(chat, message) &&
         (!opensOthers || message.id === wire.msg_id),
     );
@@ -269,7 +279,9 @@ export class Sync {
         .map(id => chat.at(id).peek()!)
         .flatMap(({ accepted, peer, addedBy }) => (accepted ? [] : (peer ?? addedBy ?? [])));
       await this.parts.network.findColleagues(senders);
-      await this.node.change('current', old => (old?.era === era ? { ...old, listed: true } : old));
+      await this.node.change('current', old =>
+        old?.era === era ? { ...old, listed: true, missedAfter: undefined } : old,
+      );
       this.report(undefined, ...this.listProblem.splice(0));
       this.listPauseMs = FIRST_LIST_PAUSE_MS;
     } catch (e) {

@@ -1,43 +1,24 @@
 /** The database of this browser: documents, and the messages of each chat in their order. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { type DBSchema, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
+import { type IDBPDatabase, openDB } from 'idb';
+import type { MessageId, Time } from '../../model';
 import { hex } from '../bytes';
-import type { Documents, DocumentType, Message } from './documents';
+import type { Change, Documents, DocumentType, Message, Outgoing } from './documents';
+import { deleteUnusedFile, isFileUsed, rowOf, Rows, type Waiting, waitingTag } from './rows';
+import {
+  LAST,
+  orderOf,
+  type Schema,
+  type StoredDocument,
+  STORES,
+  tagOf,
+  upgrade,
+  VERSION,
+  type WriteTransaction,
+} from './schema';
 import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
 
-interface StoredDocument {
-  readonly number?: number;
-  readonly type: DocumentType;
-  readonly tag: string;
-  readonly data: unknown;
-}
-
-interface StoredMessage {
-  /** The number of the chat's document. */
-  readonly chat: number;
-  readonly order: string;
-  /** The chat's number again, set only while the message is undecrypted (for the index). */
-  readonly closed?: number;
-  readonly tag: string;
-  readonly data: unknown;
-}
-
-interface StoredFile {
-  readonly number?: number;
-  readonly tag: string;
-  readonly data: Uint8Array;
-}
-
-interface Schema extends DBSchema {
-  documents: { key: number; value: StoredDocument; indexes: { type: string; tag: string } };
-  messages: { key: [number, string]; value: StoredMessage; indexes: { tag: string; closed: number } };
-  files: { key: number; value: StoredFile; indexes: { tag: string } };
-  lock: { key: string; value: Lock };
-}
-
-const STORES = ['documents', 'messages', 'files', 'lock'] as const;
-
-type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
+export { LAST, orderAfter, orderOf } from './schema';
 
 export interface Found<T extends DocumentType> {
   readonly number: number;
@@ -56,12 +37,8 @@ const PAGE = 500;
 /** Above this number, the oldest files are deleted. */
 const MAX_FILES = 300;
 
-/** Sorts messages as the node does. */
-export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string =>
-  `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
-export const LAST = '~';
-/** The sort position after all messages with this hlc. */
-export const orderAfter = (hlc: string): string => hlc.padStart(19, '0') + LAST;
+/** Sorts after the messages that are kept aside, too. */
+const VERY_LAST = LAST + LAST;
 
 export class Database {
   private vault: Vault = openVault;
@@ -70,20 +47,8 @@ export class Database {
 
   /** @param closed is called when another tab deletes the database */
   static async open(name: string, closed: () => void): Promise<Database> {
-    const db = await openDB<Schema>(name, 2, {
-      upgrade(created, version) {
-        created
-          .createObjectStore('files', { keyPath: 'number', autoIncrement: true })
-          .createIndex('tag', 'tag', { unique: true });
-        if (version > 0) return;
-        const documents = created.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
-        documents.createIndex('type', 'type');
-        documents.createIndex('tag', 'tag', { unique: true });
-        const messages = created.createObjectStore('messages', { keyPath: ['chat', 'order'] });
-        messages.createIndex('tag', 'tag', { unique: true });
-        messages.createIndex('closed', 'closed');
-        created.createObjectStore('lock');
-      },
+    const db = await openDB<Schema>(name, VERSION, {
+      upgrade,
       blocking() {
         db.close();
         closed();
@@ -106,7 +71,7 @@ export class Database {
   }
 
   private tag(type: DocumentType | 'message' | 'file', id: string): string {
-    return this.vault.tag(`${type} ${id}`);
+    return tagOf(this.vault, type, id);
   }
 
   /** Decodes a document. Its id is stored inside it, because the tag may be a hash. */
@@ -151,6 +116,8 @@ export class Database {
     if (value === old?.value) return old;
     if (value === undefined) {
       await documents.delete(old!.number);
+      const file = type === 'outgoing' && (old!.value as Outgoing).file;
+      if (file) await deleteUnusedFile(tx, this.vault, file.hash);
       return undefined;
     }
     const document = { type, tag, data: this.vault.seal([id, value]) };
@@ -158,38 +125,48 @@ export class Database {
     return { number, id, value };
   }
 
-  /** Stores messages and returns the new ones. A stored message is replaced only by its decrypted version. */
-  async addMessages(chat: number, messages: readonly Message[]): Promise<Message[]> {
-    return this.write(async tx => {
-      const store = tx.objectStore('messages');
-      const added: Message[] = [];
-      for (const message of messages) {
-        const tag = this.tag('message', message.id);
-        const known = await store.index('tag').get(tag);
-        if (known && (message.closed || !(this.vault.open(known.data) as Message).closed)) continue;
-        if (known) await store.delete([known.chat, known.order]);
-        await store.put({
-          chat,
-          order: orderOf(message),
-          ...(message.closed && { closed: chat }),
-          tag,
-          data: this.vault.seal(message),
-        });
-        added.push(message);
-      }
-      return added;
-    });
+  /** Reads and writes the messages of a chat, and its document, in one transaction. */
+  withRows<T>(chat: number, work: (rows: Rows) => Promise<T>): Promise<T> {
+    return this.write(tx => work(new Rows(tx, this.vault, chat)));
   }
 
-  async deleteMessages(chat: number, messages: readonly Message[]): Promise<void> {
-    await this.write(tx => Promise.all(messages.map(one => tx.objectStore('messages').delete([chat, orderOf(one)]))));
-  }
-
-  /** The messages of a chat that could not be decrypted yet. */
+  /** The messages of a chat that could not be decrypted yet, oldest first. */
   async closedMessages(chat: number): Promise<Message[]> {
-    return (await this.db.getAllFromIndex('messages', 'closed', chat)).map(
-      ({ data }) => this.vault.open(data) as Message,
-    );
+    return (await this.db.getAllFromIndex('messages', 'closed', chat))
+      .map(({ data }) => this.vault.open(data) as Message)
+      .sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  }
+
+  /** The changes of a message that this device does not have. */
+  async waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
+    const stored = await this.db.get('changes', waitingTag(this.vault, chat, target));
+    return stored ? (this.vault.open(stored.data) as Waiting).changes : [];
+  }
+
+  /** The ids of some messages that may have to be erased by now, or whose waiting changes expire, by chat. */
+  async due(now: Time): Promise<Map<number, MessageId[]>> {
+    const found = new Map<number, MessageId[]>();
+    for (const store of ['messages', 'changes'] as const) {
+      for (const { chat, data } of await this.db.getAllFromIndex(store, 'due', IDBKeyRange.upperBound(now), PAGE)) {
+        const value = this.vault.open(data) as Message | Waiting;
+        found.set(chat, [...(found.get(chat) ?? []), 'id' in value ? value.id : value.target]);
+      }
+    }
+    return found;
+  }
+
+  /** When the next message may have to be erased. */
+  async nextDue(): Promise<Time | undefined> {
+    return (await this.db.transaction('messages').store.index('due').openKeyCursor())?.key;
+  }
+
+  /** Whether an earlier version has stored the messages, without applying their changes. */
+  async hasOldMessages(): Promise<boolean> {
+    return (await this.db.get('upgrades', 'messages')) === true;
+  }
+
+  async markUpgraded(): Promise<void> {
+    await this.write(tx => tx.objectStore('upgrades').delete('messages'));
   }
 
   /** A message of a chat. That of another chat is not found, since a reply can name any id. */
@@ -204,22 +181,13 @@ export class Database {
     return stored && this.vault.openBytes(stored.data);
   }
 
-  async hasFile(hash: string): Promise<boolean> {
-    return (await this.db.getKeyFromIndex('files', 'tag', this.tag('file', hash))) !== undefined;
-  }
-
-  async deleteFile(hash: string): Promise<void> {
-    await this.write(async tx => {
-      const number = await tx.objectStore('files').index('tag').getKey(this.tag('file', hash));
-      if (number !== undefined) await tx.objectStore('files').delete(number);
-    });
-  }
-
-  async addFile(hash: string, bytes: Uint8Array): Promise<void> {
+  /** @param ifUsed stores it only if a message has it: the message may have been erased during the download */
+  async addFile(hash: string, bytes: Uint8Array, ifUsed = false): Promise<void> {
     const file = { tag: this.tag('file', hash), data: this.vault.sealBytes(bytes) };
     await this.write(async tx => {
       const files = tx.objectStore('files');
       if (await files.index('tag').getKey(file.tag)) return;
+      if (ifUsed && !(await isFileUsed(tx, this.vault, hash))) return;
       await files.add(file);
       if ((await files.count()) > MAX_FILES) await files.delete((await files.openKeyCursor())!.key);
     });
@@ -254,22 +222,47 @@ export class Database {
     }
   }
 
+  /** All that is stored of a chat in pages, also the messages that are never shown. */
+  async *allPages(chat: number): AsyncGenerator<Message[]> {
+    for (let after = ''; ;) {
+      const rows = await this.db.getAll('messages', IDBKeyRange.bound([chat, after], [chat, VERY_LAST], true), PAGE);
+      if (rows.length === 0) return;
+      yield rows.map(({ data }) => this.vault.open(data) as Message);
+      after = rows.at(-1)!.order;
+    }
+  }
+
   /** Re-encrypts everything for another vault. */
   async seal(vault: Vault, lock: Lock | undefined): Promise<void> {
     const old = this.vault;
-    const tags = (type: DocumentType | 'message' | 'file', id: string): string => vault.tag(`${type} ${id}`);
     await this.write(async tx => {
       for (let cursor = await tx.objectStore('documents').openCursor(); cursor; cursor = await cursor.continue()) {
         const [id, value] = old.open(cursor.value.data) as [string, unknown];
-        await cursor.update({ ...cursor.value, tag: tags(cursor.value.type, id), data: vault.seal([id, value]) });
+        await cursor.update({
+          ...cursor.value,
+          tag: tagOf(vault, cursor.value.type, id),
+          data: vault.seal([id, value]),
+        });
       }
       for (let cursor = await tx.objectStore('messages').openCursor(); cursor; cursor = await cursor.continue()) {
         const message = old.open(cursor.value.data) as Message;
-        await cursor.update({ ...cursor.value, tag: tags('message', message.id), data: vault.seal(message) });
+        const { chat, order, due } = cursor.value;
+        await cursor.update({ ...rowOf(vault, chat, message, due), order });
+      }
+      const changes = await tx.objectStore('changes').getAll();
+      await tx.objectStore('changes').clear();
+      for (const stored of changes) {
+        const waiting = old.open(stored.data) as Waiting;
+        const tag = waitingTag(vault, stored.chat, waiting.target);
+        await tx.objectStore('changes').put({ ...stored, tag, data: vault.seal(waiting) });
       }
       for (let cursor = await tx.objectStore('files').openCursor(); cursor; cursor = await cursor.continue()) {
         const bytes = old.openBytes(cursor.value.data);
-        await cursor.update({ ...cursor.value, tag: tags('file', hex(sha256(bytes))), data: vault.sealBytes(bytes) });
+        await cursor.update({
+          ...cursor.value,
+          tag: tagOf(vault, 'file', hex(sha256(bytes))),
+          data: vault.sealBytes(bytes),
+        });
       }
       await (lock ? tx.objectStore('lock').put(lock, LOCK) : tx.objectStore('lock').delete(LOCK));
     });

@@ -13,7 +13,8 @@ import type {
 import type { Network } from '../../network';
 import type { Offer } from '../network/offer';
 import type { SignedWrite } from '../node/api';
-import type { FileItem } from '../content';
+import type { Content, FileItem, Markup } from '../content';
+import type { Erased, Posted } from '../conversation/posted';
 import type { Period } from '../e2ee/key-messages';
 import type { Op } from '../group';
 import type { Kind } from '../records';
@@ -88,6 +89,8 @@ export interface NodeState {
   readonly era: string;
   /** Whether the list of conversations was read in this era. From then on, events keep it up to date. */
   readonly listed?: boolean | undefined;
+  /** Events after this hlc may have been missed. It is set until the list was read. */
+  readonly missedAfter?: string | undefined;
 }
 
 export interface NetworkState {
@@ -145,10 +148,14 @@ export interface Chat {
   readonly time: Time;
   readonly unread: number;
   readonly unreadCapped: boolean;
-  /** The hlc of the newest message that mentions the user. */
-  readonly mentionedAt?: string | undefined;
-  /** The timer for disappearing messages. */
-  readonly timer?: { readonly seconds: number } | undefined;
+  /** The newest messages that mentioned the user while they were unread. */
+  readonly mentions?: readonly Pick<Message, 'author' | 'hlc'>[] | undefined;
+  /** The timer of a group, in seconds. */
+  readonly timer?: number | undefined;
+  /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
+  readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
+  /** Messages have disappeared here. The node still counts them as unread. */
+  readonly hasDisappeared?: boolean | undefined;
   /** The hlc up to which the user has read. */
   readonly position: string;
   /** Whether the read position still has to be sent to the node. */
@@ -218,12 +225,23 @@ export interface Reading {
   readonly time: Time;
 }
 
+/** A message after its changes, shortened. */
 export interface Preview {
+  /** Absent if an earlier version has stored the preview. */
+  readonly id?: MessageId | undefined;
+  readonly local?: string | undefined;
   readonly author: Address;
   readonly hlc: string;
   readonly type: number;
   readonly text: string;
   readonly file?: Attachment | undefined;
+  readonly markdown?: boolean | undefined;
+  /** What a message of the type `TIMER` sets. */
+  readonly seconds?: number | undefined;
+  readonly disappears?: Time | undefined;
+  readonly deleted?: { readonly admin?: Address | undefined } | undefined;
+  /** Somebody has sent a delete for it, which counts or not depending on who is an admin. */
+  readonly hasDeletes?: boolean | undefined;
   readonly encrypted?: boolean | undefined;
   /** See `Message.sealedFor`. */
   readonly sealedFor?: readonly Address[] | undefined;
@@ -252,6 +270,16 @@ export interface Message {
   readonly oldKey?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
+  /** Its reactions, edits and deletes, without those that later ones have replaced. */
+  readonly changes?: readonly Change[] | undefined;
+  /** Set once its text, its items and its changes are gone. */
+  readonly erased?: Erased | undefined;
+}
+
+/** A reaction, an edit or a delete, as it is stored with its target. A delete names only that target. */
+export interface Change extends Posted {
+  readonly content: Content;
+  readonly receivedAt: Time;
 }
 
 export interface Person {
@@ -290,8 +318,15 @@ export interface Outgoing {
   readonly chat: ChatId;
   readonly type: number;
   readonly text: string;
+  /** Only for types that `Content` does not have. */
   readonly control: string;
   readonly replyTo?: MessageId | undefined;
+  /** The messages that it changes. Like `replyTo`, it can name a message that is in the outbox. */
+  readonly targets?: readonly MessageId[] | undefined;
+  readonly markup?: Markup | undefined;
+  readonly forwarded?: boolean | undefined;
+  /** In seconds: the timer of a text, or what a message of the type `TIMER` sets. */
+  readonly timer?: number | undefined;
   /** The only reader besides the user. */
   readonly to?: Address | undefined;
   readonly plain: boolean;

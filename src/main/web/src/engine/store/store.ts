@@ -1,9 +1,8 @@
 /** This device's data: stored on disk, mirrored in memory as signals, and synchronized between tabs. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import type { ChatId } from '../../model';
+import type { ChatId, MessageId, Time } from '../../model';
 import type { Status } from '../node/status';
 import type { Tabs } from '../browser/tabs';
-import { isDeleted } from '../chat-state';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
@@ -13,10 +12,23 @@ const LOADED: readonly DocumentType[] = ['settings', 'node', 'network', 'chat', 
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
 
+/** What a transaction has done to the messages of a chat. */
+export interface Written {
+  readonly chat: ChatId;
+  /** New on this device, or decrypted now. */
+  readonly added: readonly Message[];
+  /** The new versions of messages that were here before. */
+  readonly changed: readonly Message[];
+  /** The messages whose text was edited or has gone, by the ids that the page knows. */
+  readonly outdated: readonly MessageId[];
+  /** When the first of them may have to be erased. */
+  readonly due?: Time | undefined;
+}
+
 /** The messages that tabs broadcast to each other. */
 export type WriteNotice = {
   readonly documents: { readonly type: DocumentType; readonly changed: Changed<DocumentType> };
-  readonly messages: { readonly chat: ChatId; readonly messages: readonly Message[] };
+  readonly messages: Written;
   readonly arrived: { readonly chat: ChatId; readonly messages: readonly Message[] };
   /** A visible tab has announced the new messages. */
   readonly seen: true;
@@ -89,9 +101,14 @@ export class Table<T extends DocumentType> {
   /** Changes documents in one transaction. What depends on them is computed once, not once for each. */
   async changeAll(edits: ReadonlyMap<string, Edit<T>>): Promise<Changed<T>> {
     const changed = await this.db.change(this.type, edits);
+    this.publish(changed);
+    return changed;
+  }
+
+  /** Tells all tabs about documents that were stored. */
+  publish(changed: Changed<T>): void {
     this.putAll(changed);
     this.tabs.broadcast({ documents: { type: this.type, changed } });
-    return changed;
   }
 
   /** Updates the in-memory copies of stored documents. */
@@ -113,7 +130,7 @@ type Tables = { readonly [T in DocumentType]: Table<T> };
 
 export class Store {
   readonly tables: Tables;
-  private readonly listeners = new Set<(chat: ChatId, messages: readonly Message[]) => void>();
+  private readonly listeners = new Set<(written: Written) => void>();
 
   constructor(
     readonly db: Database,
@@ -134,7 +151,7 @@ export class Store {
     };
     tabs.subscribe(({ documents, messages }) => {
       if (documents) this.tables[documents.type].putAll(documents.changed as never);
-      if (messages) this.listeners.forEach(listener => listener(messages.chat, messages.messages));
+      if (messages) this.listeners.forEach(listener => listener(messages));
     });
   }
 
@@ -145,18 +162,10 @@ export class Store {
     await this.tables.account.load();
   }
 
-  /** Stores messages of a chat that has a document, unless the user has deleted them. Returns those that were new. */
-  async addMessages(chat: ChatId, messages: readonly Message[]): Promise<Message[]> {
-    const number = this.tables.chat.numberOf(chat);
-    if (number === undefined) return [];
-    const wanted = messages.filter(message => !isDeleted(this.tables.chat.at(chat).peek()!, message));
-    if (wanted.length === 0) return [];
-    const added = await this.db.addMessages(number, wanted);
-    if (added.length > 0) {
-      this.listeners.forEach(listener => listener(chat, added));
-      this.tabs.broadcast({ messages: { chat, messages: added } });
-    }
-    return added;
+  /** Tells all tabs about messages that were stored. */
+  publish(written: Written): void {
+    this.listeners.forEach(listener => listener(written));
+    this.tabs.broadcast({ messages: written });
   }
 
   /** The messages of a chat that this device could not decrypt yet. */
@@ -166,7 +175,7 @@ export class Store {
   }
 
   /** Calls `listener` for messages that were stored, by any tab. */
-  onMessages(listener: (chat: ChatId, messages: readonly Message[]) => void): () => void {
+  onMessages(listener: (written: Written) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }

@@ -18,13 +18,20 @@ import type {
   Time,
 } from '../../model';
 import type { Search } from '../actions/search';
-import { base64, concat, hex, random, uint, unbase64, utf8 } from '../bytes';
+import type { MessageActions, Target } from '../actions/messages';
+import { unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
-import { backInList, isClosedToNewcomer, isDeleted, isHeld, unreadAfter } from '../chat-state';
-import { type Chats, isShown } from '../chats';
-import { decodeReplyTo, attachmentIn, decodeFileItem, MAX_TEXT } from '../content';
+import { backInList, isClosedToNewcomer, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
+import type { Chats } from '../chats';
+import { decodeFileItem, MAX_TEXT, TEXT } from '../content';
+import { actionsOn } from '../conversation/actions';
+import { NO_REACTIONS } from '../conversation/reactions';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
 import type { History } from '../history';
+import type { Messages } from '../messages/messages';
+import { markupOf, newOutgoing } from '../messages/outgoing';
+import { idOf } from '../messages/stored';
+import { changesOf, discard } from '../outbox';
 import { expiryMs } from '../network/state';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
@@ -32,7 +39,8 @@ import type { Session } from '../session';
 import type { Status } from '../node/status';
 import { orderAfter } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
-import { contentOf, idOf, messageOf } from './contents';
+import type { Written } from '../store/store';
+import type { Contents } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import type { GroupView } from './group';
 import { STEP, Window } from './window';
@@ -45,6 +53,9 @@ interface Parts {
   readonly people: People;
   readonly chats: Chats;
   readonly history: History;
+  readonly messages: Messages;
+  readonly contents: Contents;
+  readonly actions: () => Promise<MessageActions>;
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly status: ReadonlySignal<Status>;
   readonly conversation: ReadonlySignal<Conversation>;
@@ -61,11 +72,13 @@ export class ChatView implements Chat {
   private closed = false;
 
   private readonly window: Window;
-  private readonly views = new Cache<string, ReadonlySignal<Message>>(1_000);
+  private readonly stopFollowing: () => void;
+  private readonly views = new WeakMap<Stored, ReadonlySignal<Message | undefined>>();
   private readonly files = new Cache<MessageId, Signal<FileState>>(50);
   /** The last result of `photos`. Their files can be loaded although they are not in the window. */
   private listedPhotos: readonly Stored[] = [];
-  private readonly quotes = signal<ReadonlyMap<MessageId, Stored>>(new Map());
+  /** The quoted messages outside the window; undefined for one that this device does not have. */
+  private readonly quotes = signal<ReadonlyMap<MessageId, Stored | undefined>>(new Map());
 
   get isTooLarge(): boolean {
     return this.parts.group?.isTooLarge.value ?? false;
@@ -80,7 +93,7 @@ export class ChatView implements Chat {
     const chat = this.chats.at(this.id).peek()!;
     const stored = this.window.messages.value.filter(message => this.isVisible(message));
     const sent = new Set(stored.map(message => message.local));
-    const past = stored.map(message => this.viewOf(message).value);
+    const past = stored.flatMap(message => this.viewOf(message).value ?? []);
     // A change of members stays visible, since it decides who can read. A new title is only text.
     const events = (
       this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
@@ -109,6 +122,7 @@ export class ChatView implements Chat {
     private readonly parts: Parts,
   ) {
     this.window = new Window(parts.session, parts.history, id);
+    this.stopFollowing = parts.session.store.onMessages(written => written.chat === id && this.follow(written));
     this.conversation = parts.conversation;
     this.found = finder.found;
     this.members = parts.group?.members ?? signal([]);
@@ -142,6 +156,20 @@ export class ChatView implements Chat {
     this.closed = true;
     this.finder.search('');
     this.window.close();
+    this.stopFollowing();
+  }
+
+  /** Updates what is kept outside the window. */
+  private follow({ added, changed }: Written): void {
+    const written = new Map([...added, ...changed].map(message => [message.id, message]));
+    this.listedPhotos = this.listedPhotos.map(photo => written.get(photo.id) ?? photo);
+    const quoted = [...written].filter(([id]) => this.quotes.peek().has(id));
+    if (quoted.length > 0) this.quotes.value = new Map([...this.quotes.peek(), ...quoted]);
+    for (const id of changed.filter(({ erased }) => erased).map(idOf)) {
+      const file = this.files.get(id);
+      if (file) file.value = { state: 'failed', reason: 'gone' };
+      this.files.delete(id);
+    }
   }
 
   showEarlier(): Promise<void> {
@@ -186,18 +214,29 @@ export class ChatView implements Chat {
     return isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message);
   }
 
-  private viewOf(message: Stored): ReadonlySignal<Message> {
-    return this.views.of(`${message.id} ${message.closed ?? ''}`, () => computed(() => this.showStored(message)));
+  private viewOf(message: Stored): ReadonlySignal<Message | undefined> {
+    if (!this.views.has(message)) {
+      // A signal of its own, so that a change in the outbox leaves the other messages as they are.
+      const unsent = computed(() => this.parts.contents.unsent(message));
+      this.views.set(
+        message,
+        computed(() => this.showStored(message, unsent.value)),
+      );
+    }
+    return this.views.get(message)!;
   }
 
-  private showStored(message: Stored): Message {
-    const { people, session } = this.parts;
-    const replied = message.closed ? undefined : decodeReplyTo(unbase64(message.control));
-    const shown = messageOf(message, people, session.self, replied ? this.quote(replied) : undefined);
+  private showStored(message: Stored, unsent: readonly Outgoing[]): Message | undefined {
+    const { contents } = this.parts;
+    const view = contents.view(this.id, message, unsent);
+    if (view.state === 'disappeared') return undefined;
+    const shown = contents.message(this.id, message, view, id => this.quote(id));
+    if (view.state !== 'shown') return shown;
+    const problem = unsent.find(one => one.problem)?.problem;
     return {
       ...shown,
       ...(message.closed && this.missingKeyOf(message)),
-      ...(shown.own && { delivery: this.deliveryOf(message) }),
+      ...(shown.own && { delivery: problem ? { state: 'failed', problem } : this.deliveryOf(message) }),
       ...this.warningOf(message),
     };
   }
@@ -222,13 +261,14 @@ export class ChatView implements Chat {
   }
 
   private showOutgoing(outgoing: Outgoing): Message {
-    const { id, time, replyTo, plain } = outgoing;
+    const { id, time, plain } = outgoing;
+    const { contents } = this.parts;
     return {
       id,
       author: this.parts.people.at(this.parts.session.self).value,
       own: true,
       time,
-      content: contentOf(outgoing, replyTo ? this.quote(replyTo) : undefined),
+      ...contents.shown(outgoing, contents.viewOfOutgoing(outgoing), quoted => this.quote(quoted)),
       encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
       delivery: progressOf(outgoing, this.parts.status.value.state !== 'live'),
     };
@@ -252,15 +292,17 @@ export class ChatView implements Chat {
   /** The quote for a reply; its text is read from disk if the message is not in the window. */
   private quote(id: MessageId): Quote {
     const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
-    if (!message) this.parts.session.background(this.fetchQuote(id));
-    if (!message || message.closed || this.isHidden(message.author) || this.isDeleted(message)) return { id, text: '' };
-    const text = message.text || attachmentIn(message.control)?.name || '';
+    if (!message && !this.quotes.value.has(id)) this.parts.session.background(this.fetchQuote(id));
+    if (!message || !this.isVisible(message)) return { id, text: '' };
+    const { content } = this.parts.contents.view(this.id, message);
+    if (content?.type !== TEXT) return { id, text: '' };
+    const text = content.text || content.file?.name || '';
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
   }
 
   private async fetchQuote(id: MessageId): Promise<void> {
     const message = await this.parts.session.store.db.message(this.chats.numberOf(this.id)!, id);
-    if (message) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
+    if (!this.quotes.peek().has(id)) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 
   file(id: MessageId): ReadonlySignal<FileState> {
@@ -275,13 +317,17 @@ export class ChatView implements Chat {
   }
 
   async photos(around: MessageId): Promise<readonly Message[]> {
-    const { people, session } = this.parts;
+    const { contents, session } = this.parts;
     const { photosAround } = await import('./photos');
     const pages = session.store.db.pagesBack(this.chats.numberOf(this.id)!);
     const outgoing = this.messages.peek().filter(({ id }) => session.store.tables.outgoing.at(id).peek()?.file?.width);
     const anchor = outgoing.some(({ id }) => id === around) ? undefined : around;
-    this.listedPhotos = await photosAround(pages, anchor, message => this.isVisible(message));
-    const stored = this.listedPhotos.map(message => messageOf(message, people, session.self));
+    this.listedPhotos = await photosAround(
+      pages,
+      anchor,
+      message => this.isVisible(message) && contents.view(this.id, message).state === 'shown',
+    );
+    const stored = this.listedPhotos.map(message => contents.message(this.id, message));
     return [...stored, ...outgoing.filter(({ id }) => !stored.some(other => other.id === id))];
   }
 
@@ -311,61 +357,74 @@ export class ChatView implements Chat {
     return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
   }
 
-  async send({ text, replyTo, file, plain = false }: Draft): Promise<MessageId> {
-    const id = hex(random(32));
+  async send({ text, replyTo, file, plain = false, ...markup }: Draft): Promise<MessageId> {
     const kept = file && (await (await import('../files')).keepFile(this.parts.session, file));
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
-    const outgoing = {
-      id,
-      chat: this.id,
-      type: 0,
+    const outgoing = newOutgoing(this.id, {
       text,
-      control: '',
+      markup: markupOf(markup),
       replyTo: replied ? replied.id : replyTo,
       plain,
-      time: Date.now(),
       file: kept,
-    };
-    await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
+      timer: this.conversation.peek().timer,
+    });
+    await this.parts.session.store.tables.outgoing.change(outgoing.id, () => outgoing);
     await this.chats.change(this.id, old => old && { ...backInList(old), accepted: true, plain: old.plain || plain });
-    return id;
+    return outgoing.id;
   }
 
-  can({ own, content }: Message): ReturnType<Chat['can']> {
-    const isText = content.type === 'text';
-    return { react: isText, edit: isText && own, delete: isText && own, forward: isText && !content.file };
+  can({ id, author, content, encrypted, delivery }: Message): ReturnType<Chat['can']> {
+    const { peer, role, encryption } = this.conversation.value;
+    const isText = content.type === 'text' || content.type === 'closed';
+    const posted = { id, author: author.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
+    const readable = content.type === 'text' ? ({ type: TEXT, text: content.text } as const) : undefined;
+    const view = { state: 'shown', content: readable, reactions: NO_REACTIONS, mentionsUser: false } as const;
+    const actions = actionsOn(posted, view, this.parts.messages.facts(this.id), encryption.state !== 'plain');
+    // The ops on this device may not say yet that the user was removed. A failed message is retried or discarded.
+    const changes = (peer || role) && delivery?.state !== 'failed';
+    return changes ? actions : { ...actions, react: false, edit: false, delete: false };
   }
 
-  react(id: MessageId, emoji: string): Promise<void> {
-    return this.enqueue({ type: 11, text: emoji, replyTo: id });
+  /** Runs an action on those of the messages that are on this device or in the outbox. */
+  private async withTargets<T>(
+    ids: readonly MessageId[],
+    act: (actions: MessageActions, targets: [Target, ...Target[]]) => T,
+  ): Promise<Awaited<T> | undefined> {
+    const actions = await this.parts.actions();
+    const targets: Target[] = [];
+    for (const id of ids) {
+      const target =
+        this.window.messages.peek().find(message => idOf(message) === id) ??
+        this.parts.session.store.tables.outgoing.at(id).peek() ??
+        (await this.window.find(id));
+      if (target) targets.push(target);
+    }
+    const [first, ...others] = targets;
+    return first && (await act(actions, [first, ...others]));
   }
 
-  async reactors(): ReturnType<Chat['reactors']> {
-    return [];
+  async react(id: MessageId, emoji: string): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.react(target, emoji));
   }
 
-  edit(id: MessageId, { text }: Draft): Promise<void> {
-    return this.enqueue({ type: 12, text, replyTo: id });
+  async reactors(id: MessageId): ReturnType<Chat['reactors']> {
+    return (await this.withTargets([id], (actions, [target]) => actions.reactors(target))) ?? [];
+  }
+
+  async edit(id: MessageId, to: Draft): Promise<void> {
+    await this.withTargets([id], (actions, [target]) => actions.edit(target, to));
   }
 
   async delete(ids: readonly MessageId[]): Promise<void> {
-    for (const id of ids) await this.enqueue({ type: 13, replyTo: id });
+    await this.withTargets(ids, (actions, targets) => actions.delete(targets));
   }
 
   async forward(id: MessageId, to: readonly string[]): Promise<void> {
-    const content = this.messages.peek().find(message => message.id === id)?.content;
-    if (content?.type !== 'text') return;
-    for (const chat of to) await this.enqueue({ chat, text: content.text, control: base64(Uint8Array.of(8, 0)) });
+    await this.withTargets([id], (actions, [target]) => actions.forward(target, to));
   }
 
-  setTimer(seconds: number): Promise<void> {
-    return this.enqueue({ type: 14, control: base64(concat(Uint8Array.of(5, 4), uint(seconds, 4))) });
-  }
-
-  private async enqueue(fields: Partial<Outgoing>): Promise<void> {
-    const id = hex(random(32));
-    const outgoing = { id, chat: this.id, type: 0, text: '', control: '', plain: false, time: Date.now(), ...fields };
-    await this.parts.session.store.tables.outgoing.change(id, () => outgoing);
+  async setTimer(seconds: number): Promise<void> {
+    await (await this.parts.actions()).setTimer(seconds);
   }
 
   search(text: string, filter?: SearchFilter): void {
@@ -376,17 +435,22 @@ export class ChatView implements Chat {
     return Math.max(0, utf8(text).length - MAX_TEXT);
   }
 
+  /** The ids of the failed edits and deletes of a message. */
+  private failedChanges(id: MessageId): string[] {
+    const { session } = this.parts;
+    const target = this.window.messages.peek().find(message => idOf(message) === id)?.id ?? id;
+    return changesOf(session, target).filter(one => session.store.tables.outgoing.at(one).peek()!.problem);
+  }
+
   async retry(message: MessageId, plain = false): Promise<void> {
-    await this.parts.session.store.tables.outgoing.change(
-      message,
-      old => old && { ...old, problem: undefined, plain: plain || old.plain },
-    );
+    const again = (old?: Outgoing) => old && { ...old, problem: undefined, plain: plain || old.plain };
+    const ids = [message, ...this.failedChanges(message)];
+    await this.parts.session.store.tables.outgoing.changeAll(new Map(ids.map(id => [id, again])));
   }
 
   async discard(message: MessageId): Promise<void> {
-    await this.parts.session.store.tables.outgoing.change(message, old =>
-      old?.problem || (old?.file && !old.signed) ? undefined : old,
-    );
+    for (const id of [message, ...this.failedChanges(message)])
+      await discard(this.parts.session, id, ({ problem, file, signed }) => Boolean(problem ?? (file && !signed)));
   }
 
   saveDraft(draft: string, mentions?: Draft['mentions']): void {

@@ -1,39 +1,161 @@
-/** Converts stored messages to the form that the page shows. */
-import type { Attachment, Content, Message, Quote } from '../../model';
+/** Converts messages to the form that the page shows: after their changes, also those that wait in the outbox. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from '../../model';
 import { hex, unbase64 } from '../bytes';
-import { MOVED } from '../chats';
-import { attachmentIn } from '../content';
+import { MOVED } from '../chat-state';
+import { ALL, type Text, TEXT, TIMER } from '../content';
+import { type MessageView, messageView } from '../conversation/message-view';
+import type { Posted } from '../conversation/posted';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/key-messages';
+import type { Messages } from '../messages/messages';
+import { isUnsigned, postedToBe } from '../messages/outgoing';
+import { idOf, viewOf } from '../messages/stored';
 import type { People } from '../people';
 import { timeOf } from '../records';
-import type { Message as Stored } from '../store/documents';
+import { append } from '../rules/graph';
+import type { Session } from '../session';
+import { computedList } from '../signals';
+import type { Outgoing, Preview, Message as Stored } from '../store/documents';
 
-type ContentFields = Pick<Stored, 'type' | 'text' | 'closed'> & {
-  readonly control?: string;
-  readonly file?: Attachment | undefined;
-};
+type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & { readonly control?: string };
+type QuoteOf = (id: MessageId) => Quote;
 
-export function contentOf({ type, text, control, closed, file }: ContentFields, replyTo?: Quote): Content {
+/** How the user sees the people that a message names. */
+interface Reader {
+  isSelf(user: Address): boolean;
+  person(user: Address): Person;
+}
+
+const NONE: readonly Outgoing[] = [];
+
+export class Contents {
+  private readonly changes = computedList(() => {
+    const { outgoing } = this.session.store.tables;
+    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(({ targets }) => targets);
+  });
+  private readonly byTarget = computed(() => {
+    const found = new Map<MessageId, Outgoing[]>();
+    for (const change of this.changes.value) change.targets!.forEach(target => append(found, target, change));
+    return found;
+  });
+  private readonly rewrites = signal(0);
+  private readonly reader: Reader = {
+    isSelf: user => user === this.session.self,
+    person: user => this.people.at(user).value,
+  };
+
+  /** Changes whenever a text is edited or goes. */
+  readonly revision: ReadonlySignal<string> = computed(
+    () => `${this.rewrites.value} ${this.changes.value.map(({ id }) => id)}`,
+  );
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly messages: Messages,
+  ) {
+    session.store.onMessages(({ outdated }) => outdated.length > 0 && this.rewrites.value++);
+  }
+
+  /** The user's changes of a message that are in the outbox, also the failed ones. */
+  unsent({ id, local }: Pick<Preview, 'id' | 'local'>): readonly Outgoing[] {
+    const all = this.byTarget.value;
+    return all.get(id ?? '') ?? all.get(local ?? '') ?? NONE;
+  }
+
+  private pending(id: MessageId, unsent: readonly Outgoing[]): Posted[] {
+    return unsent.map((one, place) => postedToBe({ ...one, targets: [id] }, this.session.self, place));
+  }
+
+  view(chat: ChatId, message: Stored, unsent = this.unsent(message)): MessageView {
+    const pending = this.pending(message.id, unsent.filter(isUnderWay));
+    return viewOf(message, this.messages.facts(chat), Date.now(), pending);
+  }
+
+  viewOfOutgoing(outgoing: Outgoing): MessageView {
+    const changes = this.pending(outgoing.id, this.unsent(outgoing));
+    const facts = this.messages.facts(outgoing.chat);
+    return messageView(postedToBe(outgoing, this.session.self), changes, facts, Date.now());
+  }
+
+  /** Converts a message, without the fields that depend on its conversation. */
+  message(chat: ChatId, message: Stored, view = this.view(chat, message), quoteOf?: QuoteOf): Message {
+    return {
+      id: idOf(message),
+      author: this.people.at(message.author).value,
+      own: message.author === this.session.self,
+      time: timeOf(message.hlc),
+      encrypted: message.encrypted,
+      ...this.shown(message, view, quoteOf),
+    };
+  }
+
+  shown(
+    fields: Fields,
+    view: MessageView,
+    quoteOf?: QuoteOf,
+  ): Pick<Message, 'content' | 'edited' | 'reactions' | 'disappears'> {
+    const { editedAt, reactions, disappearsAt } = view;
+    return {
+      content: contentOf(fields, view, this.reader, quoteOf),
+      ...(editedAt !== undefined && { edited: isUnsigned(editedAt) ? Date.now() : editedAt }),
+      ...(reactions.counts.length > 0 && { reactions: reactions.counts }),
+      ...(disappearsAt !== undefined && !isUnsigned(disappearsAt) && { disappears: disappearsAt }),
+    };
+  }
+
+  /** The content of a line in the list. */
+  preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
+    const { id = '', author, hlc, type, text, markdown, file, seconds, deleted, closed } = last;
+    if (deleted) return deletedBy(deleted.admin, this.reader);
+    if (seconds !== undefined) return { type: 'timer', seconds };
+    const content: Text = { type: TEXT, text, markdown, file: file && { ...file, key: '', hash: '', since: 0 } };
+    const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
+    const pending = this.pending(id, unsent.filter(isUnderWay));
+    return contentOf(last, messageView(posted, pending, this.messages.facts(chat), Date.now()), this.reader);
+  }
+}
+
+const isUnderWay = ({ problem }: Outgoing): boolean => !problem;
+
+function deletedBy(admin: Address | undefined, reader: Reader): Content {
+  return { type: 'deleted', ...(admin && { admin: reader.person(admin) }) };
+}
+
+export function contentOf(
+  { type, text, control, closed }: Fields,
+  view: MessageView,
+  reader: Reader,
+  quoteOf?: QuoteOf,
+): Content {
+  const { state, content, admin } = view;
+  if (state !== 'shown') return deletedBy(admin, reader);
   if (closed) return { type: 'closed', reason: closed };
   if (type === MOVED && control && unbase64(control).length === 32)
     return { type: 'moved', to: hex(unbase64(control)) };
   if (type === ASKS_FOR_KEYS || type === GIVES_KEYS)
     return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
-  const brings = file ?? (control ? attachmentIn(control) : undefined);
+  if (content?.type === TIMER) return { type: 'timer', seconds: content.seconds };
+  if (content?.type === TEXT && (content.text || content.file)) return textOf(content, reader, quoteOf);
   // The content has a format that this version does not know.
-  if (!text && !brings) return { type: 'closed', reason: 'newer_version' };
-  return { type: 'text', text, ...(replyTo && { replyTo }), ...(brings && { file: brings }) };
+  return text ? { type: 'text', text } : { type: 'closed', reason: 'newer_version' };
 }
 
-/** The stable id of a message on this device, which does not change when it is sent. */
-export const idOf = ({ id, local }: Stored): string => local ?? id;
-
-/** Converts a message, without the fields that depend on its conversation. */
-export const messageOf = (message: Stored, people: People, self: string, replyTo?: Quote): Message => ({
-  id: idOf(message),
-  author: people.at(message.author).value,
-  own: message.author === self,
-  time: timeOf(message.hlc),
-  content: contentOf(message, replyTo),
-  encrypted: message.encrypted,
-});
+function textOf(
+  { text, replyTo, file, markdown, mentions, forwarded }: Text,
+  reader: Reader,
+  quoteOf?: QuoteOf,
+): Content {
+  const named = mentions?.map(({ start, end, user }) =>
+    user === ALL ? { start, end, me: true } : { start, end, person: reader.person(user), me: reader.isSelf(user) },
+  );
+  return {
+    type: 'text',
+    text,
+    ...(replyTo && quoteOf && { replyTo: quoteOf(replyTo) }),
+    ...(file && { file: { name: file.name, size: file.size, width: file.width, height: file.height } }),
+    ...(markdown && { markdown: true }),
+    ...(named?.length && { mentions: named }),
+    ...(forwarded && { forwarded: true }),
+  };
+}

@@ -1,14 +1,15 @@
 /** The conversations of the list, as signals that change one by one. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line } from '../../model';
-import { isBeforeJoining, isClosedToNewcomer, isHeld, mutedUntil } from '../chat-state';
-import { isShown } from '../chats';
+import { isBeforeJoining, isClosedToNewcomer, isHeld, isShown, mutedUntil, unreadAfter } from '../chat-state';
+import { TIMER } from '../content';
 import { computedFor } from '../signals';
 import type { Deletions } from '../deletions';
 import { MAX_READERS } from '../e2ee/sealed';
 import { membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
+import { timerOf } from '../messages/outgoing';
 import { expiryMs } from '../network/state';
 import type { Status } from '../node/status';
 import { identityOf, type People } from '../people';
@@ -17,7 +18,7 @@ import type { Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
 import type { Clock } from './clock';
 import type { Contacts } from './contacts';
-import { contentOf } from './contents';
+import type { Contents } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 
 const UNKNOWN: Encryption = { state: 'unknown' };
@@ -46,9 +47,10 @@ export class Conversations {
   /** Groups to which a blocked person added the user. */
   readonly hidden = computed(() => this.sorted('hidden'));
 
-  /** A text that changes whenever a chat is deleted or restored. */
+  /** A text that changes whenever a chat is deleted or restored, or a message is edited or goes. */
   readonly deletionMark = computed(() =>
     [
+      this.contents.revision.value,
       ...this.deletions.beginning.value,
       ...this.chats.ids.value.flatMap(id => this.chats.get(id)!.deleted?.time ?? []),
     ].join(),
@@ -63,8 +65,15 @@ export class Conversations {
     return new Map(waiting.map((one): [ChatId, Outgoing] => [one.chat, one]));
   });
 
+  private readonly timers = computed(() => {
+    const { outgoing } = this.session.store.tables;
+    return outgoing.ids.value.map(id => outgoing.get(id)!).filter(({ type }) => type === TIMER);
+  });
+
   // These keep a row from changing with every change of the outbox or the status.
   private readonly waitingIn = computedFor(id => this.outbox.value.get(id));
+  private readonly timerToSend = computedFor(id => this.timers.value.findLast(({ chat }) => chat === id)?.timer);
+  private readonly changesOfLast = computedFor(id => this.contents.unsent(this.chats.get(id)!.last ?? {}));
   private readonly nodesWithLast = computedFor(id =>
     nodesWith(this.chats.get(id)!.last?.hlc ?? '0', this.status.value),
   );
@@ -75,6 +84,7 @@ export class Conversations {
     private readonly people: People,
     private readonly groups: Groups,
     private readonly contacts: Contacts,
+    private readonly contents: Contents,
     private readonly deletions: Deletions,
     private readonly status: ReadonlySignal<Status>,
     private readonly clock: Clock,
@@ -114,8 +124,8 @@ export class Conversations {
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
       unread,
       unreadCapped,
-      mentioned: chat.mentionedAt !== undefined && compareHlc(chat.mentionedAt, chat.position) > 0,
-      timer: chat.timer?.seconds ?? 0,
+      mentioned: this.isMentioned(chat),
+      timer: this.timerToSend(id).value ?? timerOf(chat),
       encryption: this.encryptionOf(chat),
       pinned: chat.pinned !== undefined,
       archived: chat.archived === true,
@@ -124,6 +134,12 @@ export class Conversations {
       draft,
       ...(chat.draftMentions && { draftMentions: chat.draftMentions }),
     };
+  }
+
+  private isMentioned(chat: Chat): boolean {
+    const isUnread = (hlc: string): boolean => compareHlc(hlc, unreadAfter(chat)) > 0;
+    const { unread, mentions = [] } = chat;
+    return unread > 0 && mentions.some(({ author, hlc }) => isUnread(hlc) && !this.people.at(author).value.blocked);
   }
 
   private lineOf(chat: Chat): Line | undefined {
@@ -135,23 +151,27 @@ export class Conversations {
       return {
         author: this.people.at(self).value,
         own: true,
-        content: contentOf(outgoing),
+        content: this.contents.shown(outgoing, this.contents.viewOfOutgoing(outgoing)).content,
         time: outgoing.time,
         delivery,
       };
     }
     if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
+    // At the start it may not be erased yet.
+    if (last.disappears !== undefined && last.disappears <= Date.now()) return this.joiningOf(chat);
     if (!chat.peer && this.people.at(last.author).value.blocked) return this.joiningOf(chat);
     if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
     const own = last.author === self;
     return {
       author: this.people.at(last.author).value,
       own,
-      content: contentOf(last),
+      content: this.contents.preview(id, last, this.changesOfLast(id).value),
       time,
-      ...(own && {
-        delivery: readingOf(chat, last, this.people, expiryMs(this.session)) ?? storedOn(this.nodesWithLast(id).value),
-      }),
+      ...(own &&
+        !last.deleted && {
+          delivery:
+            readingOf(chat, last, this.people, expiryMs(this.session)) ?? storedOn(this.nodesWithLast(id).value),
+        }),
     };
   }
 

@@ -1,6 +1,7 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message } from '../../model';
+import { timerIn } from '../conversation/chat-timer';
 import { MAX_READERS } from '../e2ee/sealed';
 import { entryOf, type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
 import type { Groups } from '../groups';
@@ -16,6 +17,12 @@ const NO_RANK = Number.MAX_SAFE_INTEGER;
 export class GroupView {
   private readonly ops = computed(() => this.session.store.tables.group.get(this.chat)?.ops ?? []);
   private readonly state = computed(() => this.groups.resolve(this.ops.value));
+  /** The ops that count and have a title, oldest first. */
+  private readonly titles = computed(() =>
+    this.ops.value
+      .filter(({ op, op_id }) => (op === 'create' || op === 'set_title') && this.state.value?.counting.has(op_id))
+      .sort((a, b) => compareHlc(a.hlc, b.hlc)),
+  );
 
   readonly isTooLarge = computed(() => this.groups.isTooLarge(this.ops.value));
 
@@ -93,15 +100,26 @@ export class GroupView {
 
   private show(op: Op, state: GroupState): Message[] {
     if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
+    const seconds = timerIn(op);
+    const lines: Message[] = this.keepsTitle(op, seconds) ? [] : [this.lineOf(op, state)];
+    if (seconds === undefined || (op.op === 'create' && seconds === 0)) return lines;
+    return [...lines, { ...this.lineOf(op, state), id: `timer-${op.op_id}`, content: { type: 'timer', seconds } }];
+  }
+
+  /** An op that sets the timer repeats the title. */
+  private keepsTitle({ op, title, hlc }: Op, seconds: number | undefined): boolean {
+    if (op !== 'set_title' || seconds === undefined) return false;
+    return this.titles.value.findLast(one => compareHlc(one.hlc, hlc) < 0)?.title === title;
+  }
+
+  private lineOf(op: Op, state: GroupState): Message {
     const join = membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
     const content: Content = join
       ? { type: 'member', change: 'joined', whom: this.people.at(join.addedBy).value }
       : this.contentOf(op, state);
     const actor = join ? op.target : op.author;
     const author = this.people.at(actor).value;
-    return [
-      { id: op.op_id, author, own: actor === this.session.self, time: timeOf(op.hlc), content, encrypted: false },
-    ];
+    return { id: op.op_id, author, own: actor === this.session.self, time: timeOf(op.hlc), content, encrypted: false };
   }
 
   private contentOf({ op, author, target, role, title, hlc }: Op, state: GroupState): Content {

@@ -1,8 +1,8 @@
 /** Lists the photos of a chat. This module is loaded lazily. */
 import type { MessageId } from '../../model';
 import { attachmentIn } from '../content';
+import { idOf } from '../messages/stored';
 import type { Message } from '../store/documents';
-import { idOf } from './contents';
 
 const MAX_PER_SIDE = 1_000;
 

@@ -5,6 +5,7 @@ import type { History } from '../history';
 import type { Session } from '../session';
 import { orderAfter, LAST, orderOf } from '../store/database';
 import type { Message } from '../store/documents';
+import { isAside } from '../store/rows';
 
 export const STEP = 50;
 const MAX = 300;
@@ -28,8 +29,10 @@ export class Window {
     private readonly history: History,
     private readonly chat: ChatId,
   ) {
-    this.stop = session.store.onMessages((id, messages) => {
-      if (id === chat) this.add(messages);
+    this.stop = session.store.onMessages(written => {
+      if (written.chat !== chat) return;
+      this.replace(written.changed);
+      this.add(written.added);
     });
   }
 
@@ -124,6 +127,12 @@ export class Window {
     return false;
   }
 
+  private replace(changed: readonly Message[]): void {
+    const known = new Set(this.shown.peek().map(({ id }) => id));
+    const here = changed.filter(({ id }) => known.has(id));
+    if (here.length > 0) this.shown.value = merge(this.shown.peek(), here).filter(isKept);
+  }
+
   private add(messages: readonly Message[]): void {
     const known = this.shown.peek();
     const first = known[0] && orderOf(known[0]);
@@ -133,9 +142,12 @@ export class Window {
       const isAfter = last === undefined || order > last;
       return isAfter ? !this.after.peek() : order >= first!;
     });
-    if (fitting.length > 0) this.shown.value = merge(known, fitting).slice(-MAX);
+    if (fitting.length > 0) this.shown.value = merge(known, fitting).filter(isKept).slice(-MAX);
   }
 }
+
+/** The window has what a page from the database has. */
+const isKept = (message: Message): boolean => !isAside(message);
 
 /** Converts a cursor to a sort position. */
 const place = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));

@@ -1,5 +1,16 @@
 import { signal } from '@preact/signals';
-import type { ChatId, Message } from '../../model';
+import type { ChatId, Message, MessageId, Parley } from '../../model';
 
 /** The message that the user is replying to. */
 export const replyTarget = signal<{ readonly chat: ChatId; readonly message: Message } | null>(null);
+
+/** Forgets a target whose text has changed or gone, unless the open chat has its new text. */
+export function dropOutdatedTarget({ opened }: Parley, outdated: readonly MessageId[]): void {
+  const id = replyTarget.peek()?.message.id;
+  if (!id || !outdated.includes(id)) return;
+  const current = opened
+    .peek()
+    ?.messages.peek()
+    .find(message => message.id === id);
+  if (current?.content.type !== 'text') replyTarget.value = null;
+}

@@ -1,0 +1,65 @@
+/** Messages in the outbox, as the rules see them. */
+import type { Address, ChatId, Draft } from '../../model';
+import { hex, random } from '../bytes';
+import { ALL, type Content, DELETE, EDIT, type Markup, REACTION, TEXT, TIMER } from '../content';
+import { dialogTimer } from '../conversation/chat-timer';
+import type { Posted } from '../conversation/posted';
+import { hlcAt } from '../records';
+import type { Chat, Outgoing } from '../store/documents';
+
+export const newOutgoing = (chat: ChatId, fields: Partial<Outgoing>): Outgoing => ({
+  id: hex(random(32)),
+  chat,
+  type: TEXT,
+  text: '',
+  control: '',
+  plain: false,
+  time: Date.now(),
+  ...fields,
+});
+
+export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>): Markup => ({
+  markdown,
+  mentions: mentions?.map(({ start, end, address = ALL }) => ({ start, end, user: address })),
+});
+
+/** Undefined for the types that have their bytes in `control`. */
+export function contentToSend({ type, text, markup, targets = [], timer, ...more }: Outgoing): Content | undefined {
+  switch (type) {
+    case TEXT:
+      return { type, text, ...markup, replyTo: more.replyTo, file: more.file, forwarded: more.forwarded, timer };
+    case REACTION:
+      return { type, target: targets[0]!, emoji: text };
+    case EDIT:
+      return { type, target: targets[0]!, text, ...markup };
+    case DELETE:
+      return { type, targets };
+    case TIMER:
+      return { type, seconds: timer ?? 0 };
+    default:
+      return undefined;
+  }
+}
+
+/** After any time that somebody has signed. */
+const UNSIGNED = 2 ** 48;
+
+/**
+ * It will be signed later than all that it replaces, and its timer does not run yet.
+ * @param place its position in the outbox
+ */
+export const postedToBe = (outgoing: Outgoing, author: Address, place = 0): Posted => ({
+  id: outgoing.id,
+  author,
+  ts: UNSIGNED + place,
+  hlc: hlcAt(Date.now()),
+  type: outgoing.type,
+  encrypted: true,
+  content: contentToSend(outgoing),
+});
+
+export const isUnsigned = (ts: number): boolean => ts >= UNSIGNED;
+
+/** The timer of a chat in seconds, without what waits in the outbox. */
+export const timerOf = ({ peer, timer = 0, timers }: Chat): number =>
+  peer && timers ? dialogTimer(timers, Date.now()) : timer;

@@ -1,0 +1,118 @@
+/** Connects stored messages to the rules of a conversation. Everything here is pure. */
+import type { MessageId, Time } from '../../model';
+import { type Content, contentIn, DELETE, EDIT, TEXT, TIMER } from '../content';
+import type { ChatFacts } from '../conversation/chat-facts';
+import { ADMIN_DELAY_MS, type MessageView, messageView } from '../conversation/message-view';
+import { bySignedTime, compareIds, type Erased, type Posted } from '../conversation/posted';
+import { clean } from '../names';
+import { compareHlc } from '../records';
+import type { Change, Message, Preview } from '../store/documents';
+
+const PREVIEW_CHARS = 140;
+
+/** The stable id of a message on this device, which does not change when it is sent. */
+export const idOf = ({ id, local }: Message): string => local ?? id;
+
+export const postedOf = (message: Message): Posted => ({
+  ...message,
+  content: message.closed || message.erased ? undefined : contentIn(message),
+});
+
+/** @param pending the user's changes that are still in the outbox */
+export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: readonly Posted[] = []): MessageView =>
+  messageView(postedOf(message), [...(message.changes ?? []), ...pending], facts, now);
+
+/** A change as it is stored with one of its targets. */
+export const changeOf = (
+  { id, author, ts, hlc, type, encrypted }: Message,
+  content: Content,
+  target: MessageId,
+  receivedAt: Time,
+): Change => ({
+  id,
+  author,
+  ts,
+  hlc,
+  type,
+  encrypted,
+  content: content.type === DELETE ? { type: DELETE, targets: [target] } : content,
+  receivedAt,
+});
+
+/** Changes with the same key replace each other. An edit that may not count must not replace one that does. */
+const keyOf = ({ author, type, encrypted, content }: Change): string =>
+  content.type === EDIT ? `${author} ${type} ${encrypted} ${content.text === ''}` : `${author} ${type}`;
+
+/** Whether an admin's delete counts depends on its stamp: if an earlier one does, the latest does too. */
+const replaces = (one: Change, other: Change): boolean =>
+  (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
+
+/** Keeps what can still count, so that a flood takes no more room than one change. Returns `known` if nothing is new. */
+export function mergeChanges(known: readonly Change[], news: readonly Change[]): readonly Change[] {
+  if (news.length === 0) return known;
+  const latest = new Map(known.map(change => [keyOf(change), change]));
+  let hasChanged = false;
+  for (const change of news) {
+    const other = latest.get(keyOf(change));
+    if (other && !replaces(change, other)) continue;
+    latest.set(keyOf(change), change);
+    hasChanged = true;
+  }
+  return hasChanged ? [...latest.values()] : known;
+}
+
+/** What stays of an erased message. */
+export const remainsOf = ({ id, author, ts, hlc, encrypted, local }: Message, erased: Erased): Message => ({
+  id,
+  author,
+  ts,
+  hlc,
+  type: TEXT,
+  text: '',
+  control: '',
+  encrypted,
+  ...(local && { local }),
+  erased,
+});
+
+export const firstReceived = (changes: readonly Change[]): Time =>
+  changes.reduce((first, { receivedAt }) => Math.min(first, receivedAt), Infinity);
+
+/**
+ * When to look at a message again. A delete that has not erased it may count once more of the group's ops are known.
+ * @param retryAt for a delete whose time has passed
+ */
+export function dueOf(message: Message, view: MessageView, now: Time, retryAt: Time): Time | undefined {
+  if (view.state === 'disappeared') return undefined;
+  const final = firstReceived(message.changes?.filter(({ type }) => type === DELETE) ?? []) + ADMIN_DELAY_MS;
+  const due = Math.min(view.eraseAt ?? Infinity, final > now ? final : retryAt);
+  return due === Infinity ? undefined : due;
+}
+
+/** The text that a view shows; undefined if it shows none. */
+export const textIn = ({ content }: MessageView): string | undefined =>
+  content?.type === TEXT ? content.text : undefined;
+
+export function previewOf(message: Message, view: MessageView): Preview {
+  const { id, local, author, hlc, type, closed, encrypted, sealedFor, changes } = message;
+  const { state, content, admin, disappearsAt } = view;
+  const text = textIn(view) ?? (type === TEXT ? '' : message.text);
+  const { file, markdown } = content?.type === TEXT ? content : {};
+  return {
+    id,
+    ...(local && { local }),
+    author,
+    hlc,
+    type,
+    text: clean(text.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS),
+    encrypted,
+    ...(sealedFor && { sealedFor }),
+    ...(file && { file: { name: file.name, size: file.size, width: file.width, height: file.height } }),
+    ...(markdown && { markdown }),
+    ...(content?.type === TIMER && { seconds: content.seconds }),
+    ...(disappearsAt && { disappears: disappearsAt }),
+    ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),
+    ...(changes?.some(({ type }) => type === DELETE) && { hasDeletes: true }),
+    ...(closed && { closed }),
+  };
+}

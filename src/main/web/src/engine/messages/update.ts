@@ -1,0 +1,203 @@
+/** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
+import type { MessageId, Time } from '../../model';
+import { isDeleted, isShown, isUnread } from '../chat-state';
+import { contentIn, DELETE, isChange, targetsOf, TEXT, TIMER } from '../content';
+import type { ChatFacts } from '../conversation/chat-facts';
+import { latestTimer } from '../conversation/chat-timer';
+import { erasedOf, type MessageView } from '../conversation/message-view';
+import { bySignedTime } from '../conversation/posted';
+import { compareHlc, timeOf } from '../records';
+import { append } from '../rules/graph';
+import type { Change, Chat, Message } from '../store/documents';
+import { fileOf, type Rows } from '../store/rows';
+import type { Written } from '../store/store';
+import { changeOf, dueOf, firstReceived, idOf, mergeChanges, previewOf, remainsOf, textIn, viewOf } from './stored';
+
+const DAY = 86_400_000;
+/** How many mentions and timers the document of a chat keeps. */
+const KEPT = 16;
+
+interface Saved {
+  readonly before: Message | undefined;
+  readonly after: Message;
+  readonly view: MessageView;
+  readonly due?: Time | undefined;
+}
+
+export class Update {
+  private readonly saved: Saved[] = [];
+  private readonly added = new Set<Message>();
+
+  /** @param keptMs for how long a node may still deliver a message */
+  constructor(
+    private readonly rows: Rows,
+    public chat: Chat,
+    private readonly facts: ChatFacts,
+    private readonly now: Time,
+    private readonly keptMs: number,
+  ) {}
+
+  /** Stores messages. A stored message is replaced only by its decrypted version, and an erased one never. */
+  async add(messages: readonly Message[]): Promise<void> {
+    const changes = new Map<MessageId, Change[]>();
+    const others = new Map<MessageId, Message>();
+    const hasUndecrypted = await this.rows.hasUndecrypted();
+    for (const message of messages.filter(one => !isDeleted(this.chat, one))) {
+      const { id, type, closed } = message;
+      const content = !closed && (isChange(type) || type === TIMER) ? contentIn(message) : undefined;
+      if (closed || !(isChange(type) || (type === TIMER && !(content && this.chat.peer)))) {
+        if (!closed || !others.has(id)) others.set(id, message);
+        continue;
+      }
+      others.delete(id);
+      if (hasUndecrypted) await this.remove(id);
+      for (const target of targetsOf(content)) append(changes, target, changeOf(message, content!, target, this.now));
+    }
+    for (const message of others.values()) {
+      if (await this.addMessage(message, changes.get(message.id) ?? [])) changes.delete(message.id);
+    }
+    for (const [target, news] of changes) await this.addChanges(target, news);
+  }
+
+  /** Removes the undecrypted version of a message that has no row of its own. */
+  private async remove(id: MessageId): Promise<void> {
+    const before = await this.rows.get(id);
+    if (!before) return;
+    await this.rows.delete(id);
+    const after = remainsOf(before, { hasDisappeared: true });
+    if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
+  }
+
+  private async addMessage(message: Message, news: readonly Change[]): Promise<boolean> {
+    const known = await this.rows.get(message.id);
+    if (known && (message.closed || !known.closed)) return false;
+    const waiting = await this.rows.waiting(message.id);
+    if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
+    const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
+    this.added.add(await this.save(known, { ...message, ...(changes.length > 0 && { changes }) }));
+    return true;
+  }
+
+  private async addChanges(target: MessageId, news: readonly Change[]): Promise<void> {
+    const message = await this.rows.get(target);
+    if (message && (message.type !== TEXT || message.erased)) return;
+    const known = message ? (message.changes ?? []) : await this.rows.waiting(target);
+    const changes = mergeChanges(known, news);
+    if (changes !== known) await (message ? this.save(message, { ...message, changes }) : this.wait(target, changes));
+  }
+
+  /** Keeps the changes of a message that is not here: deletes for ever, the others while it can still arrive. */
+  private wait(target: MessageId, all: readonly Change[]): Promise<void> {
+    const changes = all.filter(({ type, receivedAt }) => type === DELETE || receivedAt + this.keptMs > this.now);
+    const due = firstReceived(changes.filter(({ type }) => type !== DELETE)) + this.keptMs;
+    return this.rows.putWaiting({ target, changes }, due === Infinity ? undefined : due);
+  }
+
+  /**
+   * Erases what is due of these messages and of their waiting changes. Returns those that an admin's delete would erase.
+   * @param knowsAdmins whether the node has just confirmed who is an admin; only then are those erased too
+   */
+  async review(ids: readonly MessageId[], knowsAdmins: boolean): Promise<MessageId[]> {
+    const unconfirmed: MessageId[] = [];
+    for (const id of ids) {
+      const message = await this.rows.get(id);
+      if (!message) {
+        await this.wait(id, await this.rows.waiting(id));
+        continue;
+      }
+      const after = await this.save(message, message, knowsAdmins, this.now + DAY);
+      if (!after.erased && erasedOf(this.viewOf(after))) unconfirmed.push(id);
+    }
+    return unconfirmed;
+  }
+
+  private viewOf(message: Message): MessageView {
+    return viewOf(message, this.facts, this.now);
+  }
+
+  private async save(before: Message | undefined, next: Message, knowsAdmins = false, retryAt = this.now) {
+    const view = this.viewOf(next);
+    const erased = !view.admin || knowsAdmins ? erasedOf(view) : undefined;
+    const after = erased ? remainsOf(next, erased) : next;
+    const due = dueOf(after, view, this.now, retryAt);
+    await this.rows.put(after, due);
+    const file = erased && fileOf(next);
+    if (file) await this.rows.deleteUnusedFile(file);
+    this.saved.push({ before, after, view, due });
+    return after;
+  }
+
+  /** Makes the preview show the stored version of its message, which may have changed since it was read. */
+  async checkPreview(): Promise<void> {
+    const { last } = this.chat;
+    const message = last?.id && (await this.rows.get(last.id));
+    if (message) await this.follow(message, this.viewOf(message));
+  }
+
+  /** Updates the chat's document in memory, and says what was written. */
+  async finish(): Promise<Written> {
+    for (const one of this.saved) {
+      this.chat = this.withTimer(this.withMention(this.withoutUnread(this.chat, one), one), one);
+      await this.follow(one.after, one.view);
+    }
+    const changed = this.saved.filter(({ after }) => !this.added.has(after));
+    const due = this.saved.reduce((first, { due = Infinity }) => Math.min(first, due), Infinity);
+    return {
+      chat: this.chat.id,
+      added: [...this.added],
+      changed: changed.map(({ after }) => after),
+      outdated: changed.filter(one => this.isOutdated(one)).map(({ after }) => idOf(after)),
+      due: due === Infinity ? undefined : due,
+    };
+  }
+
+  private isOutdated({ before, after, view }: Saved): boolean {
+    return before === after ? view.state !== 'shown' : !!after.erased || textIn(this.viewOf(before!)) !== textIn(view);
+  }
+
+  private async follow({ author, hlc, ...rest }: Message, view: MessageView): Promise<void> {
+    const { last } = this.chat;
+    if (last?.hlc !== hlc || last.author !== author || (last.id ?? rest.id) !== rest.id) return;
+    if (view.state !== 'disappeared') {
+      const next = previewOf({ author, hlc, ...rest }, view);
+      if (JSON.stringify(next) !== JSON.stringify(last)) this.chat = { ...this.chat, last: next };
+      return;
+    }
+    const earlier = await this.rows.newest(
+      one =>
+        isShown(one) &&
+        !this.facts.blocked(one.author) &&
+        !isDeleted(this.chat, one) &&
+        this.viewOf(one).state !== 'disappeared',
+    );
+    this.chat = {
+      ...this.chat,
+      last: earlier && previewOf(earlier, this.viewOf(earlier)),
+      time: earlier ? timeOf(earlier.hlc) : this.chat.time,
+    };
+  }
+
+  private withoutUnread(chat: Chat, { before, view }: Saved): Chat {
+    if (view.state !== 'disappeared') return chat;
+    const wasCounted =
+      before && isShown(before) && isUnread(chat, before, this.facts.self) && !this.facts.blocked(before.author);
+    return { ...chat, hasDisappeared: true, unread: Math.max(0, chat.unread - (wasCounted ? 1 : 0)) };
+  }
+
+  private withMention(chat: Chat, { after, view }: Saved): Chat {
+    const { author, hlc } = after;
+    const { mentions = [] } = chat;
+    const others = mentions.filter(one => one.hlc !== hlc || one.author !== author);
+    const counts = view.mentionsUser && isUnread(chat, after, this.facts.self) && !this.facts.blocked(author);
+    if (counts === others.length < mentions.length) return chat;
+    const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
+    return { ...chat, mentions: all.slice(-KEPT) };
+  }
+
+  private withTimer(chat: Chat, { after: { id, ts }, view: { content } }: Saved): Chat {
+    if (content?.type !== TIMER) return chat;
+    const all = [...(chat.timers ?? []).filter(one => one.id !== id), { id, ts, content }].sort(bySignedTime);
+    const from = Math.max(0, all.indexOf(latestTimer(all, this.now)!));
+    return { ...chat, timers: all.slice(from, from + KEPT) };
+  }
+}

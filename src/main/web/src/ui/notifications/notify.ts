@@ -1,0 +1,49 @@
+/** System notifications while the page is open. A chat has at most one, whose tag is the chat's id. */
+import { notificationIcons, pageBase } from '../../base-url';
+import type { Arrival, ChatId, MessageId, Parley } from '../../model';
+import { line } from '../shared/descriptions';
+import { nameOf, titleOf } from '../shared/person';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+
+/** The notifications that were shown without a service worker. */
+const shown = new Map<ChatId, Notification>();
+
+/** On phones the service worker must show notifications, and open the conversation when one is pressed. */
+async function show(title: string, body: string, chat: ChatId, message: MessageId): Promise<void> {
+  const worker = await navigator.serviceWorker?.getRegistration();
+  // `renotify` alerts again when it replaces the chat's previous notification.
+  const options = { body, tag: chat, data: message, renotify: true, ...notificationIcons(pageBase()) };
+  if (worker?.scope === pageBase().href) return worker.showNotification(title, options);
+  const notification = new Notification(title, options);
+  shown.set(chat, notification);
+  notification.onclick = () => {
+    window.focus();
+    go({ at: 'chat', chat });
+    notification.close();
+  };
+}
+
+/**
+ * Shows a notification while the page is in the background: the chat's name, and the text only if the user wants it. The
+ * text of a disappearing message is left out, since a closed page could not take it back.
+ */
+export function notify(parley: Parley, { chat, message }: Arrival): void {
+  const { notify: wanted, notifyWithText } = parley.settings.value;
+  const { id, content, disappears } = message;
+  const isMentioned = !chat.peer && content.type === 'text' && content.mentions?.some(({ me }) => me);
+  if (!wanted || (chat.muted && !isMentioned) || document.visibilityState === 'visible') return;
+  if (!('Notification' in window) || Notification.permission !== 'granted') return;
+  const author = nameOf(message.author);
+  const text = notifyWithText && !disappears ? line(content, author, false) : t('notifications.body');
+  void show(titleOf(chat), chat.peer ? text : `${author}: ${text}`, chat.id, id);
+}
+
+/** Closes a chat's notification if it is about one of these messages. */
+export async function closeNotification(chat: ChatId, messages: readonly MessageId[]): Promise<void> {
+  const worker = await navigator.serviceWorker?.getRegistration();
+  // Safari has no notifications outside the home screen.
+  const byWorker = (await worker?.getNotifications?.({ tag: chat })) ?? [];
+  for (const one of [...byWorker, shown.get(chat)]) if (one && messages.includes(one.data)) one.close();
+  if (messages.includes(shown.get(chat)?.data)) shown.delete(chat);
+}

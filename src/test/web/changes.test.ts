@@ -1,0 +1,286 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import type { Chat, Message, Parley } from 'model';
+import {
+  addressOf,
+  afterLongAbsence,
+  arrivalsAt,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  nodes,
+  openGroup,
+  person,
+  previewIn,
+  restored,
+  rowOf,
+  say,
+  storedIn,
+  texts,
+  until,
+} from './people';
+import { startProxy } from './proxy';
+
+after(closeAll);
+
+const file = (text: string) => ({ name: 'notes.txt', width: 0, height: 0, bytes: new TextEncoder().encode(text) });
+
+const find = (chat: Chat, text: string): Message | undefined =>
+  chat.messages.value.find(({ content }) => content.type === 'text' && content.text === text);
+
+/** Waits until a text is in a chat, and sent. */
+async function idOf(chat: Chat, text: string): Promise<string> {
+  await until(() => find(chat, text) && !['waiting', 'sending'].includes(find(chat, text)!.delivery?.state!), text);
+  return find(chat, text)!.id;
+}
+
+const reactionsOn = (chat: Chat, text: string): string =>
+  find(chat, text)
+    ?.reactions?.map(({ emoji, count }) => emoji + count)
+    .join() ?? '';
+
+const written = (chat: Chat): string[] => texts(chat).filter(text => text !== 'member');
+
+async function hits(one: Parley, text: string): Promise<number> {
+  one.search(text);
+  await until(() => one.found.value?.searching === false, 'the search');
+  return one.found.value!.messages.length;
+}
+
+async function talk(node?: string) {
+  const [ada, ben] = await Promise.all([person('Ada', node), person('Ben')]);
+  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+  await say(atAda, 'hello');
+  await idOf(atBen, 'hello');
+  await ben.people.accept(atBen.id);
+  return { ada, ben, atAda, atBen, id: atAda.id };
+}
+
+async function club() {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const id = await ada.groups.create('group', 'Club', [addressOf(ben)]);
+  const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
+  await ben.people.accept(id);
+  return { ada, ben, atAda, atBen, id };
+}
+
+describe('changing messages', { skip: nodes.length === 0 }, () => {
+  test('reactions and edits reach the other side, and are neither news nor unread', async () => {
+    const { ada, ben, atAda, atBen, id } = await talk();
+    const [before, heard] = [rowOf(ada, id)!.time, arrivalsAt(ada)];
+    const hello = await idOf(atBen, 'hello');
+    await atBen.react(hello, '👍');
+    await atBen.react(hello, '🎉');
+    await until(() => reactionsOn(atAda, 'hello') === '🎉1', 'the reaction');
+    const own = await idOf(atAda, 'hello');
+    assert.deepEqual(
+      (await atAda.reactors(own)).map(({ person }) => person.name),
+      ['Ben'],
+    );
+    assert.deepEqual([rowOf(ada, id)!.time, rowOf(ada, id)!.unread, heard.value.length], [before, 0, 0]);
+
+    await atBen.edit(hello, { text: 'forged' });
+    await atBen.react(hello, '');
+    await until(() => find(atAda, 'hello') && !reactionsOn(atAda, 'hello'), 'that it is taken back');
+    await atAda.edit(own, { text: '**goodbye**', markdown: true });
+    await until(() => previewIn(ben, id) === '**goodbye**' && find(atBen, '**goodbye**')?.edited, 'the edit');
+    assert.deepEqual([await hits(ben, 'hello'), await hits(ben, 'goodbye')], [0, 1]);
+
+    const device = await restored(ben);
+    await until(() => previewIn(device, id) === '**goodbye**', 'the preview of a new device');
+    assert.equal(rowOf(device, id)!.time, before);
+  });
+
+  test('a deleted message leaves no trace, also in quotes and after it was fetched again', async () => {
+    const { ada, ben, atAda, atBen, id } = await talk();
+    await atAda.send({ text: 'secret one', file: file('secret bytes') });
+    const [own, theirs] = [await idOf(atAda, 'secret one'), await idOf(atBen, 'secret one')];
+    const loaded = atBen.file(theirs);
+    await until(() => loaded.value.state === 'here', 'the file');
+    await atAda.edit(own, { text: 'secret two' });
+    await atBen.send({ text: 'really?', replyTo: theirs });
+    await idOf(atAda, 'really?');
+    await say(atAda, 'secret three');
+    await idOf(atBen, 'secret three');
+    assert.equal(await hits(ben, 'secret'), 2);
+    const outdated: string[] = [];
+    ben.onOutdated((_, ids) => outdated.push(...ids));
+
+    await atAda.delete([own, await idOf(atAda, 'secret three')]);
+    await until(() => previewIn(ben, id) === 'deleted', 'the delete');
+    await until(() => !ben.found.value!.searching && ben.found.value!.messages.length === 0, 'the open search');
+    await say(atAda, 'sorry');
+
+    assert.ok(outdated.includes(theirs));
+    assert.equal(loaded.value.state, 'failed');
+    assert.doesNotMatch(JSON.stringify([atAda.messages.value, atBen.messages.value]), /secret/);
+    await closeTabs(ben);
+    const again = await afterLongAbsence(ben);
+    await again.open(id);
+    assert.deepEqual(texts(again.opened.value!), ['hello', 'deleted', 'really?', 'deleted', 'sorry']);
+    for (const one of [ada, again]) assert.doesNotMatch(await storedIn(one), /secret (one|two|three|bytes)/);
+  });
+
+  test('a delete whose event was missed erases the message, without the chat being opened', async () => {
+    const { ben, atAda, atBen, id } = await talk();
+    await say(atAda, 'secret one');
+    await idOf(atBen, 'secret one');
+    await closeTabs(ben);
+    await atAda.delete([await idOf(atAda, 'secret one')]);
+    await say(atAda, ...Array.from({ length: 21 }, (_, i) => `later ${i}`));
+
+    const again = await afterLongAbsence(ben);
+
+    assert.equal(previewIn(again, id), 'later 20');
+    assert.doesNotMatch(await storedIn(again), /secret one/);
+  });
+
+  test('changes show at once in every tab while offline, also of unsent messages, and are sent later', async context => {
+    const link = await startProxy(nodes[0]!);
+    context.after(() => link.close());
+    const { ada, atAda, atBen, id } = await talk(link.url);
+    const tab = await browser(link.url, databaseOf(ada));
+    await tab.open(id);
+    link.setConnected(false);
+    await until(() => ada.connection.value.state === 'offline', 'offline');
+
+    await atAda.edit(await idOf(atAda, 'hello'), { text: 'hi' });
+    await until(() => previewIn(tab, id) === 'hi', 'the preview');
+    const [typo, never] = [await atAda.send({ text: 'tpyo' }), await atAda.send({ text: 'never' })];
+    await atAda.edit(typo, { text: 'typo' });
+    await atAda.react(typo, '👍');
+    await atAda.edit(never, { text: 'never ever' });
+    await atAda.delete([never]);
+    const isDone = (chat: Chat) => texts(chat).join() === 'hi,typo' && reactionsOn(chat, 'typo') === '👍1';
+    assert.ok(isDone(atAda));
+    await until(() => isDone(tab.opened.value!), 'the other tab');
+
+    link.setConnected(true);
+    await until(() => isDone(atBen), 'the changes');
+    assert.ok(isDone(atAda));
+    assert.doesNotMatch(await storedIn(ada), /never/);
+  });
+
+  test('messages disappear in an open page, at the start of a closed one, and when they arrive late', async () => {
+    const { ada, ben, atAda, atBen, id } = await talk();
+    await atBen.setTimer(1);
+    await until(() => atAda.conversation.value.timer === 1, 'the timer');
+    await say(atAda, 'secret one');
+    await closeTabs(ben);
+    await say(atAda, 'secret two');
+    await until(() => texts(atAda).join() === 'hello,timer' && previewIn(ada, id) === 'timer', 'that they go');
+    await atAda.setTimer(0);
+    await say(atAda, 'stays');
+
+    const again = await afterLongAbsence(ben);
+    await again.open(id);
+
+    assert.deepEqual(texts(again.opened.value!), ['hello', 'timer', 'timer', 'stays']);
+    assert.deepEqual([rowOf(again, id)!.timer, rowOf(again, id)!.unread], [0, 1]);
+    for (const one of [ada, again]) assert.doesNotMatch(await storedIn(one), /secret (one|two)/);
+  });
+
+  test('only an admin sets the timer of a group, and a new title keeps it', async () => {
+    const { ada, atAda, atBen, id } = await club();
+    await assert.rejects(atBen.setTimer(60), { message: 'not_admin' });
+    await atAda.setTimer(3_600);
+    await ada.groups.rename(id, 'Rowers');
+    await until(() => atBen.conversation.value.title === 'Rowers', 'the title');
+    await say(atBen, 'for an hour');
+
+    assert.deepEqual(written(atBen), ['timer', 'title', 'for an hour']);
+    await idOf(atAda, 'for an hour');
+    assert.ok(find(atAda, 'for an hour')!.disappears);
+  });
+
+  test("an admin's delete hides a message only while he is an admin", async () => {
+    const { ada, ben, atAda, atBen, id } = await club();
+    await say(atAda, 'rules');
+    const rules = await idOf(atBen, 'rules');
+    assert.equal(atBen.can(find(atBen, 'rules')!).delete, false);
+    await ada.groups.setRole(id, addressOf(ben), 'admin');
+    await until(() => atBen.can(find(atBen, 'rules')!).delete, 'the role');
+
+    await atBen.delete([rules]);
+    await until(() => previewIn(ada, id) === 'deleted', 'the delete');
+    const { content } = atAda.messages.value.find(({ content }) => content.type === 'deleted')!;
+    assert.equal(content.type === 'deleted' && content.admin?.address, addressOf(ben));
+    assert.equal(await hits(ada, 'rules'), 0);
+
+    await ada.groups.setRole(id, addressOf(ben), 'member');
+    await until(() => find(atAda, 'rules') && previewIn(ada, id) === 'rules', 'that it is back');
+  });
+
+  test('a mention rings in a muted group, and marks it until it is deleted', async () => {
+    const { ben, atAda, id } = await club();
+    ben.close();
+    ben.chats.mute(id, Infinity);
+    await until(() => rowOf(ben, id)!.muted, 'muted');
+    const heard = arrivalsAt(ben);
+    await say(atAda, 'quiet');
+    const sent = await atAda.send({ text: 'ü @Ben', mentions: [{ start: 2, end: 6, address: addressOf(ben) }] });
+    await until(() => heard.value.length > 0 && rowOf(ben, id)!.mentioned, 'the mention');
+
+    const [{ content }] = heard.value.map(({ message }) => message) as [Message];
+    assert.deepEqual(content.type === 'text' && content.mentions?.map(({ start, me }) => [start, me]), [[2, true]]);
+    await atAda.delete([sent]);
+    await until(() => !rowOf(ben, id)!.mentioned, 'that the mark goes');
+  });
+
+  test('a forwarded file can be read in its new chat, and stays when the original is deleted', async () => {
+    const { ada, ben, atAda, atBen } = await talk();
+    await atAda.send({ text: 'plan', file: file('the plan') });
+    const id = await ben.groups.create('group', 'Notes', []);
+    await atBen.forward(await idOf(atBen, 'plan'), [id]);
+    await atAda.delete([await idOf(atAda, 'plan')]);
+    await until(() => texts(atBen).includes('deleted'), 'the delete');
+    await idOf(await openGroup(ben, id), 'plan');
+    assert.match(await storedIn(ben), /the plan/);
+    await say(atAda, 'done');
+    assert.doesNotMatch(await storedIn(ada), /the plan/);
+
+    const copy = await openGroup(await restored(ben), id);
+    const state = copy.file(await idOf(copy, 'plan'));
+    await until(() => state.value.state === 'here', 'the file');
+    assert.equal(state.value.state === 'here' && (await state.value.file.text()), 'the plan');
+    assert.deepEqual(find(copy, 'plan')!.content, {
+      type: 'text',
+      text: 'plan',
+      file: { name: 'notes.txt', size: 8, width: 0, height: 0 },
+      forwarded: true,
+    });
+  });
+
+  test('a newcomer gets the keys of changes, and none that opens a deleted or disappearing text', async () => {
+    const [{ ada, ben, atAda, atBen, id }, cy] = await Promise.all([club(), person('Cy')]);
+    await say(atAda, 'welcome');
+    await atBen.react(await idOf(atBen, 'welcome'), '👍');
+    await until(() => reactionsOn(atAda, 'welcome'), 'the reaction');
+    // Each op of an admin ends the keys that were in use.
+    await ada.groups.rename(id, 'Rowers');
+    await say(atBen, 'mistake', 'same key');
+    const mistake = await idOf(atBen, 'mistake');
+    await ada.groups.rename(id, 'Club');
+    await atBen.edit(mistake, { text: 'worse mistake' });
+    await idOf(atAda, 'worse mistake');
+    await atAda.setTimer(3_600);
+    await atBen.delete([mistake]);
+    await say(atAda, 'for an hour');
+    await until(() => texts(atAda).includes('deleted'), 'the delete');
+    await ada.groups.add(id, [addressOf(cy)]);
+    const atCy = await openGroup(cy, id);
+
+    const offer = await atAda.offerKeys();
+    await offer.give(addressOf(cy));
+
+    assert.equal(offer.messages, 1);
+    await until(() => reactionsOn(atCy, 'welcome') === '👍1', 'the text and its reaction');
+    assert.doesNotMatch(await storedIn(cy), /mistake|same key|for an hour/);
+
+    // The deleted message has the slots for the next one.
+    const device = await openGroup(await restored(ben), id);
+    await idOf(device, 'same key');
+  });
+});

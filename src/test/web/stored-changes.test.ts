@@ -1,0 +1,145 @@
+/** How changes are stored, without a node. */
+import 'fake-indexeddb/auto';
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { test, type TestContext } from 'node:test';
+import { openDB } from 'idb';
+import { Tabs } from 'engine/browser/tabs';
+import { base64 } from 'engine/bytes';
+import { newChat } from 'engine/chats';
+import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/content';
+import type { GroupState } from 'engine/group';
+import type { Groups } from 'engine/groups';
+import { Eraser } from 'engine/messages/eraser';
+import { Messages } from 'engine/messages/messages';
+import { textIn, viewOf } from 'engine/messages/stored';
+import { hlcAt } from 'engine/records';
+import type { Session } from 'engine/session';
+import { Database, LAST, orderOf } from 'engine/store/database';
+import type { Message } from 'engine/store/documents';
+import { Store, type WriteNotice } from 'engine/store/store';
+import { lockedVault, newVaultKey } from 'engine/store/vault';
+
+const DAY = 86_400_000;
+const CHAT = 'c'.repeat(64);
+const [ADA, BEN] = [`0x${'a'.repeat(40)}`, `0x${'b'.repeat(40)}`];
+
+let count = 0;
+function message(author: string, content: Content, ts = Date.now() + count): Message {
+  const { type, text, control } = encodeContent(content);
+  const id = (++count).toString(16).padStart(8, '0').repeat(8);
+  return { id, author, ts, hlc: hlcAt(ts), type, text, control: base64(control), encrypted: true };
+}
+
+/** Ada's device, with a dialog with Ben, or a group whose admin he is. */
+async function device(context: TestContext, { isGroup = false, name = randomUUID() as string } = {}) {
+  const db = await Database.open(name, () => undefined);
+  const tabs = new Tabs<WriteNotice>(name);
+  const end = new AbortController();
+  context.after(() => (end.abort(), db.close(), tabs.close()));
+  const store = new Store(db, tabs);
+  await store.load();
+  const chat = newChat(CHAT, isGroup ? { kind: 'group' } : { kind: 'dm', peer: BEN });
+  await store.tables.chat.change(CHAT, old => old ?? chat);
+  if (isGroup) await store.tables.group.change(CHAT, () => ({ ops: [], cursor: '', withheld: false }));
+  const state = { create: { kind: 'group' }, byUser: new Map([[BEN, [{ role: 'admin', from: 0n }]]]) } as unknown;
+  const groups = { resolve: () => state as GroupState } as unknown as Groups;
+  const session = { self: ADA, store, background: () => undefined } as unknown as Session;
+  const messages = new Messages(session, groups);
+  const number = store.tables.chat.numberOf(CHAT)!;
+  const rows = () => db.messagesBefore(number, LAST, 100);
+  const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), Date.now()));
+  return { db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
+}
+
+test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
+  const { messages, rows, views } = await device(context);
+  const [text, other] = [message(ADA, { type: TEXT, text: 'one' }), message(ADA, { type: TEXT, text: 'two' })];
+  const flood = Array.from({ length: 10_000 }, (_, i) =>
+    message(BEN, { type: REACTION, target: text.id, emoji: i === 9_999 ? '🎉' : '👍' }),
+  );
+  await messages.add(CHAT, flood.slice(5_000));
+  await messages.add(CHAT, [text, other]);
+  await messages.add(CHAT, flood.slice(0, 5_000));
+
+  assert.deepEqual(
+    (await rows()).map(({ changes }) => changes?.length),
+    [1, undefined],
+  );
+  assert.deepEqual(
+    (await views()).map(({ reactions }) => reactions.counts),
+    [[{ emoji: '🎉', count: 1, own: false }], []],
+  );
+});
+
+test('a waiting edit expires, and a waiting delete stays, also through a new passphrase', async context => {
+  const { db, messages, views, eraser } = await device(context);
+  const [one, two] = [message(BEN, { type: TEXT, text: 'one' }), message(BEN, { type: TEXT, text: 'two' })];
+  await messages.add(CHAT, [
+    message(BEN, { type: EDIT, target: one.id, text: 'edited' }),
+    message(BEN, { type: DELETE, targets: [two.id] }),
+  ]);
+  const vault = lockedVault(newVaultKey());
+  await db.seal(vault, { generation: vault.generation, salt: new Uint8Array(), box: new Uint8Array() });
+
+  const later = Date.now() + 40 * DAY;
+  context.mock.method(Date, 'now', () => later);
+  await eraser.start();
+  await messages.add(CHAT, [one, two]);
+
+  assert.deepEqual((await views()).map(textIn), ['one', undefined]);
+});
+
+test("an admin's delete erases after 7 days, once the node has confirmed who is an admin", async context => {
+  const { db, number, messages, rows } = await device(context, { isGroup: true });
+  const text = message(ADA, { type: TEXT, text: 'hidden' });
+  await messages.add(CHAT, [text, message(BEN, { type: DELETE, targets: [text.id] })]);
+  assert.deepEqual(await messages.review(CHAT, [text.id], true), []);
+  assert.equal((await db.due(Date.now() + 6 * DAY)).size, 0);
+
+  const later = Date.now() + 7 * DAY;
+  context.mock.method(Date, 'now', () => later);
+  assert.deepEqual(await messages.review(CHAT, (await db.due(later)).get(number)!), [text.id]);
+  assert.equal((await rows())[0]!.text, 'hidden');
+  await messages.review(CHAT, [text.id], true);
+
+  assert.deepEqual(
+    (await rows()).map(({ text, erased }) => [text, erased]),
+    [['', { admin: BEN }]],
+  );
+});
+
+test('the database of an earlier version keeps its messages, and the changes and timers in it take effect', async context => {
+  const name = randomUUID();
+  const [kept, deleted] = [message(BEN, { type: TEXT, text: 'kept' }), message(BEN, { type: TEXT, text: 'deleted' })];
+  const all = [
+    message(BEN, { type: TEXT, text: 'gone', timer: 1 }, Date.now() - DAY),
+    kept,
+    deleted,
+    message(BEN, { type: DELETE, targets: [deleted.id] }),
+  ];
+  const old = await openDB(name, 2, {
+    upgrade(db) {
+      const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
+      const messages = db.createObjectStore('messages', { keyPath: ['chat', 'order'] });
+      const files = db.createObjectStore('files', { keyPath: 'number', autoIncrement: true });
+      for (const store of [documents, messages, files]) store.createIndex('tag', 'tag', { unique: true });
+      documents.createIndex('type', 'type');
+      messages.createIndex('closed', 'closed');
+      db.createObjectStore('lock');
+    },
+  });
+  const data = [CHAT, newChat(CHAT, { kind: 'dm', peer: BEN })];
+  const chat = await old.put('documents', { type: 'chat', tag: `chat ${CHAT}`, data });
+  for (const one of all) await old.put('messages', { chat, order: orderOf(one), tag: `message ${one.id}`, data: one });
+  old.close();
+
+  const { db, rows, eraser } = await device(context, { name });
+  await eraser.start();
+
+  assert.deepEqual(
+    (await rows()).map(({ text }) => text),
+    ['kept', ''],
+  );
+  assert.equal(await db.hasOldMessages(), false);
+});
