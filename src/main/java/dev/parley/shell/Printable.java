@@ -1,6 +1,8 @@
 package dev.parley.shell;
 
 import dev.parley.base.VisibleCharacters;
+import io.vertx.core.json.JsonObject;
+import java.util.HexFormat;
 
 /** Escapes text from others, which could contain control sequences for the terminal. */
 public final class Printable {
@@ -24,6 +26,24 @@ public final class Printable {
     } else {
       safe.append("\\u{").append(Integer.toHexString(point)).append('}');
     }
+  }
+
+  /**
+   * Encodes JSON with the same characters escaped. JSON itself allows most of them, such as C1
+   * controls and those that reverse text. A parser reads the same values either way.
+   */
+  public static String json(JsonObject json) {
+    StringBuilder safe = new StringBuilder();
+    for (int point : json.encode().codePoints().toArray()) {
+      if (VisibleCharacters.contains(point)) {
+        safe.appendCodePoint(point);
+      } else {
+        for (char unit : Character.toChars(point)) {
+          safe.append("\\u").append(HexFormat.of().toHexDigits(unit));
+        }
+      }
+    }
+    return safe.toString();
   }
 
   /** Quotes untrusted text, so that it cannot imitate the columns next to it. */

@@ -2,6 +2,7 @@ package dev.parley.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class PrintableTest {
@@ -26,5 +27,14 @@ class PrintableTest {
   @Test
   void reversing_and_hiding_characters_become_visible() {
     assertThat(Printable.of("\u202eabc\u200b\ufeff")).isEqualTo("\\u{202e}abc\\u{200b}\\u{feff}");
+  }
+
+  @Test
+  void json_has_no_control_or_reversing_characters_and_keeps_its_values() {
+    JsonObject json = JsonObject.of("title", "ü👍\u009b31m\u202e\u007f\udb40\udc01");
+
+    assertThat(Printable.json(json))
+        .isEqualTo("{\"title\":\"ü👍\\u009b31m\\u202e\\u007f\\udb40\\udc01\"}");
+    assertThat(new JsonObject(Printable.json(json))).isEqualTo(json);
   }
 }

@@ -45,7 +45,7 @@ final class EventsCommand extends Command implements Callable<Void> {
           err().println(Printable.of(lost.reason()) + "; trying again");
         } else {
           EventJson.of(event, link.chat().address())
-              .ifPresent(json -> out().println(json.encode()));
+              .ifPresent(json -> out().println(Printable.json(json)));
         }
       }
     }

@@ -44,7 +44,7 @@ final class InboxCommand extends Command implements Runnable {
         lines.addAll(list(link.await(client.conversations(others, newest, null)), others));
       }
       if (chat.json()) {
-        lines.forEach(line -> out().println(ChatJson.conversation(line).encode()));
+        lines.forEach(line -> out().println(Printable.json(ChatJson.conversation(line))));
       } else {
         new ChatFormat(link).inbox(lines).forEach(out()::println);
       }

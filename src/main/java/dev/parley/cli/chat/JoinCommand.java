@@ -73,7 +73,7 @@ final class JoinCommand extends Command implements Runnable {
 
   private void print(LinkPreview preview, String start) {
     if (chat.json()) {
-      out().println(LinkFormat.json(preview).encode());
+      out().println(Printable.json(LinkFormat.json(preview)));
     } else {
       out()
           .println(

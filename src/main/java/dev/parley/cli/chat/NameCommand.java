@@ -38,7 +38,7 @@ final class NameCommand extends Command implements Runnable {
         throw new Failure(user + " has no name");
       }
       String printable = Printable.of(found);
-      out().println(chat.json() ? new JsonObject().put("name", found).encode() : printable);
+      out().println(chat.json() ? Printable.json(new JsonObject().put("name", found)) : printable);
       out().flush();
     }
   }

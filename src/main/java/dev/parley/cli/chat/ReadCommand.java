@@ -37,7 +37,7 @@ final class ReadCommand extends Command implements Runnable {
         format.blocked(with.get(), "parley chat unblock").ifPresent(err()::println);
       }
       if (chat.json()) {
-        ChatJson.page(page).forEach(line -> out().println(line.encode()));
+        ChatJson.page(page).forEach(line -> out().println(Printable.json(line)));
       } else {
         // Only the user's last message has a status, so earlier pages show none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;

@@ -5,6 +5,7 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -39,7 +40,7 @@ final class SaveCommand extends Command implements Runnable {
               .put("msg_id", found.id().toHex())
               .put("saved", saved.toString())
               .put("size", found.file().orElseThrow().size());
-      out().println(chat.json() ? json.encode() : saved.toString());
+      out().println(chat.json() ? Printable.json(json) : saved.toString());
       out().flush();
     }
   }

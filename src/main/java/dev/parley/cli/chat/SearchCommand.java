@@ -30,7 +30,7 @@ final class SearchCommand extends Command implements Runnable {
     ChatPage page =
         chat.storageWithHistory().search(String.join(" ", words.get()), paging.messages());
     for (ChatMessage found : page.messages()) {
-      out().println(chat.json() ? ChatJson.message(found).encode() : line(found));
+      out().println(chat.json() ? Printable.json(ChatJson.message(found)) : line(found));
     }
     if (page.next() != null) {
       err().println("There are earlier ones: --after " + page.next());

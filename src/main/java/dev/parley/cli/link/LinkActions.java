@@ -12,6 +12,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.shell.Await;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
     Map<Address, String> names = json ? Map.of() : names(listed);
     for (Link link : listed) {
       if (json) {
-        command.out().println(LinkFormat.json(link, own.get(link.address())).encode());
+        command.out().println(Printable.json(LinkFormat.json(link, own.get(link.address()))));
       } else {
         LinkFormat.lines(link, own.get(link.address()), names).forEach(command.out()::println);
       }

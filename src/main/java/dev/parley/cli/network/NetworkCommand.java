@@ -31,7 +31,7 @@ public final class NetworkCommand extends Command {
     }
 
     void print(String text, JsonObject object) {
-      command.out().println(json ? object.encode() : text);
+      command.out().println(json ? Printable.json(object) : text);
     }
 
     /** Waits for a step whose failure does not end the command: it prints why, and is empty. */

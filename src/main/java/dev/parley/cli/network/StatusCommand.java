@@ -7,6 +7,7 @@ import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
+import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -40,7 +41,8 @@ final class StatusCommand extends Command implements Runnable {
       JsonObject json = NetworkFormat.json(network);
       out()
           .println(
-              (storage == null ? json : json.put("storage", NetworkFormat.json(storage))).encode());
+              Printable.json(
+                  storage == null ? json : json.put("storage", NetworkFormat.json(storage))));
       return;
     }
     out().println("id              " + network.id());
