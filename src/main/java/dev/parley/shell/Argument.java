@@ -53,9 +53,13 @@ public final class Argument<T> implements Supplier<T> {
     return this;
   }
 
-  /** Sets the parser of an option's value. */
+  /** Sets the parser of the value. */
   public Argument<T> parsedBy(Function<String, T> parse) {
-    option.converters(new Converter<>(parse));
+    if (option == null) {
+      parameter.converters(new Converter<>(parse));
+    } else {
+      option.converters(new Converter<>(parse));
+    }
     return this;
   }
 

@@ -26,7 +26,7 @@ public abstract class Command {
 
   /** The help for a parameter that is read with {@link #textOrInput}. */
   public static final String TEXT_HELP =
-      "`-` reads it from standard input. After `--`, any text is sent as it is.";
+      "`-` reads it from standard input. After `--`, no text is taken for an option.";
 
   private final CommandSpec spec = CommandSpec.wrapWithoutInspection(this);
   private final List<Argument<?>> arguments = new ArrayList<>();

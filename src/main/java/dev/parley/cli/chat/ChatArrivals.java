@@ -83,6 +83,8 @@ final class ChatArrivals {
       show(it.message());
     } else if (event instanceof ChatEvent.Decrypted it) {
       show(it.message());
+    } else if (event instanceof ChatEvent.Changed it && !it.change().own()) {
+      screen.accept("-- " + title(it.change().chat()) + format.change(it.change()));
     } else if (event instanceof ChatEvent.Failed it) {
       screen.accept("!! " + describe(it));
     } else if (event instanceof ChatEvent.Other it) {

@@ -5,11 +5,13 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.history.Answer;
 import dev.parley.crypto.SigningKey;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -40,6 +42,11 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     super("Send and read messages, interactively or with the commands below.");
     subcommand("send", () -> new SendCommand(this));
     subcommand("read", () -> new ReadCommand(this));
+    subcommand("react", () -> new ReactCommand(this));
+    subcommand("edit", () -> new EditCommand(this));
+    subcommand("delete", () -> new DeleteCommand(this));
+    subcommand("forward", () -> new ForwardCommand(this));
+    subcommand("timer", () -> new TimerCommand(this));
     subcommand("inbox", () -> new InboxCommand(this));
     subcommand("mark", () -> new MarkCommand(this));
     subcommand("events", () -> new EventsCommand(this));
@@ -58,7 +65,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), storageWithHistory());
+    return interactive.run(options(), storageWithHistory(), keyFile.muted(key()));
   }
 
   /** Prints a warning if the answer comes from the local history only, or could not be saved. */
@@ -135,6 +142,18 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   boolean json() {
     return json.get();
+  }
+
+  /** Prints the receipt of a message, and warns if it is not encrypted for all its readers. */
+  void print(Sent sent) {
+    if (json.get()) {
+      JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
+      out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
+      out().flush();
+      return;
+    }
+    print(sent.receipt());
+    EncryptionFormat.remarks(sent).forEach(err()::println);
   }
 
   void print(Receipt receipt) {

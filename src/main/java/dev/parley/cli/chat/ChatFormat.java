@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ContentText;
+import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -118,28 +120,79 @@ final class ChatFormat {
     return time(DATE, time);
   }
 
-  /** A quote has a line of its own, which the text of a message cannot imitate. */
+  /** A quote, a gap and reactions have lines of their own, which a text cannot imitate. */
   private void add(
       List<String> lines,
       String prefix,
       DateTimeFormatter form,
       ChatMessage message,
       Map<Address, String> names) {
-    if (message.quote() != null) {
+    if (message.missingBefore()) {
+      lines.add("-- " + ContentText.MISSING);
+    }
+    if (message.quote() != null && message.deletedBy() == null) {
       lines.add(
           Printable.of(
               "In reply to " + ContentText.of(message.quote(), user -> name(user, names))));
     }
-    String text =
-        ContentText.of(message.content(), ' ' + MessageLookup.id(message), giveCommand(message));
     lines.add(
         prefix
             + time(form, message.time())
             + ' '
             + name(message.author(), names)
             + "> "
-            + Printable.of(text)
-            + EncryptionFormat.remark(message.read()));
+            + Printable.of(text(message, user -> name(user, names)))
+            + remarks(message));
+    if (!message.reactions().counts().isEmpty()) {
+      lines.add(
+          message.reactions().counts().stream()
+              .map(count -> Printable.of(ContentText.of(count)))
+              .collect(Collectors.joining("  ", "Reactions: ", "")));
+    }
+  }
+
+  private static String text(ChatMessage message, Function<Address, String> name) {
+    if (message.deletedBy() != null) {
+      return ContentText.deleted(message.author(), message.deletedBy(), name);
+    }
+    Content content =
+        message.content() instanceof Content.Text text
+            ? Content.Text.of(ContentText.withNames(text, name)).withFile(text.file())
+            : message.content();
+    return ContentText.of(content, ' ' + MessageLookup.id(message), giveCommand(message));
+  }
+
+  private static String remarks(ChatMessage message) {
+    if (message.deletedBy() != null) {
+      return "";
+    }
+    boolean isForwarded = message.content() instanceof Content.Text text && text.forwarded();
+    return (isForwarded ? " (forwarded)" : "")
+        + (message.editedAt() == null ? "" : " (edited)")
+        + (message.disappearsAt() == null
+            ? ""
+            : " (disappears " + date(message.disappearsAt()) + ")")
+        + EncryptionFormat.remark(message.read());
+  }
+
+  /** Describes a reaction, an edit, a delete or a new timer. */
+  String change(ChatMessage change) {
+    return name(change.author(), link.names(List.of(change.author())))
+        + ' '
+        + Printable.of(action(change.content()))
+        + EncryptionFormat.remark(change.read());
+  }
+
+  private static String action(Content change) {
+    if (change instanceof Content.Timer timer) {
+      return TimerText.change(timer.duration());
+    } else if (change instanceof Content.Edit) {
+      return "edited a message: " + change.text();
+    } else if (change instanceof Content.Reaction) {
+      return change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
+    }
+    int count = change.targets().size();
+    return "deleted " + (count == 1 ? "a message" : count + " messages");
   }
 
   /** The whole command that answers a request for keys; null for the user's own messages. */
@@ -214,12 +267,13 @@ final class ChatFormat {
     List<Conversation> chats = byRequest.get(false);
     List<Conversation> requests = byRequest.get(true);
     Map<Address, String> names = link.names(chats.stream().flatMap(ChatFormat::users).toList());
+    Set<Recipient> mentioned = UnreadMentions.in(link, chats);
     List<String> lines = new ArrayList<>();
-    chats.forEach(line -> lines.add(inbox(line, names)));
+    chats.forEach(line -> lines.add(inbox(line, names, mentioned.contains(line.recipient()))));
     if (!requests.isEmpty()) {
       lines.add("Message requests:");
       // No names are shown: a stranger could use the name of a friend.
-      requests.forEach(line -> lines.add(inbox(line, Map.of())));
+      requests.forEach(line -> lines.add(inbox(line, Map.of(), false)));
     }
     return lines;
   }
@@ -230,13 +284,13 @@ final class ChatFormat {
         : Stream.ofNullable(line.last()).map(Preview::author);
   }
 
-  private String inbox(Conversation line, Map<Address, String> names) {
+  private String inbox(Conversation line, Map<Address, String> names, boolean isMentioned) {
     StringBuilder text = new StringBuilder();
     long ms = line.activityMs();
     text.append(ms == 0 ? " ".repeat(16) : time(DATE, ms)).append("  ");
     String unread = line.unread() + (line.unreadCapped() ? "+" : "");
     text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
-    text.append("  ").append(line.recipient());
+    text.append(isMentioned ? " @ " : "   ").append(line.recipient());
     String title = line.peer() == null ? line.title() : names.getOrDefault(line.peer(), "");
     if (!title.isEmpty()) {
       text.append(' ').append(Printable.quoted(title));
@@ -245,12 +299,20 @@ final class ChatFormat {
       // The name of a dialog's peer is the title.
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
-      String said = line.last().content().summary();
+      String said = summary(line.last().content());
       String instead =
           line.last().type() == Content.Type.TEXT.number() ? "[encrypted]" : "[no text]";
       text.append(said.isEmpty() ? instead : Printable.of(said));
     }
     return text.toString();
+  }
+
+  private static String summary(Content last) {
+    return switch (last.type()) {
+      case DELETE -> "[deleted]";
+      case TIMER -> ContentText.of(last, "", null);
+      default -> last.summary();
+    };
   }
 
   List<String> members(List<Member> members) {

@@ -1,8 +1,10 @@
 package dev.parley.cli.chat;
 
 import dev.parley.client.Attachment;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.Markup;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
@@ -10,12 +12,15 @@ import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Quote;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 /** JSON output of the chat commands, with the same names and formats as the HTTP API. */
 final class ChatJson {
@@ -39,23 +44,68 @@ final class ChatJson {
 
   /** Adds what a script would otherwise have to decode from the control. */
   private static JsonObject putContent(JsonObject json, ChatMessage message) {
-    return switch (message.content().type()) {
-      case TEXT -> {
-        message.file().ifPresent(file -> json.put("file", file(file)));
-        yield message.quote() == null ? json : json.put("reply_to", quote(message.quote()));
-      }
-      case GIVES_KEYS,
-          ASKS_FOR_KEYS,
-          FILE_PART,
-          MOVED,
-          REACTION,
-          EDIT,
-          DELETE,
-          TIMER,
-          UNKNOWN,
-          UNREADABLE ->
-          json;
+    Content content = message.content();
+    return switch (content.type()) {
+      case TEXT -> putChanges(putText(json, (Content.Text) content, message.quote()), message);
+      case REACTION -> putTargets(json, content).put("emoji", content.text());
+      case EDIT -> putMarkup(putTargets(json, content), ((Content.Edit) content).markup());
+      case DELETE -> putTargets(json, content);
+      case TIMER -> json.put("seconds", ((Content.Timer) content).duration().toSeconds());
+      case GIVES_KEYS, ASKS_FOR_KEYS, FILE_PART, MOVED, UNKNOWN, UNREADABLE -> json;
     };
+  }
+
+  private static JsonObject putText(JsonObject json, Content.Text text, Quote quote) {
+    json.put("text", text.text());
+    if (text.file() != null) {
+      json.put("file", file(text.file()));
+    }
+    if (quote != null) {
+      json.put("reply_to", quote(quote));
+    }
+    return putMarkup(putFlag(json, "forwarded", text.forwarded()), text.markup());
+  }
+
+  private static JsonObject putMarkup(JsonObject json, Markup markup) {
+    if (!markup.mentions().isEmpty()) {
+      json.put(
+          "mentions",
+          array(markup.mentions(), mention -> mention.isAll() ? "all" : mention.user().toString()));
+    }
+    return putFlag(json, "markdown", markup.markdown());
+  }
+
+  private static JsonObject putChanges(JsonObject json, ChatMessage message) {
+    if (message.editedAt() != null) {
+      json.put("edited_ts", message.editedAt().toEpochMilli());
+    }
+    if (message.deletedBy() != null) {
+      json.put("deleted_by", message.deletedBy().toString());
+    }
+    if (message.disappearsAt() != null) {
+      json.put("disappears_ts", message.disappearsAt().toEpochMilli());
+    }
+    if (!message.reactions().counts().isEmpty()) {
+      json.put(
+          "reactions",
+          array(
+              message.reactions().counts(),
+              one -> JsonObject.of("emoji", one.emoji(), "count", one.count(), "own", one.own())));
+    }
+    putFlag(json, "mentions_you", message.mentionsUser());
+    return putFlag(json, "missing_before", message.missingBefore());
+  }
+
+  private static JsonObject putTargets(JsonObject json, Content change) {
+    return json.put("targets", array(change.targets(), Hash::toHex));
+  }
+
+  private static JsonObject putFlag(JsonObject json, String name, boolean isSet) {
+    return isSet ? json.put(name, true) : json;
+  }
+
+  private static <T> JsonArray array(List<T> items, Function<T, Object> value) {
+    return new JsonArray(items.stream().map(value).toList());
   }
 
   private static JsonObject quote(Quote quote) {

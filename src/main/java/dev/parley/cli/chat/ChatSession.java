@@ -1,9 +1,11 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.EmojiNames;
 import dev.parley.cli.chat.screen.GroupChanges;
 import dev.parley.cli.chat.screen.LinkCommands;
 import dev.parley.cli.chat.screen.LocalFile;
 import dev.parley.cli.chat.screen.Notices;
+import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.cli.chat.screen.TypedLine;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Content;
@@ -47,6 +49,11 @@ final class ChatSession implements Callable<Integer> {
           "/to",
           "/inbox",
           "/reply",
+          "/react",
+          "/edit",
+          "/delete",
+          "/timer",
+          "/literal",
           "/group",
           "/link",
           "/join",
@@ -68,6 +75,10 @@ final class ChatSession implements Callable<Integer> {
       /to ADDRESS_OR_CHAT_ID   write to a user or a group
       /inbox                   your conversations
       /reply TEXT              answer the latest message of the others here, and quote it
+      /react EMOJI             react to that message; without an emoji, take the reaction back
+      /edit TEXT               replace the text of your last message here; /delete deletes it
+      /timer [TIME]            let new messages disappear after a time such as 5m or 1d, or: off
+      /literal TEXT            write without Markdown and mentions
       /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
       /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
       /link                    make a link to this group; outside of a group, one to you
@@ -126,6 +137,7 @@ final class ChatSession implements Callable<Integer> {
   private void shown(ChatMessage message) {
     if (!message.own()
         && message.content() instanceof Content.Text
+        && message.deletedBy() == null
         && message.chat().equals(current)) {
       latest = message;
     }
@@ -183,15 +195,20 @@ final class ChatSession implements Callable<Integer> {
       case "/group" -> group(TypedLine.of(rest));
       case "/link" -> link.await(LinkCommands.link(link.encrypted(), current)).forEach(this::say);
       case "/join" -> join(JoinLink.parse(rest));
-      case "/reply" -> reply(rest);
-      case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
+      case "/reply" -> send(typed(rest).withReplyTo(latest("reply to")));
+      case "/react" -> react(rest.isEmpty() ? "" : EmojiNames.parse(rest));
+      case "/edit" -> edit(rest);
+      case "/delete" -> delete(rest);
+      case "/timer" -> timer(rest);
+      case "/literal" -> send(Outgoing.of(rest));
+      case "/unencrypted" -> send(typed(rest).withFallback(Fallback.PLAIN_TEXT));
       case "/file" -> send(LocalFile.parse(rest));
       case "/save" -> save(rest);
       case "/block" -> block(Address.parse(rest.isEmpty() ? peer() : rest));
       case "/blocked" -> showBlocked();
       case "/unblock" -> unblock(rest);
       case "/help" -> say(HELP);
-      default -> send(Outgoing.of(TypedLine.message(line)));
+      default -> send(typed(TypedLine.message(line)));
     }
   }
 
@@ -201,12 +218,43 @@ final class ChatSession implements Callable<Integer> {
     LinkFormat.chat(by, joined).ifPresent(this::switchTo);
   }
 
-  private void reply(String text) {
+  private Outgoing typed(String text) {
+    return Outgoing.of(text)
+        .withMarkup(MarkupOption.find(link, partner(), text, warning -> say("-- " + warning)));
+  }
+
+  private Hash latest(String verb) {
     ChatMessage original = latest;
     if (original == null || !original.chat().equals(partner())) {
-      throw new Failure("there is no message to reply to");
+      throw new Failure("there is no message to " + verb);
     }
-    send(Outgoing.of(text).withReplyTo(original.id()));
+    return original.id();
+  }
+
+  private void react(String emoji) {
+    link.await(link.chat().react(partner(), latest("react to"), emoji));
+  }
+
+  private void edit(String text) {
+    Hash id = new MessageLookup(link, partner()).lastOwn().id();
+    link.await(link.chat().edit(partner(), id, text, typed(text).markup()));
+    say("Edited.");
+  }
+
+  private void delete(String rest) {
+    if (!rest.isEmpty()) {
+      throw new Failure("/delete takes no text: it deletes your last message");
+    }
+    ChatMessage last = new MessageLookup(link, partner()).lastOwn();
+    link.await(link.chat().delete(partner(), List.of(last.id())));
+    say("Deleted your message of " + ChatFormat.date(last.time()) + '.');
+  }
+
+  private void timer(String time) {
+    if (!time.isEmpty()) {
+      link.await(link.chat().setTimer(partner(), TimerText.parse(time)));
+    }
+    say(TimerText.state(link.await(link.chat().timer(partner()))));
   }
 
   private void save(String id) {
@@ -236,7 +284,7 @@ final class ChatSession implements Callable<Integer> {
 
   private void send(LocalFile file) {
     try {
-      send(Outgoing.of(file.text()).withFile(file.read()));
+      send(typed(file.text()).withFile(file.read()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -58,19 +58,15 @@ final class EncryptionFormat {
   /**
    * Adds advice for the user to a failure.
    *
-   * @param plain the option or command that sends plain text
+   * @param plain the option or command that sends plain text; null if there is none
    */
   static RuntimeException advise(RuntimeException failure, String plain) {
     if (failure instanceof MissingKeysException missing) {
       return new Failure("not sent. " + of(missing.status()), missing);
     } else if (failure instanceof NoEncryptionException refused) {
-      return new Failure(
-          "not sent: "
-              + refused.getMessage()
-              + ". With "
-              + plain
-              + " it is sent so that every node can read it.",
-          refused);
+      String advice =
+          plain == null ? "" : ". With " + plain + " it is sent so that every node can read it.";
+      return new Failure("not sent: " + refused.getMessage() + advice, refused);
     }
     return failure;
   }

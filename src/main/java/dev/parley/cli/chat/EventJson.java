@@ -14,6 +14,7 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.json.JsonObject;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Live events as JSON: the cursor, the type, and the fields that the HTTP API has for it. */
@@ -26,6 +27,9 @@ final class EventJson {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
     if (event instanceof ChatEvent.Received it) {
       return Optional.of(message(json, it.message()));
+    } else if (event instanceof ChatEvent.Changed it) {
+      String type = it.change().content().type().name().toLowerCase(Locale.ROOT);
+      return Optional.of(json.put("event", type).mergeIn(ChatJson.message(it.change())));
     } else if (event instanceof ChatEvent.Control it) {
       return Optional.of(message(json, it.message()));
     } else if (event instanceof ChatEvent.NotAllowed) {

@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.InboxFilter;
@@ -9,8 +10,10 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Printable;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** {@code parley chat inbox}: lists conversations. */
 final class InboxCommand extends Command implements Runnable {
@@ -25,6 +28,7 @@ final class InboxCommand extends Command implements Runnable {
   InboxCommand(ChatCommand chat) {
     super(
         "List your conversations, latest activity first.",
+        "An @ marks a group in which an unread message mentions you.",
         "The newest ten chats that you have not answered yet come last. Those of strangers are under \"Message requests\".");
     this.chat = chat;
   }
@@ -44,7 +48,12 @@ final class InboxCommand extends Command implements Runnable {
         lines.addAll(list(link.await(client.conversations(others, newest, null)), others));
       }
       if (chat.json()) {
-        lines.forEach(line -> out().println(Printable.json(ChatJson.conversation(line))));
+        Set<Recipient> mentioned = UnreadMentions.in(link, lines);
+        for (Conversation line : lines) {
+          JsonObject json = ChatJson.conversation(line);
+          out()
+              .println(Printable.json(json.put("mentioned", mentioned.contains(line.recipient()))));
+        }
       } else {
         new ChatFormat(link).inbox(lines).forEach(out()::println);
       }

@@ -1,8 +1,10 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ChatWindow;
+import dev.parley.cli.chat.screen.MutedChats;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -34,7 +36,8 @@ final class InteractiveChat {
   }
 
   /** Runs until the user leaves; returns the exit code. */
-  int run(ClientOptions options, ChatStorage storage) throws InterruptedException, IOException {
+  int run(ClientOptions options, ChatStorage storage, DeviceStore muted)
+      throws InterruptedException, IOException {
 
     Optional<org.jline.terminal.Terminal> terminal =
         plain.get() ? Optional.empty() : LineEditor.terminal();
@@ -42,7 +45,13 @@ final class InteractiveChat {
 
       try (org.jline.terminal.Terminal screen = terminal.get();
           BlockingClient link = BlockingClient.open(options, storage)) {
-        return new ChatWindow(screen, link.chat(), Path.of(""), !keepUnread.get(), !quiet.get())
+        return new ChatWindow(
+                screen,
+                link.chat(),
+                new MutedChats(muted),
+                Path.of(""),
+                !keepUnread.get(),
+                !quiet.get())
             .run();
       }
     }

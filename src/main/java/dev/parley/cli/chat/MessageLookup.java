@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
@@ -31,6 +32,14 @@ record MessageLookup(BlockingClient link, Recipient with) {
    */
   ChatMessage file(String id) {
     return find("file", id, message -> message.file().isPresent());
+  }
+
+  /** The user's latest text or file that is not deleted. */
+  ChatMessage lastOwn() {
+    return find(
+        "message of yours",
+        "",
+        one -> one.own() && one.content() instanceof Content.Text && one.deletedBy() == null);
   }
 
   /** The whole id of a message. One that is whole already costs no request. */

@@ -16,7 +16,9 @@ final class ReadCommand extends Command implements Runnable {
   private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
   private final PageOptions paging = new PageOptions(this, "messages");
   private final Argument<Boolean> ids =
-      flag("--ids", "Begin each line with the message's id, for `send --reply`.");
+      flag(
+          "--ids",
+          "Begin each line with the message's id, for commands such as `react` and `edit`.");
 
   ReadCommand(ChatCommand chat) {
     super(

@@ -1,7 +1,10 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
@@ -12,13 +15,18 @@ import java.util.List;
 final class SearchCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
-  private final Argument<List<String>> words = parameters("WORD", String.class);
+  private final Argument<List<String>> words = parameters("WORD", String.class).optional();
+  private final Argument<String> from =
+      option("--from", "ADDRESS", String.class, "Only what this user wrote; `me` is you.");
+  private final Argument<Recipient> in =
+      option("--in", ChatCommand.RECIPIENT, Recipient.class, "Only in this chat.");
   private final PageOptions paging = new PageOptions(this, "messages");
 
   SearchCommand(ChatCommand chat) {
     super(
         "Search what you have read on this device in all chats, newest first. It needs no node.",
-        "A message must contain all words; case and accents don't count.");
+        "A message must contain all words; case and accents don't count.",
+        "With --from or --in, the words are optional.");
     this.chat = chat;
   }
 
@@ -27,8 +35,12 @@ final class SearchCommand extends Command implements Runnable {
     if (paging.limit() < 1 || paging.limit() > 500) {
       throw new Failure("--limit must be 1 to 500");
     }
+    if (words.get().isEmpty() && from.get() == null && in.get() == null) {
+      throw wrongUsage("Missing required parameter: 'WORD'");
+    }
+    ChatStorage storage = chat.storageWithHistory();
     ChatPage page =
-        chat.storageWithHistory().search(String.join(" ", words.get()), paging.messages());
+        storage.search(String.join(" ", words.get()), in.get(), author(storage), paging.messages());
     for (ChatMessage found : page.messages()) {
       out().println(chat.json() ? Printable.json(ChatJson.message(found)) : line(found));
     }
@@ -36,6 +48,13 @@ final class SearchCommand extends Command implements Runnable {
       err().println("There are earlier ones: --after " + page.next());
     }
     out().flush();
+  }
+
+  private Address author(ChatStorage storage) {
+    if (from.get() == null) {
+      return null;
+    }
+    return from.get().equals("me") ? storage.history().user() : Address.parse(from.get());
   }
 
   /** Formats a result: first the chat, as the recipient for a reply, then the message. */

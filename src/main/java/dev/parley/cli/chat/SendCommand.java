@@ -5,7 +5,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
@@ -13,7 +12,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -37,6 +35,7 @@ final class SendCommand extends Command implements Callable<Void> {
           "ID",
           String.class,
           "Answer the message whose id begins with this; `read --ids` shows the ids.");
+  private final MarkupOption markup = new MarkupOption(this);
   private final Argument<Boolean> committed =
       flag("--committed", "Wait until the node has written it to disk.");
   private final Argument<Boolean> plain =
@@ -46,7 +45,8 @@ final class SendCommand extends Command implements Callable<Void> {
           "For a recipient who never had a key, this choice is remembered.");
 
   SendCommand(ChatCommand chat) {
-    super("Send a message.");
+    super(
+        "Send a message.", "It may use Markdown, and mention people with @name, @ADDRESS or @all.");
     this.chat = chat;
   }
 
@@ -62,25 +62,14 @@ final class SendCommand extends Command implements Callable<Void> {
       Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
       Hash replyTo =
           reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
-      print(
-          link.await(
-              link.chat()
-                  .send(to.get(), new Outgoing(words, replyTo, upload, delivery, fallback))));
+      Outgoing message =
+          new Outgoing(words, replyTo, upload, delivery, fallback)
+              .withMarkup(markup.of(link, to.get(), words));
+      chat.print(link.await(link.chat().send(to.get(), message)));
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }
     return null;
-  }
-
-  private void print(Sent sent) {
-    if (chat.json()) {
-      JsonObject line = ChatJson.receipt(sent.receipt()).put("encrypted", sent.isEncrypted());
-      out().println(line.put("excluded", EncryptionFormat.list(sent.excluded())).encode());
-      out().flush();
-      return;
-    }
-    chat.print(sent.receipt());
-    EncryptionFormat.remarks(sent).forEach(err()::println);
   }
 }

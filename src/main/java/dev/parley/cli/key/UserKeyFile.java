@@ -129,6 +129,11 @@ public final class UserKeyFile {
     return ChatStorage.beside(path(), key).withKeys(deviceStore(key));
   }
 
+  /** The store of the muted conversations, an encrypted file next to the key file. */
+  public DeviceStore muted(SigningKey key) {
+    return new EncryptedFile(path().resolveSibling(path().getFileName() + ".muted"), key);
+  }
+
   private Path devicePath() {
     return path().resolveSibling(path().getFileName() + ".e2ee");
   }

@@ -72,6 +72,9 @@ public final class Chat {
   /** The time of the last message, in Unix milliseconds. */
   long activity;
 
+  /** The {@link #activity} at which the unread messages were loaded, to look for mentions. */
+  long mentionsCheckedAt;
+
   /** The hlc up to which the user has read. */
   long readUpTo;
 
@@ -148,6 +151,15 @@ public final class Chat {
 
   public int unread() {
     return unread;
+  }
+
+  /** Whether an unread message mentions the user, as far as the messages are loaded. */
+  public boolean hasUnreadMention() {
+    return unread > 0
+        && !isRequest()
+        && entries.descendingSet().stream()
+            .takeWhile(entry -> entry.hlc() > readUpTo)
+            .anyMatch(Entry::mentionsUser);
   }
 
   /** Whether there are more unread messages than {@link #unread}. */

@@ -51,6 +51,9 @@ public final class ChatModel {
     /** An unread message or an invitation has arrived, and it is not a message request. */
     default void unread(Chat chat) {}
 
+    /** An unread message that has just arrived mentions the user. It is {@link #unread} too. */
+    default void mentioned(Chat chat) {}
+
     /** A page of messages was loaded. */
     default void loaded(Chat chat) {}
 

@@ -146,6 +146,9 @@ final class LiveFeed {
     } else if (arrived.hlc() >= chat.joined) {
       chat.unread++;
       model.requests.announce(chat);
+      if (arrived.mentionsUser() && !chat.isRequest()) {
+        model.listener.mentioned(chat);
+      }
     }
   }
 

@@ -30,6 +30,7 @@ final class Loader {
   private static final int CONVERSATIONS = 200;
   private static final int REQUESTS = 30;
   private static final int MESSAGES = 100;
+  private static final int GROUPS_WITH_MENTIONS = 20;
 
   /** The most members of a group whose names are fetched when it is opened. */
   private static final int MEMBERS = 500;
@@ -116,9 +117,28 @@ final class Loader {
   private void show(ConversationPage page) {
     List<Conversation> lines = page.conversations();
     model.chats.update(lines);
+    findMentions(lines.stream().map(line -> model.chats.with(line.recipient())).toList());
     model.requests.check(
         lines.stream().filter(line -> !line.accepted()).map(Conversation::recipient).toList());
     learnNames(lines.stream().filter(line -> line.peer() != null).map(Conversation::peer).toList());
+  }
+
+  /** Loads the unread messages of the first groups that have some: no node sees a mention. */
+  void findMentions(List<Chat> chats) {
+    if (model.connection != Connection.LIVE) {
+      return;
+    }
+    List<Chat> groups =
+        chats.stream()
+            .filter(chat -> chat.recipient instanceof Recipient.Group && chat != model.chats.open())
+            .filter(chat -> chat.unread > 0 && !chat.isRequest())
+            .limit(GROUPS_WITH_MENTIONS)
+            .filter(chat -> chat.activity > chat.mentionsCheckedAt)
+            .toList();
+    for (Chat group : groups) {
+      group.mentionsCheckedAt = group.activity;
+      loadNewest(group);
+    }
   }
 
   /** Opens a conversation and marks it as read. */

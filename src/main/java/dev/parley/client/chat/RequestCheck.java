@@ -70,6 +70,7 @@ final class RequestCheck {
   private void apply(Chat chat, boolean isFromFellowMember, boolean announce) {
     chat.isFromFellowMember = isFromFellowMember;
     chat.isChecked = true;
+    model.loader.findMentions(List.of(chat));
     if (announce && isFromFellowMember) {
       model.listener.unread(chat);
     }

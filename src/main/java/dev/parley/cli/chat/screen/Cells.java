@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.shell.Printable;
 import java.util.ArrayList;
 import java.util.List;
+import org.jline.utils.AttributedString;
 import org.jline.utils.WCWidth;
 
 /**
@@ -16,6 +17,11 @@ final class Cells {
   private static final int FIRST_SKIN_TONE = 0x1f3fb;
   private static final int LAST_SKIN_TONE = 0x1f3ff;
 
+  /** Tags turn the black flag into that of a region. */
+  private static final int FIRST_TAG = 0xe0020;
+
+  private static final int LAST_TAG = 0xe007f;
+
   /** The limit of combining marks on one letter; more could paint over other lines. */
   private static final int MAX_MARKS = 4;
 
@@ -25,20 +31,25 @@ final class Cells {
   static String visible(String text) {
     StringBuilder safe = new StringBuilder(text.length());
     int marks = 0;
-    for (int point : Printable.of(text).codePoints().toArray()) {
-      if (!isLeftOut(point)) {
-        marks = width(point) == 0 ? marks + 1 : 0;
-        if (marks <= MAX_MARKS) {
-          safe.appendCodePoint(point);
-        }
+    for (int point : Printable.of(withoutModifiers(text)).codePoints().toArray()) {
+      marks = width(point) == 0 ? marks + 1 : 0;
+      if (marks <= MAX_MARKS) {
+        safe.appendCodePoint(point);
       }
     }
     return safe.toString();
   }
 
+  private static String withoutModifiers(String text) {
+    StringBuilder kept = new StringBuilder(text.length());
+    text.codePoints().filter(point -> !isLeftOut(point)).forEach(kept::appendCodePoint);
+    return kept.toString();
+  }
+
   private static boolean isLeftOut(int point) {
     return point == ZERO_WIDTH_JOINER
         || isVariationSelector(point)
+        || point >= FIRST_TAG && point <= LAST_TAG
         || point >= FIRST_SKIN_TONE && point <= LAST_SKIN_TONE;
   }
 
@@ -85,25 +96,32 @@ final class Cells {
 
   /** Breaks text into visible lines, between words where it can. There is at least one line. */
   static List<String> wrap(String text, int columns) {
-    List<String> lines = new ArrayList<>();
-    text.lines().forEach(line -> wrapLine(visible(line), Math.max(2, columns), lines));
+    List<String> lines =
+        text.lines()
+            .flatMap(line -> wrap(new AttributedString(visible(line)), columns).stream())
+            .map(AttributedString::toString)
+            .toList();
     return lines.isEmpty() ? List.of("") : lines;
   }
 
-  private static void wrapLine(String line, int columns, List<String> lines) {
+  /** Breaks one line that is visible already, and keeps its styles. */
+  static List<AttributedString> wrap(AttributedString styled, int columns) {
+    List<AttributedString> lines = new ArrayList<>();
+    String line = styled.toString();
     int from = 0;
     do {
-      int end = end(line, from, columns);
+      int end = end(line, from, Math.max(2, columns));
       int next = end;
       if (end < line.length()) {
-        int space = line.lastIndexOf(' ', end);
-        if (space > from) {
-          end = space;
-          next = space + 1;
+        int space = line.substring(from, end + 1).lastIndexOf(' ');
+        if (space > 0) {
+          end = from + space;
+          next = end + 1;
         }
       }
-      lines.add(line.substring(from, end));
+      lines.add(styled.subSequence(from, end));
       from = next;
     } while (from < line.length());
+    return lines;
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Key.Press;
 import dev.parley.cli.chat.screen.ScreenView.Picture;
+import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -10,7 +11,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Attributes.LocalFlag;
 import org.jline.terminal.Size;
@@ -29,16 +32,21 @@ public final class ChatWindow {
   private static final String PASTES_ON = "\u001b[?2004h";
   private static final String PASTES_OFF = "\u001b[?2004l";
   private static final int STATUS_SECONDS = 15;
+  private static final long SHORTEST_WAIT_MS = 50;
 
   private final Terminal terminal;
   private final Display display;
   private final ScheduledExecutorService thread;
   private final ScreenModel model;
+  private final LongSupplier clock;
 
   private final KeyActions actions;
 
   private Size size;
   private boolean isDrawDue;
+
+  /** Removes the next message of the open conversation that disappears; null for none. */
+  private ScheduledFuture<?> removal;
 
   /**
    * @param downloads the directory for files that the user saves
@@ -46,14 +54,20 @@ public final class ChatWindow {
    * @param rings whether to ring the terminal's bell for unread messages
    */
   public ChatWindow(
-      Terminal terminal, ChatClient client, Path downloads, boolean marksRead, boolean rings) {
+      Terminal terminal,
+      ChatClient client,
+      MutedChats muted,
+      Path downloads,
+      boolean marksRead,
+      boolean rings) {
     // Otherwise box-drawing characters could be copied from the screen as letters.
     System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
     this.terminal = terminal;
+    this.clock = client.encrypted().plain()::nowMs;
     this.display = new Display(terminal, true);
     this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
     Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
-    this.model = new ScreenModel(client, this::change, marksRead, bell);
+    this.model = new ScreenModel(client, muted, this::change, marksRead, bell);
     Commands commands = new Commands(client.encrypted(), model, downloads);
     this.actions = new KeyActions(model, commands, new Finder(model, client));
   }
@@ -156,5 +170,21 @@ public final class ChatWindow {
     isDrawDue = false;
     Picture picture = view().draw();
     display.update(picture.lines(), size.cursorPos(picture.row(), picture.column()));
+    scheduleRemoval();
+  }
+
+  private void scheduleRemoval() {
+    if (removal != null) {
+      removal.cancel(false);
+    }
+    Runnable remove = () -> change(model.core::removeDisappeared);
+    removal =
+        Optional.ofNullable(model.chats.open())
+            .flatMap(Chat::nextDisappearance)
+            .map(time -> Math.max(SHORTEST_WAIT_MS, time.toEpochMilli() - clock.getAsLong()))
+            // A cancelled task stays queued until it is due. The regular tick draws again in time.
+            .filter(ms -> ms <= TimeUnit.SECONDS.toMillis(STATUS_SECONDS))
+            .map(ms -> thread.schedule(remove, ms, TimeUnit.MILLISECONDS))
+            .orElse(null);
   }
 }

@@ -5,7 +5,6 @@ import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
-import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -32,6 +31,14 @@ final class Commands {
       List.of(
           "/to",
           "/reply",
+          "/react",
+          "/edit",
+          "/delete",
+          "/forward",
+          "/timer",
+          "/mute",
+          "/unmute",
+          "/literal",
           "/group",
           "/members",
           "/link",
@@ -54,16 +61,26 @@ final class Commands {
       Alt+A               next conversation with unread messages
       Alt+1 … Alt+9       a conversation by its number; Alt+↑ Alt+↓ the one above, below
       Ctrl+K              go to a conversation or a person by name
-      Ctrl+F              search
+      Ctrl+F              search; from:NAME, from:me, in:NAME and in:here narrow it
+      Ctrl+P              choose a message: react, reply, edit, delete, forward, go to its quote
       PgUp PgDn           read back and forth
-      Tab                 complete a name or command
+      Tab                 complete a name, an @mention, a :reaction: or a command
       Alt+Enter           begin a new line in the message
       ↑                   bring back what you sent last
       Ctrl+L              draw the screen again
       Ctrl+C              clear the line; on an empty one, leave
 
+      **bold** *italic* ~~strike~~ `code`, and at the beginning of a line: > quote, - list, ```
+      @name mentions somebody; admins can write @all
+
       /to WHO             write to somebody: a name, an address or the id of a group
       /reply TEXT         answer the latest message of the others, and quote it
+      /react EMOJI        react to it, also by a name such as :+1:; again takes it back
+      /edit [TEXT]        change your last message; /delete deletes it for everybody
+      /forward WHO        send a copy of the message that you have chosen
+      /timer [TIME]       let new messages disappear after a time such as 5m or 1d, or: off
+      /mute, /unmute      ring the bell here only if somebody mentions you, or always
+      /literal TEXT       send it without formatting and mentions
       /group create TITLE [ADDRESS…], /group channel TITLE
       /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
       /members            who is in this group
@@ -94,12 +111,14 @@ final class Commands {
   private final ScreenModel model;
   private final KeyCommands keys;
   private final FileCommands files;
+  private final MessageCommands messages;
 
   Commands(EncryptedClient client, ScreenModel model, Path downloads) {
     this.client = client;
     this.model = model;
     this.keys = new KeyCommands(client, model);
     this.files = new FileCommands(client, model, downloads);
+    this.messages = new MessageCommands(model);
   }
 
   /** Runs a line; returns false if it ends the program. */
@@ -114,7 +133,15 @@ final class Commands {
           return false;
         }
         case "/to" -> model.open(model.chats.with(recipient(rest)));
-        case "/reply" -> reply(rest);
+        case "/reply" -> messages.reply(open(), rest);
+        case "/react" -> messages.react(open(), rest);
+        case "/edit" -> messages.edit(open(), rest);
+        case "/delete" -> messages.delete(open(), rest);
+        case "/forward" -> messages.forward(open(), model.chats.with(recipient(rest)));
+        case "/timer" -> messages.timer(open(), rest);
+        case "/mute" -> mute(open(), true);
+        case "/unmute" -> mute(open(), false);
+        case "/literal" -> messages.sendLiteral(open(), Outgoing.of(rest));
         case "/group" -> group(TypedLine.of(rest));
         case "/members" -> showMembers();
         case "/link" -> link();
@@ -130,9 +157,17 @@ final class Commands {
         case "/give" -> keys.give(open(), rest.isEmpty() ? null : person(rest));
         case "/file" -> files.send(open(), LocalFile.parse(rest));
         case "/save" -> files.save(open(), rest);
-        case "/unencrypted" -> send(Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
+        case "/unencrypted" ->
+            messages.send(open(), Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
         case "/help" -> model.page = HELP;
-        default -> send(Outgoing.of(TypedLine.message(line)));
+        default -> {
+          Outgoing message = Outgoing.of(TypedLine.message(line));
+          messages.send(open(), message);
+        }
+      }
+      // A command that waits for a confirmation has filled the line again.
+      if (open != null && model.pane(open).input.isEmpty()) {
+        model.pane(open).release();
       }
     } catch (UnknownName e) {
       model.colleagues.load(() -> runAgain(line, open));
@@ -177,21 +212,17 @@ final class Commands {
     model.page = lines.isEmpty() ? List.of("Nobody found.") : lines;
   }
 
-  private void reply(String text) {
-    Entry original =
-        open()
-            .lastReceived(model.self)
-            .orElseThrow(() -> new Malformed("there is no message to reply to"));
-    send(Outgoing.of(text).withReplyTo(original.id()));
-  }
-
-  private void send(Outgoing message) {
-    if (message.text().isBlank()) {
-      throw new Malformed("write a text after the command");
-    }
-    if (!model.send(open(), message)) {
-      throw new Malformed("too many messages are waiting for a connection");
-    }
+  private void mute(Chat chat, boolean isMuted) {
+    Hash id = chat.recipient().chat(model.self);
+    model.core.use(
+        client
+            .plain()
+            .compute(
+                () -> {
+                  model.muted.set(id, isMuted);
+                  return isMuted ? "Muted. Only mentions ring the bell here." : "Unmuted.";
+                }),
+        done -> model.notice = done);
   }
 
   private Chat open() {

@@ -1,11 +1,17 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.client.chat.Chat;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tab completion of commands and names. Each further Tab selects the next match. */
+/**
+ * Tab completion of commands, names, mentions and reactions. Each further Tab selects the next
+ * match.
+ */
 final class Completion {
 
   private final ScreenModel model;
@@ -26,7 +32,7 @@ final class Completion {
     InputLine input = model.input();
     if (found.isEmpty()) {
       String before = input.beforeCursor();
-      start = before.lastIndexOf(' ') + 1;
+      start = Math.max(before.lastIndexOf(' '), before.lastIndexOf('\n')) + 1;
       String begin = before.substring(start).toLowerCase(Locale.ROOT);
       found = begin.isEmpty() ? List.of() : find(begin, start == 0);
       next = 0;
@@ -43,10 +49,25 @@ final class Completion {
     Stream<String> members =
         open == null ? Stream.empty() : open.members().keySet().stream().map(model.names::of);
     Stream<String> chats = model.chats.sorted().stream().map(model.names::of);
-    return Stream.of(commands, members, chats)
+    Stream<String> mentions = open == null ? Stream.empty() : mentions(open);
+    Stream<String> reactions =
+        model.input().text().startsWith("/react ") ? EmojiNames.NAMES.stream() : Stream.empty();
+    return Stream.of(commands, mentions, reactions, members, chats)
         .flatMap(names -> names)
         .filter(name -> name.toLowerCase(Locale.ROOT).startsWith(begin))
         .distinct()
         .toList();
+  }
+
+  private Stream<String> mentions(Chat chat) {
+    Map<Address, Role> members = model.mentionable(chat);
+    Stream<String> others =
+        members.keySet().stream()
+            .filter(member -> !member.equals(model.self))
+            .map(member -> TypedText.label(member, model.names.of(member)))
+            .sorted(String.CASE_INSENSITIVE_ORDER);
+    boolean isAdmin = members.get(model.self) == Role.ADMIN;
+    return Stream.concat(others, isAdmin ? Stream.of(TypedText.ALL) : Stream.empty())
+        .map(name -> '@' + name);
   }
 }

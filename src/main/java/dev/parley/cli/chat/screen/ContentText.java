@@ -3,12 +3,16 @@ package dev.parley.cli.chat.screen;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
+import dev.parley.client.Mention;
 import dev.parley.client.chat.Quote;
+import dev.parley.client.conversation.Reactions;
 import dev.parley.protocol.Address;
 import java.util.function.Function;
 
 /** The words with which all forms of the terminal show what a message says. */
 public final class ContentText {
+
+  public static final String MISSING = "A message is missing here";
 
   private ContentText() {}
 
@@ -29,7 +33,7 @@ public final class ContentText {
               ? "[asked for the keys of earlier messages]"
               : "[asks for the keys of earlier messages: " + give + "]";
       case MOVED -> content.text();
-      case TIMER -> "[changed the timer for disappearing messages]";
+      case TIMER -> "[" + TimerText.change(((Content.Timer) content).duration()) + "]";
       case UNKNOWN -> {
         Draft fields = ((Content.Unknown) content).fields();
         yield after(
@@ -37,6 +41,33 @@ public final class ContentText {
       }
       case GIVES_KEYS, FILE_PART, REACTION, EDIT, DELETE, UNREADABLE -> "";
     };
+  }
+
+  /** A mention, with the reader's own name for the user. */
+  static String of(Mention mention, Function<Address, String> name) {
+    return '@' + (mention.isAll() ? TypedText.ALL : name.apply(mention.user()));
+  }
+
+  /** The words of a text, with the reader's own names in its mentions. They are not escaped. */
+  public static String withNames(Content.Text content, Function<Address, String> name) {
+    StringBuilder text = new StringBuilder();
+    int from = 0;
+    for (Mention mention : content.markup().mentions()) {
+      text.append(content.text(), from, mention.start()).append(of(mention, name));
+      from = mention.end();
+    }
+    return text.append(content.text().substring(from)).toString();
+  }
+
+  /** An emoji and its count, in brackets if the user has reacted with it. */
+  public static String of(Reactions.Count count) {
+    String label = count.emoji() + ' ' + count.count();
+    return count.own() ? '[' + label + ']' : label;
+  }
+
+  /** Stands for the text of a deleted message. */
+  public static String deleted(Address author, Address by, Function<Address, String> name) {
+    return by.equals(author) ? "[deleted]" : "[deleted by an admin: " + name.apply(by) + ']';
   }
 
   private static String after(Content content, String label) {

@@ -24,10 +24,11 @@ final class FileCommands {
   }
 
   void send(Chat chat, LocalFile file) {
+    Outgoing message = Outgoing.of(file.text()).withMarkup(model.markup(chat, file.text()));
     model.core.use(
         client.plain().compute(file::read),
         upload -> {
-          if (!model.send(chat, Outgoing.of(file.text()).withFile(upload))) {
+          if (!model.send(chat, message.withFile(upload))) {
             model.notice = "Too many files are waiting for a connection.";
           }
         });

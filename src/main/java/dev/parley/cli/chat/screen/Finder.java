@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.base.Malformed;
 import dev.parley.cli.chat.screen.Choice.Line;
 import dev.parley.cli.chat.screen.ScreenModel.Mode;
 import dev.parley.client.MessageFilter;
@@ -89,13 +90,21 @@ final class Finder {
   /** Searches the local history, with at most one search running at a time. */
   private void search() {
     String words = words();
-    if (words.isEmpty() || searching) {
-      model.choice = words.isEmpty() ? Choice.NONE : model.choice;
+    SearchQuery query;
+    try {
+      query = SearchQuery.parse(words, model);
+    } catch (Malformed e) {
+      model.choice = Choice.NONE;
+      model.notice = e.getMessage();
+      return;
+    }
+    if (query.isEmpty() || searching) {
+      model.choice = query.isEmpty() ? Choice.NONE : model.choice;
       return;
     }
     searching = true;
     model.core.use(
-        client.search(words, MessageFilter.latest(MAX_FOUND)),
+        client.search(query.words(), query.chat(), query.author(), MessageFilter.latest(MAX_FOUND)),
         page -> found(words, page.messages()),
         failure -> {
           searching = false;

@@ -1,11 +1,14 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Pane.ScrollPosition;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.GroupUpdate;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +28,8 @@ final class HistoryView {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy", Locale.ENGLISH);
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
   private static final int INDENT = 6;
   private static final AttributedStyle QUIET = AttributedStyle.DEFAULT.faint();
   private static final AttributedStyle NEW =
@@ -52,9 +57,9 @@ final class HistoryView {
       List<AttributedString> all = chat.isLoaded() ? updates(0, Long.MAX_VALUE) : List.of();
       return all.subList(Math.max(0, all.size() - height), all.size());
     }
-    ScrollPosition from = pane.place;
-    Entry entry = from == null ? last() : from.bottom();
-    int hidden = from == null ? 0 : from.hidden();
+    ScrollPosition from = position();
+    Entry entry = from.bottom();
+    int hidden = from.hidden();
     List<AttributedString> upwards = new ArrayList<>();
     while (entry != null && upwards.size() < height) {
       List<AttributedString> lines = lines(entry);
@@ -77,13 +82,49 @@ final class HistoryView {
     if (chat.entries().isEmpty()) {
       return chat.hasEarlier();
     }
-    ScrollPosition from = pane.place == null ? new ScrollPosition(last(), 0) : pane.place;
-    pane.place = move(from, lines);
+    pane.place = move(position(), lines);
     int missing = height - draw(height).size();
     if (missing > 0) {
       pane.place = pane.place == null ? null : move(pane.place, -missing);
     }
     return chat.hasEarlier() && (missing > 0 || draw(2 * height).size() < 2 * height);
+  }
+
+  /** The scroll position, at the message as it is now. */
+  private ScrollPosition position() {
+    if (pane.place == null) {
+      return new ScrollPosition(last(), 0);
+    }
+    Entry bottom = chat.entries().floor(pane.place.bottom());
+    if (bottom == null) {
+      return new ScrollPosition(chat.entries().first(), 0);
+    }
+    boolean isSame = bottom.compareTo(pane.place.bottom()) == 0;
+    int hidden = isSame ? Math.min(pane.place.hidden(), lines(bottom).size() - 1) : 0;
+    return new ScrollPosition(bottom, hidden);
+  }
+
+  /** Scrolls to a message that the user has just chosen, unless it is visible. */
+  void revealChosen(int height) {
+    Entry chosen =
+        pane.revealsChosen && pane.chosen != null ? chat.entry(pane.chosen).orElse(null) : null;
+    pane.revealsChosen = false;
+    if (chosen == null) {
+      return;
+    }
+    ScrollPosition from = position();
+    int distance = -from.hidden();
+    Entry entry = from.bottom();
+    while (entry != null && entry.compareTo(chosen) >= 0 && distance <= 2 * height) {
+      distance += lines(entry).size();
+      entry = above(entry);
+    }
+    if (chosen.compareTo(from.bottom()) >= 0 || distance > 2 * height) {
+      pane.place = move(new ScrollPosition(chosen, 0), 0);
+      scroll(0, height);
+    } else if (distance > height) {
+      pane.place = move(from, distance - height);
+    }
   }
 
   /** The scroll position {@code lines} lines higher; null for the end. */
@@ -147,15 +188,33 @@ final class HistoryView {
     if (above != null && chat.isFirstNew(entry)) {
       lines.add(rule("new", NEW));
     }
-    if (entry.quote() != null) {
+    if (entry.missingBefore()) {
+      lines.add(aside("· " + ContentText.MISSING));
+    }
+    if (entry.content() instanceof Content.Text text && text.forwarded()) {
+      lines.add(aside("» Forwarded"));
+    }
+    if (entry.quote() != null && entry.deletedBy() == null) {
       lines.add(aside("» " + ContentText.of(entry.quote(), model.names::of)));
     }
     if (chat.isFromBeforeJoining(entry)) {
       lines.add(aside("· " + beforeJoining(entry, above) + " (/ask WHO to read them)"));
+    } else if (entry.content() instanceof Content.Timer timer) {
+      lines.add(
+          aside(
+              "· "
+                  + model.names.of(entry.author())
+                  + ' '
+                  + TimerText.change(timer.duration())
+                  + '.'));
     } else {
       addText(entry, lines);
+      addReactions(entry, lines);
     }
-    if (entry.equals(lastOwn) && !entry.isPending()) {
+    if (entry.equals(lastOwn)
+        && !entry.isPending()
+        && entry.deletedBy() == null
+        && !(entry.content() instanceof Content.Timer)) {
       lines.add(new AttributedString(" ".repeat(INDENT) + state(entry), QUIET));
     }
     Entry below = below(entry);
@@ -193,25 +252,61 @@ final class HistoryView {
   private void addText(Entry entry, List<AttributedString> lines) {
     int nameWidth = Math.min(24, width - INDENT - 2);
     String name = Cells.fit(model.names.of(entry.author()), nameWidth).stripTrailing();
-    String remark = entry.remark().isEmpty() ? "" : " (" + entry.remark() + ")";
     // Reserve the width of the name in the first line.
-    String first = "\u00a0".repeat(Cells.width(name) + 1);
-    List<String> text = Cells.wrap(first + ' ' + text(entry) + remark, width - INDENT);
+    int reserved = Cells.width(name) + 1;
+    List<AttributedString> text = text(entry, new TextView(model, reserved)).lines(width - INDENT);
+    boolean isChosen = !entry.isPending() && entry.id().equals(pane.chosen);
+    AttributedStyle margin = isChosen ? AttributedStyle.INVERSE : QUIET;
     AttributedStringBuilder line = new AttributedStringBuilder();
-    line.append(TIME.format(entry.time().atZone(zone)), QUIET).append(' ');
+    line.append(TIME.format(entry.time().atZone(zone)), margin).append(' ');
     boolean own = entry.author().equals(model.self);
     line.append(name, own ? AttributedStyle.BOLD.faint() : AttributedStyle.BOLD).append(':');
-    line.append(text.get(0).substring(Math.min(first.length(), text.get(0).length())));
+    AttributedString first = text.get(0);
+    line.append(first.subSequence(Math.min(reserved, first.length()), first.length()));
     lines.add(line.toAttributedString());
-    text.stream()
-        .skip(1)
-        .forEach(rest -> lines.add(new AttributedString(" ".repeat(INDENT) + rest)));
+    for (AttributedString rest : text.subList(1, text.size())) {
+      lines.add(
+          new AttributedStringBuilder()
+              .append(" ".repeat(INDENT - 1), margin)
+              .append(' ')
+              .append(rest)
+              .toAttributedString());
+    }
   }
 
-  private String text(Entry entry) {
-    int number = entry.file() == null ? 0 : chat.fileNumber(entry);
-    String give = entry.author().equals(model.self) ? null : "/give";
-    return ContentText.of(entry.content(), number == 0 ? "" : "  /save " + number, give);
+  private TextView text(Entry entry, TextView view) {
+    if (entry.deletedBy() != null) {
+      return view.note(ContentText.deleted(entry.author(), entry.deletedBy(), model.names::of));
+    }
+    if (entry.content() instanceof Content.Text text) {
+      view.add(text.text(), text.markup());
+      if (text.file() != null) {
+        int number = chat.fileNumber(entry);
+        view.append(text.file().label() + (number == 0 ? "" : "  /save " + number));
+      }
+    } else {
+      String give = entry.author().equals(model.self) ? null : "/give";
+      view.add(ContentText.of(entry.content(), "", give), Markup.NONE);
+    }
+    return view.note(entry.editedAt() == null ? "" : "(edited)")
+        .note(entry.disappearsAt() == null ? "" : "(disappears " + disappearance(entry) + ')')
+        .note(entry.remark().isEmpty() ? "" : '(' + entry.remark() + ')');
+  }
+
+  private String disappearance(Entry entry) {
+    ZonedDateTime time = entry.disappearsAt().atZone(zone);
+    return (time.toLocalDate().equals(day(entry)) ? TIME : DATE).format(time);
+  }
+
+  /** Their mark is left of the indent, like that of an {@link #aside}. */
+  private void addReactions(Entry entry, List<AttributedString> lines) {
+    for (AttributedString row : ReactionsView.lines(entry.reactions(), width - INDENT)) {
+      lines.add(
+          new AttributedStringBuilder()
+              .append(" ".repeat(INDENT - 2) + "└ ", QUIET)
+              .append(row)
+              .toAttributedString());
+    }
   }
 
   /** The delivery status of the user's last message. */

@@ -12,6 +12,11 @@ final class InputView {
   private final int cursor;
 
   InputView(ScreenModel model, int width) {
+    if (model.isChoosing()) {
+      line = new AttributedString(Cells.fit(MessageChooser.REACTIONS, width - 1).stripTrailing());
+      cursor = Cells.width(line.toString());
+      return;
+    }
     String prompt =
         switch (model.mode) {
           case WRITE -> "> ";
@@ -43,7 +48,7 @@ final class InputView {
   private static String hint(ScreenModel model) {
     return switch (model.mode) {
       case JUMP -> "a name; Enter opens, Esc goes back";
-      case SEARCH -> "words; Enter goes there, Esc goes back";
+      case SEARCH -> "words, from:NAME, in:here; Enter goes there, Esc goes back";
       case WRITE -> {
         Chat open = model.chats.open();
         yield open == null ? "/help" : "Write to " + model.names.of(open);

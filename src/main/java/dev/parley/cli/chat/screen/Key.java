@@ -25,6 +25,7 @@ enum Key {
   CHAT_ABOVE,
   CHAT_BELOW,
   NUMBERED,
+  CHOOSE,
   JUMP,
   SEARCH,
   REDRAW,

@@ -16,12 +16,14 @@ final class KeyActions {
   private final Commands commands;
   private final Finder finder;
   private final Completion completion;
+  private final MessageChooser chooser;
 
   KeyActions(ScreenModel model, Commands commands, Finder finder) {
     this.model = model;
     this.commands = commands;
     this.finder = finder;
     this.completion = new Completion(model);
+    this.chooser = new MessageChooser(model);
   }
 
   /** Handles a key; returns the exit code if it ends the program. */
@@ -30,8 +32,9 @@ final class KeyActions {
     if (press.key() != Key.COMPLETE) {
       completion.reset();
     }
-    Optional<Integer> end = end(press.key());
-    if (end.isEmpty() && !choose(press) && !edit(press, model.input())) {
+    boolean isHandled = chooser.press(press);
+    Optional<Integer> end = isHandled ? Optional.empty() : end(press.key());
+    if (!isHandled && end.isEmpty() && !choose(press) && !edit(press, model.input())) {
       move(press, view);
     }
     Chat open = model.chats.open();

@@ -35,6 +35,8 @@ final class Keyboard {
           Map.entry("3~", Key.DELETE),
           Map.entry("5~", Key.PAGE_UP),
           Map.entry("6~", Key.PAGE_DOWN),
+          Map.entry("1;2A", Key.CHOOSE),
+          Map.entry("1;5A", Key.CHOOSE),
           Map.entry("1;3A", Key.CHAT_ABOVE),
           Map.entry("1;3B", Key.CHAT_BELOW));
 
@@ -75,6 +77,7 @@ final class Keyboard {
     for (char digit = '1'; digit <= '9'; digit++) {
       keys.bind(Key.NUMBERED, ESCAPE + digit);
     }
+    keys.bind(Key.CHOOSE, KeyMap.ctrl('P'));
     keys.bind(Key.JUMP, KeyMap.ctrl('K'));
     keys.bind(Key.SEARCH, KeyMap.ctrl('F'));
     keys.bind(Key.REDRAW, KeyMap.ctrl('L'));

@@ -7,7 +7,10 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** The list of conversations, with the numbers that Alt opens and the unread counts. */
+/**
+ * The list of conversations, with the numbers that Alt opens, the unread counts, and an @ for an
+ * unread mention.
+ */
 final class ListView {
 
   private static final int NUMBERS = 9;
@@ -55,9 +58,13 @@ final class ListView {
     return new AttributedStringBuilder()
         .append(number <= NUMBERS ? " " + number + " " : "   ", isOpen ? style : QUIET)
         .append(name, style)
-        .append(count, isOpen ? style : UNREAD)
+        .append(count, isOpen ? style : isQuiet(chat) ? QUIET : UNREAD)
         .append(" ", style)
         .toAttributedString();
+  }
+
+  private boolean isQuiet(Chat chat) {
+    return model.isMuted(chat) && !chat.hasUnreadMention();
   }
 
   private static String count(Chat chat) {
@@ -65,6 +72,8 @@ final class ListView {
       return "";
     }
     boolean isMore = chat.isUnreadCapped() || chat.unread() > LARGEST_COUNT;
-    return " " + Math.min(chat.unread(), LARGEST_COUNT) + (isMore ? "+" : "");
+    return (chat.hasUnreadMention() ? " @ " : " ")
+        + Math.min(chat.unread(), LARGEST_COUNT)
+        + (isMore ? "+" : "");
   }
 }

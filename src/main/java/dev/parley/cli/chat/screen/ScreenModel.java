@@ -1,5 +1,8 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatList;
@@ -10,6 +13,7 @@ import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -35,6 +39,7 @@ final class ScreenModel implements ChatModel.Listener {
 
   final ChatList chats;
   final Colleagues colleagues;
+  final MutedChats muted;
 
   /** The input line for searches and jumps, also used while no conversation is open. */
   final InputLine question = new InputLine();
@@ -59,12 +64,14 @@ final class ScreenModel implements ChatModel.Listener {
   /**
    * @param marksRead whether to publish the user's read positions
    */
-  ScreenModel(ChatClient client, Executor thread, boolean marksRead, Runnable bell) {
+  ScreenModel(
+      ChatClient client, MutedChats muted, Executor thread, boolean marksRead, Runnable bell) {
     this.core = new ChatModel(client, thread, this, marksRead);
     this.self = client.address();
     this.chats = core.chats();
     this.names = core.names();
     this.colleagues = new Colleagues(this, client.encrypted().plain());
+    this.muted = muted;
     this.bell = bell;
   }
 
@@ -80,6 +87,28 @@ final class ScreenModel implements ChatModel.Listener {
   /** Whether the messages of a conversation are visible now. */
   boolean showsMessages() {
     return chats.open() != null && page.isEmpty() && mode == Mode.WRITE;
+  }
+
+  /** Whether keys act on a chosen message now. */
+  boolean isChoosing() {
+    return showsMessages() && pane(chats.open()).isChoosing;
+  }
+
+  boolean isMuted(Chat chat) {
+    return muted.contains(chat.recipient().chat(self));
+  }
+
+  /** Finds the formatting and the mentions in a text, and shows a notice for a wrong mention. */
+  Markup markup(Chat chat, String text) {
+    TypedText typed = TypedText.of(text, self, mentionable(chat), names::of);
+    notice = String.join(" ", typed.warnings());
+    return typed.markup();
+  }
+
+  Map<Address, Role> mentionable(Chat chat) {
+    return chat.recipient() instanceof Recipient.Peer peer
+        ? Map.of(peer.address(), Role.MEMBER)
+        : chat.members();
   }
 
   /** Opens a conversation at its end. */
@@ -128,7 +157,16 @@ final class ScreenModel implements ChatModel.Listener {
 
   @Override
   public void unread(Chat chat) {
-    bell.run();
+    if (!isMuted(chat)) {
+      bell.run();
+    }
+  }
+
+  @Override
+  public void mentioned(Chat chat) {
+    if (isMuted(chat)) {
+      bell.run();
+    }
   }
 
   @Override
@@ -165,7 +203,7 @@ final class ScreenModel implements ChatModel.Listener {
   /** Puts a refused message back into the input line, so that the user can edit it. */
   @Override
   public void refused(Chat chat, Outgoing message, Throwable failure) {
-    if (pane(chat).input.isEmpty()) {
+    if (pane(chat).input.isEmpty() && !message.forwarded()) {
       pane(chat).input.replace(message.text());
     }
     notice =
@@ -174,6 +212,11 @@ final class ScreenModel implements ChatModel.Listener {
                 + names.of(refused.users().get(0))
                 + " has no key. /unencrypted before the text sends it unencrypted."
             : "Not sent. " + Notices.of(failure);
+  }
+
+  @Override
+  public void refusedChange(Chat chat, Content change, Throwable failure) {
+    notice = "Nothing was changed. " + Notices.of(failure);
   }
 
   @Override

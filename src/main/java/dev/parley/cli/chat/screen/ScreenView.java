@@ -49,12 +49,14 @@ final class ScreenView {
             ? 0
             : Math.max(SMALLEST_LIST, Math.min(LARGEST_LIST, width * 3 / 10));
     this.zone = zone;
+    boolean showsKeys = model.notice.isEmpty() && model.isChoosing();
+    String text = showsKeys ? MessageChooser.KEYS : model.notice;
     this.notice =
-        model.notice.isEmpty()
+        text.isEmpty()
             ? List.of()
-            : Cells.wrap(model.notice, this.width).stream()
+            : Cells.wrap(text, this.width).stream()
                 .limit(this.height - 3)
-                .map(line -> new AttributedString(line, ALARM))
+                .map(line -> new AttributedString(line, showsKeys ? QUIET : ALARM))
                 .toList();
   }
 
@@ -111,7 +113,9 @@ final class ScreenView {
       welcome().forEach(text -> lines.add(new AttributedString(text)));
     } else {
       lines.add(title(open));
-      List<AttributedString> history = history(open).draw(historyHeight());
+      HistoryView view = history(open);
+      view.revealChosen(historyHeight());
+      List<AttributedString> history = view.draw(historyHeight());
       if (history.isEmpty()) {
         history = List.of(new AttributedString(nothing(open), QUIET));
       }
@@ -177,6 +181,12 @@ final class ScreenView {
       long admins = chat.members().values().stream().filter(role -> role == Role.ADMIN).count();
       parts.add(chat.members().size() == 1 ? "1 member" : chat.members().size() + " members");
       parts.add(admins == 1 ? "1 admin" : admins + " admins");
+    }
+    if (!chat.timer().isZero()) {
+      parts.add("timer " + TimerText.of(chat.timer()));
+    }
+    if (model.isMuted(chat)) {
+      parts.add("muted");
     }
     if (chat.isChannel()) {
       parts.add("every node can read it");

@@ -1,0 +1,25 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** {@code parley chat delete}: deletes messages for everybody. */
+final class DeleteCommand extends MessageCommand {
+
+  private final Argument<List<String>> ids = parameters("ID", String.class, ID_HELP);
+
+  DeleteCommand(ChatCommand chat) {
+    super(
+        chat,
+        "Delete messages for everybody: your own, or as an admin of a group anybody's.",
+        "Nodes keep the encrypted text until it expires.");
+  }
+
+  @Override
+  Future<Sent> send(BlockingClient link) {
+    return link.chat().delete(in.get(), ids.get().stream().map(id -> wholeId(link, id)).toList());
+  }
+}

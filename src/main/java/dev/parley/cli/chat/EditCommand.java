@@ -1,0 +1,25 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import io.vertx.core.Future;
+
+/** {@code parley chat edit}: replaces the text of one of the user's messages. */
+final class EditCommand extends MessageCommand {
+
+  private final Argument<String> id = parameter("ID", String.class, ID_HELP);
+  private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP);
+  private final MarkupOption markup = new MarkupOption(this);
+
+  EditCommand(ChatCommand chat) {
+    super(chat, "Replace the text of one of your messages.", "Readers see that it was edited.");
+  }
+
+  @Override
+  Future<Sent> send(BlockingClient link) {
+    String words = textOrInput(text.get());
+    return link.chat()
+        .edit(in.get(), wholeId(link, id.get()), words, markup.of(link, in.get(), words));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.TypedText;
+import dev.parley.client.Markup;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Role;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Printable;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Finds the formatting and the mentions in a text, unless the user passes {@code --literal}. */
+final class MarkupOption {
+
+  /** In a larger channel, only so many members are found by name. All are found by address. */
+  private static final int NAMED_MEMBERS = 500;
+
+  private final Command command;
+  private final Argument<Boolean> literal;
+
+  MarkupOption(Command command) {
+    this.command = command;
+    literal =
+        command.flag(
+            "--literal",
+            "Readers see the text as it is, without Markdown and mentions.",
+            "Use it for logs, and for what somebody else wrote.");
+  }
+
+  Markup of(BlockingClient link, Recipient chat, String text) {
+    return literal.get() ? Markup.NONE : find(link, chat, text, command.err()::println);
+  }
+
+  /** Asks the node for the members and their names only if the text may mention somebody. */
+  static Markup find(BlockingClient link, Recipient chat, String text, Consumer<String> warn) {
+    Map<Address, Role> members = TypedText.mayMention(text) ? members(link, chat) : Map.of();
+    Map<Address, String> names =
+        members.isEmpty()
+            ? Map.of()
+            : link.names(members.keySet().stream().limit(NAMED_MEMBERS).toList());
+    TypedText typed = TypedText.of(text, link.chat().address(), members, names::get);
+    typed.warnings().forEach(warning -> warn.accept(Printable.of(warning)));
+    return typed.markup();
+  }
+
+  private static Map<Address, Role> members(BlockingClient link, Recipient chat) {
+    return chat instanceof Recipient.Peer peer
+        ? Map.of(peer.address(), Role.MEMBER)
+        : link.await(link.chat().group(((Recipient.Group) chat).chat())).members();
+  }
+}

@@ -1,0 +1,35 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.EmojiNames;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import io.vertx.core.Future;
+
+/** {@code parley chat react}: reacts to a message, or takes the reaction back. */
+final class ReactCommand extends MessageCommand {
+
+  private final Argument<String> id = parameter("ID", String.class, ID_HELP);
+  private final Argument<String> emoji =
+      parameter("EMOJI", String.class, "One emoji, or a name such as :+1:, :heart: or :tada:.")
+          .optional();
+  private final Argument<Boolean> remove = flag("--remove", "Take your reaction back.");
+
+  ReactCommand(ChatCommand chat) {
+    super(chat, "React to a message.", "It replaces your earlier reaction to that message.");
+  }
+
+  @Override
+  public void run() {
+    if (remove.get() == (emoji.get() != null)) {
+      throw wrongUsage("Give either EMOJI or --remove");
+    }
+    super.run();
+  }
+
+  @Override
+  Future<Sent> send(BlockingClient link) {
+    String reaction = remove.get() || emoji.get().isEmpty() ? "" : EmojiNames.parse(emoji.get());
+    return link.chat().react(in.get(), wholeId(link, id.get()), reaction);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.TimerText;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+
+/** {@code parley chat timer}: shows or sets the timer of disappearing messages. */
+final class TimerCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+  private final Argument<Duration> time =
+      parameter("TIME", Duration.class, "Such as 30s, 5m, 8h, 1d or 4w; `off` turns it off.")
+          .parsedBy(TimerText::parse)
+          .optional();
+
+  TimerCommand(ChatCommand chat) {
+    super(
+        "Show or set the time after which new messages in a chat disappear.",
+        "In a group, only admins can set it.");
+    this.chat = chat;
+  }
+
+  @Override
+  public void run() {
+    try (BlockingClient link = chat.open()) {
+      if (time.get() != null) {
+        chat.print(link.await(link.chat().setTimer(with.get(), time.get())));
+        return;
+      }
+      Duration timer = link.await(link.chat().timer(with.get()));
+      JsonObject json = JsonObject.of("seconds", timer.toSeconds());
+      out().println(chat.json() ? json.encode() : TimerText.state(timer));
+      out().flush();
+    } catch (MissingKeysException | NoEncryptionException e) {
+      throw EncryptionFormat.advise(e, null);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package dev.parley.cli.chat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.cli.KeyFiles;
+import dev.parley.cli.Shell;
+import dev.parley.cli.Shell.Result;
+import dev.parley.client.TestNode;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reactions, edits, deletes, forwarding, timers and mentions on the command line. */
+@Tag("slow")
+class ChangeCommandsTest {
+
+  @TempDir static Path data;
+
+  private static TestNode node;
+
+  @TempDir private Path home;
+
+  private String alice;
+  private String bob;
+
+  @BeforeAll
+  static void start() {
+    node = TestNode.start(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  @BeforeEach
+  void keys() {
+    alice = user("alice");
+    bob = user("bob");
+  }
+
+  private String user(String name) {
+    String address = KeyFiles.create(home.resolve(name).toString(), "secret");
+    ok(name, "inbox");
+    return address;
+  }
+
+  private Result as(String user, String... words) {
+    List<String> all = new ArrayList<>(List.of("chat", "--node", node.url().toString()));
+    all.addAll(List.of("--key", home.resolve(user).toString()));
+    all.addAll(List.of(words));
+    return new Shell().environment("PARLEY_PASSPHRASE", "secret").run(all.toArray(String[]::new));
+  }
+
+  private Result ok(String user, String... words) {
+    Result result = as(user, words);
+    assertThat(result.code()).as(result.err()).isZero();
+    return result;
+  }
+
+  /** Returns the short id. */
+  private String send(String user, String to, String text) {
+    String receipt = ok(user, "send", to, text, "--committed", "--json").out();
+    return new JsonObject(receipt).getString("id").substring(0, 6);
+  }
+
+  private JsonObject last(String user, String chat) {
+    return new JsonObject(ok(user, "read", chat, "--json", "--limit", "1").out());
+  }
+
+  @Test
+  void read_shows_the_result_of_reactions_edits_and_deletes() {
+    String id = send("alice", bob, "tea at fife?");
+    ok("bob", "react", alice, id, ":+1:");
+    ok("alice", "edit", bob, id, "tea at **five**?");
+
+    List<String> lines = ok("bob", "read", alice, "--ids").lines();
+    assertThat(lines.get(0)).startsWith(id).endsWith("> tea at **five**? (edited)");
+    assertThat(lines.get(1)).isEqualTo("Reactions: [👍 1]");
+    assertThat(last("alice", bob).encode())
+        .contains("\"text\":\"tea at **five**?\"", "\"markdown\":true", "\"edited_ts\"")
+        .contains("[{\"emoji\":\"👍\",\"count\":1,\"own\":false}]");
+
+    ok("bob", "react", alice, id, "--remove");
+    assertThat(last("alice", bob).containsKey("reactions")).isFalse();
+
+    ok("alice", "delete", bob, id, send("alice", bob, "more tea"));
+    assertThat(ok("alice", "search", "tea").out()).isEmpty();
+    assertThat(ok("bob", "read", alice).lines())
+        .hasSize(2)
+        .allMatch(line -> line.endsWith("> [deleted]"));
+    assertThat(last("bob", alice).getString("deleted_by")).isEqualTo(alice);
+    assertThat(ok("bob", "inbox").out()).contains("[deleted]").doesNotContain("tea");
+  }
+
+  @Test
+  void changes_that_others_would_ignore_are_refused() {
+    String id = send("alice", bob, "mine");
+
+    assertThat(as("bob", "edit", alice, id, "yours").err()).contains("cannot edit");
+    assertThat(as("bob", "delete", alice, id).err()).contains("cannot delete");
+    assertThat(as("bob", "react", alice, id, "yes").err()).contains("one emoji");
+    assertThat(as("bob", "react", alice, id).code()).isEqualTo(2);
+    assertThat(as("bob", "timer", alice, "500ms").code()).isEqualTo(2);
+  }
+
+  @Test
+  void a_forwarded_message_gets_the_timer_of_its_new_chat() {
+    String id = send("alice", bob, "the code is 1234");
+    ok("bob", "timer", bob, "1d");
+    ok("bob", "forward", alice, id, bob);
+
+    assertThat(ok("bob", "timer", bob).out()).contains("after 1 day");
+    assertThat(ok("bob", "read", bob).out())
+        .contains("[set disappearing messages to 1 day]")
+        .contains("you> the code is 1234 (forwarded) (disappears ");
+    ok("bob", "read", alice);
+    assertThat(ok("bob", "search", "code").lines()).hasSize(2);
+    assertThat(ok("bob", "search", "--from", alice).out()).startsWith(alice).hasLineCount(1);
+    assertThat(ok("bob", "search", "code", "--in", bob).out()).startsWith(bob).hasLineCount(1);
+  }
+
+  @Test
+  void a_mention_is_marked_in_the_inbox_unless_the_text_is_literal() {
+    ok("bob", "name", "Bob");
+    String group = ok("alice", "group", "create", "Rowing", bob).out().strip();
+    assertThat(ok("bob", "send", group, "@all hi", "--committed").err()).contains("only admins");
+
+    ok("alice", "send", group, "@bob **log**", "--literal", "--committed");
+    assertThat(last("bob", group).fieldNames()).doesNotContain("markdown", "mentions");
+    assertThat(ok("bob", "inbox").out()).doesNotContain("unread @");
+
+    send("alice", group, "ready, @bob?");
+    assertThat(ok("bob", "inbox").out()).contains("unread @ " + group);
+    assertThat(ok("bob", "inbox", "--json").out()).contains("\"mentioned\":true");
+    assertThat(ok("bob", "read", group).out()).contains("> ready, @you?");
+  }
+
+  @Test
+  void json_output_has_no_control_characters() {
+    send("alice", bob, "\u009b2J\u202e");
+
+    assertThat(ok("bob", "read", alice, "--json").out()).contains("\\u009b2J\\u202e");
+    assertThat(ok("bob", "inbox", "--json").out()).doesNotContain("\u009b", "\u202e");
+  }
+}

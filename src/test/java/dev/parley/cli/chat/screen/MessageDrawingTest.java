@@ -1,0 +1,116 @@
+package dev.parley.cli.chat.screen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.base.VisibleCharacters;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.Entry;
+import dev.parley.client.chat.Staged;
+import dev.parley.protocol.Address;
+import java.util.List;
+import org.jline.utils.AttributedString;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the screen draws formatting, mentions and changes. */
+class MessageDrawingTest {
+
+  private final Drawn drawn = new Drawn();
+  private final Staged stage = drawn.stage;
+  private final Chat chat = stage.person("Ada");
+  private final Address ada = ((Recipient.Peer) chat.recipient()).address();
+
+  @BeforeEach
+  void open() {
+    stage.open(chat);
+  }
+
+  private Entry writes(String text, Mention... mentions) {
+    Markup markup = new Markup(true, List.of(mentions));
+    return stage.add(chat, ada, null, Content.Text.of(text).withMarkup(markup));
+  }
+
+  @Test
+  void markdown_becomes_styles_and_a_mention_shows_the_readers_name() {
+    writes("@boss **now**\n> so\n- one\n```\n*x*\n```", new Mention(0, 5, drawn.model.self));
+
+    assertThat(drawn.lines(59, 12))
+        .containsSequence("12:00 Ada: @You now", "      > so", "      • one", "        *x*");
+    assertThat(drawn.view(59, 12).draw().lines().stream().map(AttributedString::toAnsi))
+        .anyMatch(line -> line.contains("\u001b[1mnow"));
+  }
+
+  @Test
+  void edits_and_reactions_are_shown() {
+    Entry entry = writes("fife");
+    stage.changes(chat, ada, new Content.Edit(entry.id(), "five", Markup.NONE));
+    stage.changes(chat, ada, new Content.Reaction(entry.id(), "🎉"));
+    stage.changes(chat, drawn.model.self, new Content.Reaction(entry.id(), "👍🏽"));
+
+    assertThat(drawn.lines(59, 12))
+        .containsSequence("12:00 Ada: five (edited)", "    └ 🎉 1  [👍 1]");
+  }
+
+  @Test
+  void a_deleted_text_leaves_the_screen_also_at_the_scroll_position() {
+    drawn.writesLines(chat, 30);
+    Entry secret = writes("a\nlong\nsecret");
+    drawn.writesLines(chat, 30);
+    drawn.model.pane(chat).place = new Pane.ScrollPosition(secret, 1);
+
+    stage.changes(chat, ada, new Content.Delete(List.of(secret.id())));
+
+    assertThat(drawn.screen(59, 12)).contains("Ada: [deleted]").doesNotContain("long");
+  }
+
+  @Test
+  void the_chosen_message_is_scrolled_into_view() {
+    drawn.writesLines(chat, 50);
+    MessageChooser chooser = new MessageChooser(drawn.model);
+
+    for (int line = 50; line > 0; line--) {
+      chooser.press(new Key.Press(Key.CHOOSE, ""));
+      assertThat(drawn.screen(59, 12)).contains("line " + line + "\n");
+    }
+    for (int line = 2; line <= 50; line++) {
+      chooser.press(new Key.Press(Key.DOWN, ""));
+      assertThat(drawn.screen(59, 12)).contains("line " + line + "\n");
+    }
+    assertThat(drawn.model.pane(chat).place).isNull();
+  }
+
+  @Test
+  void combining_marks_do_not_pile_up_across_styles() {
+    writes("a" + "`\u0301\u0301`\u0301".repeat(100));
+
+    assertThat(drawn.screen(59, 12)).doesNotContain("\u0301".repeat(5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 25, 60, 200})
+  void hostile_markup_and_emoji_stay_inside_the_layout(int width) {
+    String hostile = "\u001b[2J\u009b31m\r\u202e日本語".repeat(5);
+    stage.name(ada, hostile);
+    Entry entry =
+        writes(
+            "@a **%1$s**\n> %1$s\n999999999. %1$s\n```%1$s\n%1$s\n```".formatted(hostile),
+            new Mention(0, 2, ada));
+    stage.changes(chat, ada, new Content.Reaction(entry.id(), "👨‍👩‍👧‍👦"));
+    stage.changes(chat, drawn.model.self, new Content.Reaction(entry.id(), "1️⃣"));
+    drawn.model.pane(chat).choose(entry);
+
+    assertThat(drawn.lines(width, 400))
+        .hasSize(400)
+        .allSatisfy(
+            line -> {
+              assertThat(line.codePoints()).allMatch(VisibleCharacters::contains);
+              assertThat(Cells.width(line)).isLessThanOrEqualTo(width);
+            });
+  }
+}
