@@ -9,6 +9,7 @@ import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Term;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,9 +36,12 @@ record Blocking(Address self, Set<Address> users) {
     return hides(author) || hidesDialog(chat);
   }
 
-  /** A change of members stays visible, since it decides who can read. A new title is only text. */
+  /**
+   * A change of members stays visible, since it decides who can read, and so does a new timer. A
+   * new title is only text.
+   */
   boolean hides(MemberOp op) {
-    return op.type() == OpType.SET_TITLE && hides(op.author());
+    return op.type() == OpType.SET_TITLE && !op.terms().has(Term.TIMER) && hides(op.author());
   }
 
   /**

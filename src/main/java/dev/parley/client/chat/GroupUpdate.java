@@ -4,14 +4,19 @@ import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * A change to the people or the title of a group that has taken effect. Making and revoking links
- * are none.
+ * A change to the people, the title or the timer of a group that has taken effect. Making and
+ * revoking links are none.
  *
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link
@@ -29,6 +34,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     MADE_MEMBER,
     REMOVED,
     LEFT,
+    /** The op has the new timer for disappearing messages. */
+    TIMER_SET,
     RENAMED
   }
 
@@ -49,7 +56,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
           case CREATE -> Action.CREATED;
           case ADD -> added(op, roleBefore(op, state));
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
-          case SET_TITLE -> Action.RENAMED;
+          case SET_TITLE -> op.terms().has(Term.TIMER) ? Action.TIMER_SET : Action.RENAMED;
           case CONFIGURE, PURGE -> null;
         };
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
@@ -68,7 +75,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
 
   /** The users whose names {@link #describe} needs. */
   public List<Address> users() {
-    return action == Action.RENAMED ? List.of(actor) : List.of(actor, op.target());
+    return op.type() == OpType.SET_TITLE ? List.of(actor) : List.of(actor, op.target());
   }
 
   /**
@@ -86,8 +93,24 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case MADE_MEMBER -> who + " made " + name.apply(op.target()) + " a member.";
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
       case LEFT -> who + " left the group.";
+      case TIMER_SET -> who + timerText(op.terms().number(Term.TIMER).orElse(0));
       case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";
     };
+  }
+
+  private static String timerText(long seconds) {
+    if (seconds == 0) {
+      return " turned off disappearing messages.";
+    }
+    ChronoUnit unit =
+        Stream.of(ChronoUnit.WEEKS, ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES)
+            .filter(one -> seconds % one.getDuration().toSeconds() == 0)
+            .findFirst()
+            .orElse(ChronoUnit.SECONDS);
+    long count = seconds / unit.getDuration().toSeconds();
+    String plural = unit.name().toLowerCase(Locale.ROOT);
+    String name = count == 1 ? plural.substring(0, plural.length() - 1) : plural;
+    return " set messages to disappear after " + count + ' ' + name + '.';
   }
 
   private static String possessive(String name) {

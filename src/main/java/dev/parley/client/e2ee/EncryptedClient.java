@@ -65,7 +65,7 @@ public final class EncryptedClient {
     reader = new MessageReader(client, device, keys, groups, opener);
     sender = new MessageSender(client, device, contacts, groups);
     previews = new Previews(client, groups, opener, reader);
-    oldKeys = new OldKeys(client, opener, reader, sender);
+    oldKeys = new OldKeys(client, groups, opener, reader, sender);
     files = new FileClient(client, sender);
   }
 
@@ -315,7 +315,8 @@ public final class EncryptedClient {
 
   /**
    * Prepares to give the keys of a chat's old messages to a user who lost their keys or is new in a
-   * group. Ask the user before sending the offer: it lets the receiver read all these messages.
+   * group. Ask the user before sending the offer: it lets the receiver read all these messages,
+   * with their changes. A key that also opens a deleted or disappearing message is left out.
    */
   public Future<KeyOffer> offerKeys(Recipient chat, Address receiver) {
     return offerKeys(chat, KeyRequest.ofAll(receiver));

@@ -5,18 +5,14 @@ import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.ChatFacts;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
-import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Asks others for the keys of old messages, and gives them. */
@@ -30,104 +26,77 @@ final class OldKeys {
   private static final int KEYS_A_MESSAGE = 1_024;
 
   private final ParleyClient client;
+  private final VerifiedGroups groups;
   private final Opener opener;
   private final MessageReader reader;
   private final MessageSender sender;
 
-  /** A key, and the texts that it decrypts. */
-  private static final class UsedKey {
-    final MessageKey key;
-    int messages;
-    long sinceMs = Long.MAX_VALUE;
-    boolean isRequested;
-
-    /** Whether the message that introduced the key was found. */
-    boolean hasFirst;
-
-    UsedKey(MessageKey key) {
-      this.key = key;
-    }
-  }
-
-  OldKeys(ParleyClient client, Opener opener, MessageReader reader, MessageSender sender) {
+  OldKeys(
+      ParleyClient client,
+      VerifiedGroups groups,
+      Opener opener,
+      MessageReader reader,
+      MessageSender sender) {
     this.client = client;
+    this.groups = groups;
     this.opener = opener;
     this.reader = reader;
     this.sender = sender;
   }
 
   /**
-   * Collects the keys that have decrypted a message of the chat in the requested period. No other
-   * keys are given away. A key of a group decrypts up to a day of messages, and all of them are
-   * counted. If there are too many to read, a key whose first message was not reached is left out.
+   * Collects the keys that have decrypted a text of the requested period, or a change of one; see
+   * {@link KeyChoice}. It reads the whole chat, since a delete can come at any later time.
    */
   Future<KeyOffer> offer(Recipient chat, KeyRequest request) {
-    long margin = chat instanceof Recipient.Group ? Hlc.DAY_MS : 0;
-    long fromMs = Math.max(0, request.fromMs() - margin);
-    long toMs = Math.min(Hlc.MAX_PHYSICAL_MS, request.toMs() + margin);
-    MessageFilter around = new MessageFilter(PAGE, null, fromMs, toMs, false);
-    Map<Hash, UsedKey> found = new LinkedHashMap<>();
-    return readAll(chat, around, MAX_PAGES, read -> add(read, request, found))
-        .map(
-            isComplete ->
-                found.values().stream()
-                    .filter(used -> used.isRequested && (isComplete || used.hasFirst))
-                    .toList())
-        .map(
-            offered ->
-                new KeyOffer(
-                    chat,
-                    request.asker(),
-                    offered.stream().map(used -> used.key).toList(),
-                    offered.stream().mapToInt(used -> used.messages).sum(),
-                    Instant.ofEpochMilli(
-                        offered.stream()
-                            .mapToLong(used -> used.sinceMs)
-                            .min()
-                            .orElse(Long.MAX_VALUE))));
+    return facts(chat)
+        .map(facts -> new KeyChoice(request, facts, client.nowMs()))
+        .compose(
+            choice ->
+                readAll(
+                        chat,
+                        MessageFilter.latest(PAGE),
+                        MAX_PAGES,
+                        read -> choice.add(read, keyOf(read)))
+                    .compose(isComplete -> client.compute(() -> choice.offer(chat, isComplete))));
   }
 
-  /** Reads texts, the newest first; returns whether the pages were enough for all of them. */
+  private Future<ChatFacts> facts(Recipient chat) {
+    Address self = client.address();
+    return chat instanceof Recipient.Peer peer
+        ? Future.succeededFuture(ChatFacts.ofDialog(self, peer.address(), user -> false))
+        : groups
+            .read(chat.chat(self))
+            .map(group -> ChatFacts.ofGroup(self, group.state(), user -> false));
+  }
+
+  private MessageKey keyOf(ReadMessage read) {
+    return read.protection() instanceof Protection.Encrypted
+        ? opener.keyOf(read.record()).orElse(null)
+        : null;
+  }
+
+  /** Reads messages, the newest first; returns whether the pages were enough for all of them. */
   private Future<Boolean> readAll(
-      Recipient chat, MessageFilter filter, int pages, Consumer<ReadMessage> text) {
+      Recipient chat, MessageFilter filter, int pages, Consumer<ReadMessage> use) {
     return client
         .messages(chat, filter)
         .compose(
             page ->
                 reader
                     .read(chat, page.messages())
-                    .compose(opened -> client.compute(() -> texts(opened.messages(), text)))
+                    .compose(opened -> client.compute(() -> useAll(opened.messages(), use)))
                     .map(page))
         .compose(
             page ->
                 page.next() == null || pages == 1
                     ? Future.succeededFuture(page.next() == null)
-                    : readAll(chat, filter.next(page.next()), pages - 1, text));
+                    : readAll(chat, filter.next(page.next()), pages - 1, use));
   }
 
-  private static Void texts(List<ReadMessage> messages, Consumer<ReadMessage> text) {
-    messages.stream()
-        .filter(read -> read.record().type() == Content.Type.TEXT.number())
-        .forEach(text);
+  private static Void useAll(List<ReadMessage> messages, Consumer<ReadMessage> use) {
+    messages.forEach(use);
     return null;
-  }
-
-  private void add(ReadMessage read, KeyRequest request, Map<Hash, UsedKey> found) {
-    Message record = read.record();
-    MessageKey key =
-        read.protection() instanceof Protection.Encrypted
-            ? opener.keyOf(record).orElse(null)
-            : null;
-    if (key == null) {
-      return;
-    }
-    UsedKey used = found.computeIfAbsent(key.id(), id -> new UsedKey(key));
-    long stampMs = Hlc.physicalMs(record.hlc());
-    KeySource source = SealedControl.parse(record.control(), MessageContext.of(record)).source();
-    used.messages++;
-    used.sinceMs = Math.min(used.sinceMs, record.signed().originTs());
-    used.isRequested |= request.fromMs() <= stampMs && stampMs <= request.toMs();
-    used.hasFirst |= !(source instanceof KeySource.Earlier);
   }
 
   /** Asks for the keys of all messages that cannot be decrypted; returns their number. */
@@ -138,7 +107,7 @@ final class OldKeys {
             MessageFilter.latest(PAGE),
             MAX_PAGES,
             read -> {
-              if (read.lacksKey()) {
+              if (read.lacksKey() && read.record().type() == Content.Type.TEXT.number()) {
                 closed.accept(Hlc.physicalMs(read.record().hlc()));
               }
             })

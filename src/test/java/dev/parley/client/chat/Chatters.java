@@ -3,12 +3,16 @@ package dev.parley.client.chat;
 import static dev.parley.client.TestNode.await;
 
 import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.TestClock;
+import dev.parley.client.history.HistoryDump;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -33,11 +37,12 @@ final class Chatters implements AutoCloseable {
 
   final Vertx vertx = Vertx.vertx();
   private final Path directory;
+  final TestClock clock = new TestClock();
   TestNode node;
 
   Chatters(Path directory) {
     this.directory = directory;
-    this.node = TestNode.start(directory.resolve("node"));
+    this.node = TestNode.at(directory.resolve("node"), clock);
   }
 
   /** A user with a published key and a history. */
@@ -58,7 +63,7 @@ final class Chatters implements AutoCloseable {
 
     /** Another program of this user. */
     ChatClient start(ChatStorage with) {
-      return ChatClient.create(vertx, ClientOptions.of(node.url(), key), with);
+      return ChatClient.create(vertx, ClientOptions.of(node.url(), key).withClock(clock), with);
     }
 
     Hash says(Recipient to, String text) {
@@ -70,6 +75,30 @@ final class Chatters implements AutoCloseable {
               chat.send(to, Outgoing.of(text).withReplyTo(id).withConcern(WriteConcern.COMMITTED)))
           .receipt()
           .key();
+    }
+
+    /** Sends anything, without the checks of the chat client. */
+    Hash sends(Recipient to, Content content) {
+      return await(
+              chat.encrypted().send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
+          .receipt()
+          .key();
+    }
+
+    /** Another program of this user, which has seen nothing yet and keeps no history. */
+    ChatClient withoutHistory() {
+      return start(storage.withHistory(null));
+    }
+
+    /** All files of the history, decrypted. */
+    String files() {
+      return HistoryDump.of(directory.resolve(address.toString()), key);
+    }
+
+    List<String> finds(String words) {
+      return await(chat.search(words, MessageFilter.latest(50))).messages().stream()
+          .map(ChatMessage::text)
+          .toList();
     }
 
     Recipient createsGroup(User... others) {

@@ -1,0 +1,289 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.parley.client.ApiException;
+import dev.parley.client.Content;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.conversation.Reactions;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.KeyOffer;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangesTest {
+
+  @TempDir private static Path directory;
+  private static Chatters chatters;
+
+  private final User alice = chatters.user();
+  private final User bob = chatters.user();
+
+  @BeforeAll
+  static void startNode() {
+    chatters = new Chatters(directory);
+  }
+
+  @AfterAll
+  static void stopNode() {
+    chatters.close();
+  }
+
+  private static ChatPage page(ChatClient client, Recipient with, MessageFilter filter) {
+    return await(client.messages(with, filter)).page();
+  }
+
+  @Test
+  void pages_show_the_result_with_and_without_a_history_and_count_only_texts() {
+    Hash typo = alice.says(bob.dialog, "teh plan");
+    Hash wrong = alice.says(bob.dialog, "wrong chat");
+    bob.replies(alice.dialog, typo, "which?");
+    await(alice.chat.edit(bob.dialog, typo, "the plan", Markup.NONE));
+    await(alice.chat.delete(bob.dialog, List.of(wrong)));
+    await(bob.chat.react(alice.dialog, typo, "👍"));
+    await(bob.chat.react(alice.dialog, typo, "🎉"));
+
+    for (ChatClient client : List.of(bob.chat, bob.withoutHistory())) {
+      ChatPage page = page(client, alice.dialog, MessageFilter.latest(3));
+
+      assertThat(page.all())
+          .extracting(ChatMessage::text, ChatMessage::deletedBy, one -> one.editedAt() != null)
+          .containsExactly(
+              tuple("which?", null, false),
+              tuple("", alice.address, false),
+              tuple("the plan", null, true));
+      assertThat(page.all().get(0).quote().text()).isEqualTo("the plan");
+      assertThat(page.all().get(1).read().message().text()).isEmpty();
+      assertThat(page.all().get(2).reactions().counts())
+          .containsExactly(new Reactions.Count("🎉", 1, true));
+    }
+  }
+
+  @Test
+  void a_page_in_the_past_knows_later_changes() {
+    Hash first = alice.says(bob.dialog, "one");
+    alice.says(bob.dialog, "two");
+    alice.says(bob.dialog, "three");
+    ChatClient running = bob.withoutHistory();
+    MessageFilter last =
+        MessageFilter.latest(2).next(page(running, alice.dialog, MessageFilter.latest(2)).next());
+    await(alice.chat.edit(bob.dialog, first, "ONE", Markup.NONE));
+
+    for (ChatClient client : List.of(running, bob.withoutHistory(), bob.chat)) {
+      ChatPage page = page(client, alice.dialog, last);
+      assertThat(page.all()).extracting(ChatMessage::text).containsExactly("ONE");
+      assertThat(page.hasAllChanges()).isTrue();
+    }
+    assertThat(page(bob.withoutHistory(), alice.dialog, MessageFilter.since(null, 1)).all())
+        .extracting(ChatMessage::text)
+        .containsExactly("ONE");
+    assertThat(await(bob.withoutHistory().message(alice.dialog, first)))
+        .map(ChatMessage::text)
+        .contains("ONE");
+  }
+
+  @Test
+  void paging_through_changes_lists_each_text_once() {
+    List<Hash> written = new ArrayList<>();
+    for (int i = 0; i < 7; i++) {
+      written.add(0, alice.says(bob.dialog, "text " + i));
+      bob.sends(alice.dialog, new Content.Reaction(written.get(0), "👍"));
+    }
+    ChatClient client = bob.withoutHistory();
+    List<ChatMessage> listed = new ArrayList<>();
+
+    for (MessageFilter filter = MessageFilter.latest(2); filter != null; ) {
+      ChatPage page = page(client, alice.dialog, filter);
+      assertThat(page.all()).hasSizeLessThanOrEqualTo(2);
+      listed.addAll(page.all());
+      filter = page.next() == null ? null : filter.next(page.next());
+    }
+
+    assertThat(listed).extracting(ChatMessage::id).isEqualTo(written);
+    assertThat(listed)
+        .allMatch(one -> one.reactions().counts().size() == 1)
+        .noneMatch(ChatMessage::missingBefore);
+  }
+
+  @Test
+  void changes_that_others_would_ignore_are_refused() {
+    Hash id = alice.says(bob.dialog, "mine");
+    Hash unknown = Hash.of(new byte[Hash.LENGTH]);
+
+    assertThatThrownBy(() -> await(bob.chat.edit(alice.dialog, id, "yours", Markup.NONE)))
+        .hasMessageContaining("cannot edit");
+    assertThatThrownBy(() -> await(bob.chat.delete(alice.dialog, List.of(id))))
+        .hasMessageContaining("cannot delete");
+    assertThatThrownBy(() -> await(bob.chat.react(alice.dialog, id, "no")))
+        .hasMessageContaining("one emoji");
+    assertThatThrownBy(() -> await(bob.chat.react(alice.dialog, unknown, "👍")))
+        .hasMessageContaining("not found");
+    assertThatThrownBy(() -> await(alice.chat.edit(bob.dialog, id, "", Markup.NONE)))
+        .hasMessageContaining("empty");
+  }
+
+  @Test
+  void events_deliver_the_changes_that_count() throws Exception {
+    Chatters.Events events = new Chatters.Events(alice.chat);
+    Hash id = alice.says(bob.dialog, "mine");
+    events.nextMessage();
+
+    bob.sends(alice.dialog, new Content.Edit(id, "forged", Markup.NONE));
+    bob.sends(alice.dialog, new Content.Delete(List.of(id)));
+    await(bob.chat.react(alice.dialog, id, "👍"));
+    await(bob.chat.setTimer(alice.dialog, Duration.ofHours(1)));
+
+    assertThat(List.of(events.next(), events.next()))
+        .extracting(event -> ((ChatEvent.Changed) event).change().content())
+        .containsExactly(new Content.Reaction(id, "👍"), new Content.Timer(Duration.ofHours(1)));
+  }
+
+  @Test
+  void previews_follow_changes_and_a_change_moves_no_chat_up() {
+    User carol = chatters.user();
+    Hash older = bob.says(alice.dialog, "teh plan");
+    Hash newer = carol.says(alice.dialog, "secret");
+    await(carol.chat.delete(alice.dialog, List.of(newer)));
+    await(bob.chat.edit(alice.dialog, older, "the plan", Markup.NONE));
+
+    assertThat(alice.inbox())
+        .extracting(
+            line -> line.last().content().type(), line -> line.last().text(), Conversation::peer)
+        .containsExactly(
+            tuple(Content.Type.DELETE, "", carol.address),
+            tuple(Content.Type.TEXT, "the plan", bob.address));
+  }
+
+  @Test
+  void a_search_follows_edits_and_takes_an_author_and_a_chat() {
+    Recipient crew = alice.createsGroup(bob);
+    Hash id = alice.says(crew, "lunch at noon");
+    bob.says(crew, "dinner then");
+    alice.says(bob.dialog, "dinner for two");
+    await(alice.chat.edit(crew, id, "dinner at six", Markup.NONE));
+    bob.reads(crew);
+    bob.reads(alice.dialog);
+    MessageFilter all = MessageFilter.latest(9);
+
+    assertThat(bob.finds("lunch")).isEmpty();
+    assertThat(bob.finds("dinner"))
+        .containsExactly("dinner for two", "dinner then", "dinner at six");
+    assertThat(await(bob.chat.search("dinner", crew, alice.address, all)).all())
+        .extracting(ChatMessage::id)
+        .containsExactly(id);
+    assertThat(bob.storage.search("", null, bob.address, all).all())
+        .extracting(ChatMessage::text)
+        .containsExactly("dinner then");
+  }
+
+  @Test
+  void a_forwarded_file_has_a_new_key_and_no_author() {
+    Recipient crew = bob.createsGroup(alice);
+    Markup markup = new Markup(true, List.of(new Mention(0, 4, bob.address)));
+    Outgoing file =
+        Outgoing.of("@bob *look*")
+            .withMarkup(markup)
+            .withFile(FileUpload.of("a.txt", new byte[] {1, 2, 3}))
+            .withConcern(WriteConcern.COMMITTED);
+    Hash id = await(alice.chat.send(bob.dialog, file)).receipt().key();
+    ChatMessage original = bob.reads(alice.dialog).get(0);
+
+    await(bob.chat.forward(alice.dialog, id, crew));
+
+    ChatMessage copy = alice.reads(crew).get(0);
+    Content.Text text = (Content.Text) copy.content();
+    assertThat(original.mentionsUser()).isTrue();
+    assertThat(text.forwarded()).isTrue();
+    assertThat(text.markup()).isEqualTo(new Markup(true, List.of()));
+    assertThat(text.file().key()).isNotEqualTo(original.file().orElseThrow().key());
+    assertThat(await(alice.chat.download(copy))).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void a_text_names_its_previous_one_and_a_missing_one_is_reported() {
+    Hash first = alice.says(bob.dialog, "one");
+    await(
+        alice
+            .withoutHistory()
+            .send(bob.dialog, Outgoing.of("two").withConcern(WriteConcern.COMMITTED)));
+    Content.Previous lost =
+        new Content.Previous(Hash.of(new byte[Hash.LENGTH]), chatters.clock.millis());
+    alice.sends(bob.dialog, Content.Text.of("four").withPrevious(lost));
+
+    List<ChatMessage> read = bob.reads(alice.dialog);
+
+    assertThat(((Content.Text) read.get(1).content()).previous().id()).isEqualTo(first);
+    assertThat(read).extracting(ChatMessage::missingBefore).containsExactly(true, false, false);
+  }
+
+  @Test
+  void a_new_device_finds_the_timer_of_a_dialog_before_it_sends() {
+    await(alice.chat.setTimer(bob.dialog, Duration.ofDays(1)));
+    alice.says(bob.dialog, "later");
+    ChatClient device = bob.start(ChatStorage.inMemory().withKeys(bob.storage.keys()));
+
+    await(device.send(alice.dialog, Outgoing.of("mine too").withConcern(WriteConcern.COMMITTED)));
+    await(device.setTimer(alice.dialog, Duration.ZERO));
+
+    ChatMessage answer = alice.reads(bob.dialog).get(1);
+    assertThat(answer.disappearsAt()).isEqualTo(answer.time().plus(Duration.ofDays(1)));
+    assertThat(await(alice.chat.timer(bob.dialog))).isZero();
+  }
+
+  @Test
+  void renaming_a_group_keeps_its_timer_and_only_admins_set_it() {
+    Recipient crew = alice.createsGroup(bob);
+    Hash id = crew.chat(alice.address);
+    await(alice.chat.setTimer(crew, Duration.ofDays(7)));
+    await(alice.chat.groups().setTitle(id, "Other"));
+    bob.sends(crew, new Content.Timer(Duration.ZERO));
+
+    assertThatThrownBy(() -> await(bob.chat.setTimer(crew, Duration.ZERO)))
+        .hasCauseInstanceOf(ApiException.class);
+    assertThat(await(bob.chat.timer(crew))).isEqualTo(Duration.ofDays(7));
+    assertThat(bob.reads(crew)).isEmpty();
+    assertThat(await(bob.chat.group(id)).updates())
+        .extracting(update -> update.describe(user -> "Alice"))
+        .contains("Alice set messages to disappear after 1 week.");
+  }
+
+  @Test
+  void a_newcomer_gets_the_keys_of_changes_but_none_that_opens_what_is_deleted_or_disappears() {
+    User carol = chatters.user();
+    User dave = chatters.user();
+    User newcomer = chatters.user();
+    Recipient crew = alice.createsGroup(bob, carol, dave);
+    Hash kept = alice.says(crew, "kept");
+    await(bob.chat.react(crew, kept, "👍"));
+    Hash deleted = carol.says(crew, "deleted");
+    carol.says(crew, "has the same key");
+    await(carol.chat.delete(crew, List.of(deleted)));
+    dave.sends(crew, Content.Text.of("disappears").withTimer(Duration.ofDays(20)));
+    await(alice.chat.groups().add(crew.chat(alice.address), newcomer.address, Role.MEMBER));
+
+    KeyOffer offer = await(alice.chat.encrypted().offerKeys(crew, newcomer.address));
+    await(alice.chat.encrypted().send(offer));
+
+    List<ChatMessage> read = newcomer.reads(crew);
+    assertThat(offer.messages()).isEqualTo(1);
+    assertThat(read).extracting(ChatMessage::text).containsExactly("", "", "", "kept");
+    assertThat(read.get(3).reactions().counts()).hasSize(1);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Role;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What is deleted or has disappeared is in no file of the device. */
+class ErasingTest {
+
+  @TempDir private static Path directory;
+  private static Chatters chatters;
+
+  private final User alice = chatters.user();
+  private final User bob = chatters.user();
+
+  @BeforeAll
+  static void startNode() {
+    chatters = new Chatters(directory);
+  }
+
+  @AfterAll
+  static void stopNode() {
+    chatters.close();
+  }
+
+  private Hash sendsSecretFile(User author, Recipient to) {
+    FileUpload file = FileUpload.of("secret-name.txt", new byte[] {1});
+    return await(
+            author.chat.send(
+                to, Outgoing.of("secret words").withFile(file).withConcern(WriteConcern.COMMITTED)))
+        .receipt()
+        .key();
+  }
+
+  @Test
+  void a_deleted_message_is_erased_with_its_edits_reactions_quotes_and_preview() {
+    Recipient crew = alice.createsGroup(bob);
+    Hash id = sendsSecretFile(alice, crew);
+    await(alice.chat.edit(crew, id, "secret edit", Markup.NONE));
+    await(bob.chat.react(crew, id, "🦄"));
+    bob.inbox();
+    bob.reads(crew);
+    bob.replies(crew, id, "oh");
+    assertThat(bob.files()).contains("secret words", "secret edit", "secret-name", "🦄");
+
+    await(alice.chat.delete(crew, List.of(id)));
+    assertThat(alice.files()).doesNotContain("secret", "🦄");
+    alice.sends(crew, new Content.Edit(id, "secret after all", Markup.NONE));
+    alice.says(crew, "its key is in the deleted one");
+
+    // Another start reads the deleted message from the node again.
+    for (ChatClient client : List.of(bob.chat, bob.start(bob.storage))) {
+      List<ChatMessage> read = await(client.messages(crew, MessageFilter.latest(9))).page().all();
+      assertThat(read)
+          .extracting(ChatMessage::text)
+          .containsExactly("its key is in the deleted one", "oh", "");
+      assertThat(read.get(1).quote().isKnown()).isFalse();
+      assertThat(bob.files()).contains("its key is in").doesNotContain("secret", "🦄");
+    }
+    assertThat(bob.finds("secret")).isEmpty();
+  }
+
+  @Test
+  void a_delete_before_the_newest_page_is_applied_when_the_chat_is_opened() {
+    Hash id = alice.says(bob.dialog, "secret words");
+    bob.reads(alice.dialog);
+    await(alice.chat.delete(bob.dialog, List.of(id)));
+    alice.says(bob.dialog, "one");
+    alice.says(bob.dialog, "two");
+
+    await(bob.start(bob.storage).messages(alice.dialog, MessageFilter.latest(1)));
+
+    assertThat(bob.files()).doesNotContain("secret");
+  }
+
+  @Test
+  void a_message_that_arrives_after_its_delete_is_never_stored() {
+    Hash id = alice.says(bob.dialog, "secret words");
+    await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
+    await(alice.chat.delete(bob.dialog, List.of(id)));
+    List<ReadMessage> all =
+        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
+
+    for (int index : new int[] {1, 0, 2, 1, 2}) {
+      bob.storage.history().add(List.of(all.get(index)));
+      assertThat(bob.files()).doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void a_disappearing_message_is_erased_though_its_chat_is_not_opened() {
+    await(alice.chat.setTimer(bob.dialog, Duration.ofMinutes(5)));
+    Hash id = sendsSecretFile(alice, bob.dialog);
+    bob.inbox();
+    await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
+    await(bob.chat.setTimer(alice.dialog, Duration.ZERO));
+    bob.replies(alice.dialog, id, "oh");
+    assertThat(bob.reads(alice.dialog).get(0).quote().text()).isEqualTo("secret edit");
+
+    chatters.clock.advance(Duration.ofMinutes(6));
+
+    assertThat(bob.finds("secret")).isEmpty();
+    assertThat(bob.files()).contains("oh").doesNotContain("secret");
+    List<ChatMessage> read = bob.reads(alice.dialog);
+    assertThat(read).extracting(ChatMessage::id).doesNotContain(id);
+    assertThat(read.get(0).quote().isKnown()).isFalse();
+    assertThat(bob.files()).doesNotContain("secret");
+  }
+
+  @Test
+  void a_message_that_has_disappeared_gives_no_preview() {
+    alice.says(bob.dialog, "stays");
+    alice.sends(bob.dialog, Content.Text.of("secret words").withTimer(Duration.ofMinutes(5)));
+    assertThat(bob.inbox().get(0).last().text()).isEqualTo("secret words");
+
+    chatters.clock.advance(Duration.ofMinutes(6));
+
+    assertThat(bob.inbox().get(0).last().text()).isEqualTo("stays");
+    assertThat(bob.files()).doesNotContain("secret");
+  }
+
+  @Test
+  void a_delete_of_an_admin_hides_and_erases_after_seven_days_unless_the_admin_is_removed() {
+    User hostile = chatters.user();
+    Recipient crew = alice.createsGroup(bob);
+    Hash group = crew.chat(alice.address);
+    await(alice.chat.groups().add(group, hostile.address, Role.ADMIN));
+    Hash spam = bob.says(crew, "secret spam");
+    Hash good = bob.says(crew, "good words");
+    await(alice.chat.delete(crew, List.of(spam)));
+    await(hostile.chat.delete(crew, List.of(good)));
+
+    assertThat(bob.reads(crew))
+        .extracting(ChatMessage::deletedBy)
+        .containsExactly(hostile.address, alice.address);
+    assertThat(bob.finds("s")).isEmpty();
+    assertThat(bob.files()).contains("secret spam", "good words");
+
+    await(alice.chat.groups().remove(group, hostile.address));
+    chatters.clock.advance(Duration.ofDays(7).plusMinutes(1));
+    bob.inbox();
+
+    assertThat(bob.files()).contains("good words").doesNotContain("secret");
+    assertThat(bob.reads(crew))
+        .extracting(ChatMessage::text, ChatMessage::deletedBy)
+        .containsExactly(tuple("good words", null), tuple("", alice.address));
+  }
+}

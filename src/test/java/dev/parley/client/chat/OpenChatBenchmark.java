@@ -1,0 +1,128 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Receipt;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.protocol.Hash;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Measures the client's CPU time for opening an encrypted dialog of 10 000 texts, with and without
+ * 5 000 changes among them. Its argument is an empty directory.
+ */
+public final class OpenChatBenchmark {
+
+  private static final int TEXTS = 10_000;
+  private static final int ROUNDS = 41;
+
+  private OpenChatBenchmark() {}
+
+  /** A dialog, and the user who reads it. */
+  private record Dialog(Chatters chatters, User reader, Recipient with) {
+
+    /** A new client, as after a start. It blocks, so all its work is on this thread. */
+    ChatClient start(User user, ChatStorage storage) {
+      return ChatClient.of(
+          ParleyClient.blocking(ClientOptions.of(chatters.node.url(), user.key)), storage);
+    }
+
+    void write(User author, boolean withChanges) {
+      EncryptedClient client = start(author, author.storage).encrypted();
+      Content.Previous previous = null;
+      for (int i = 0; i < TEXTS; i++) {
+        Content text =
+            Content.Text.of("This is message " + i + " of a long chat.").withPrevious(previous);
+        Receipt sent = send(client, text);
+        previous = new Content.Previous(sent.key(), sent.ts());
+        if (withChanges && i % 2 == 0) {
+          send(client, change(i / 2 % 10, sent.key()));
+        }
+      }
+      author.says(reader.dialog, "The end.");
+    }
+
+    private Receipt send(EncryptedClient client, Content content) {
+      return await(
+              client.send(reader.dialog, content.toDraft(), WriteConcern.ACCEPTED, Fallback.NONE))
+          .receipt();
+    }
+
+    /** Returns the milliseconds of CPU time. */
+    double read(ChatStorage storage, int limit, boolean allPages) {
+      long before = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+      ChatClient client = start(reader, storage);
+      for (MessageFilter filter = MessageFilter.latest(limit); filter != null; ) {
+        String next = await(client.messages(with, filter)).page().next();
+        filter = next == null || !allPages ? null : filter.next(next);
+      }
+      return (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before) / 1e6;
+    }
+  }
+
+  /** Of ten changes, seven are reactions, two are edits and one is a delete. */
+  private static Content change(int number, Hash target) {
+    if (number == 0) {
+      return new Content.Delete(List.of(target));
+    }
+    return number < 3
+        ? new Content.Edit(target, "This message was edited.", Markup.NONE)
+        : new Content.Reaction(target, "👍");
+  }
+
+  public static void main(String[] args) {
+    try (Chatters chatters = new Chatters(Path.of(args[0]))) {
+      List<Dialog> dialogs = new ArrayList<>();
+      for (boolean withChanges : new boolean[] {false, true}) {
+        User author = chatters.user();
+        Dialog dialog = new Dialog(chatters, chatters.user(), author.dialog);
+        dialog.write(author, withChanges);
+        dialogs.add(dialog);
+      }
+      compare(
+          "all pages into an empty history",
+          dialogs,
+          1,
+          one -> one.read(one.reader.storage, 500, true));
+      compare(
+          "newest 100, with the history",
+          dialogs,
+          ROUNDS,
+          one -> one.read(one.reader.storage, 100, false));
+      compare(
+          "newest 100, without a history",
+          dialogs,
+          ROUNDS,
+          one -> one.read(one.reader.storage.withHistory(null), 100, false));
+    }
+  }
+
+  private static void compare(
+      String what, List<Dialog> dialogs, int rounds, Function<Dialog, Double> read) {
+    double[] plain = new double[rounds];
+    double[] changed = new double[rounds];
+    for (int i = 0; i < rounds; i++) {
+      plain[i] = read.apply(dialogs.get(0));
+      changed[i] = read.apply(dialogs.get(1));
+    }
+    Arrays.sort(plain);
+    Arrays.sort(changed);
+    System.out.printf(
+        "%s: %.1f ms, with changes %.1f ms, ratio %.2f%n",
+        what, plain[rounds / 2], changed[rounds / 2], changed[rounds / 2] / plain[rounds / 2]);
+  }
+}
