@@ -4,6 +4,7 @@ import { newChat } from 'engine/chats';
 import type { People } from 'engine/people';
 import { hlcAt } from 'engine/records';
 import { readingOf } from 'engine/views/delivery';
+import type { WireMessage } from 'engine/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts, until } from './people';
 import { startProxy } from './proxy';
@@ -81,6 +82,37 @@ describe('finding messages', { skip: nodes.length === 0 }, () => {
     assert.ok(texts(chat).includes('original'));
     assert.equal(await show('ab'.repeat(32)), 'gone');
     assert.equal(requests, 2);
+  });
+
+  test('a message that the node withholds is missing until it comes, and a deleted one is not', async t => {
+    const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+    const id = await ada.groups.create('channel', 'Log', [addressOf(ben)]);
+    const atAda = await openGroup(ada, id);
+    await say(atAda, 'one', 'withheld regret', 'two', 'withheld', 'three');
+    await atAda.delete([atAda.messages.value.at(-4)!.id]);
+    await say(atAda, 'four');
+    let withholds = true;
+    const { fetch } = globalThis;
+    t.mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
+      const response = await fetch(...request);
+      if (!withholds || !response.url.includes(`${id}/messages?`)) return response;
+      const page = await response.json();
+      return Response.json({
+        ...page,
+        messages: page.messages.filter(({ text }: WireMessage) => !/^withheld/.test(text)),
+      });
+    });
+    const device = await deviceOf(ben, nodes[0]!);
+    const shown = (chat: Chat): string[] => texts(chat).filter(text => text !== 'member');
+
+    const chat = await openGroup(device, id);
+    await until(() => texts(chat).includes('missing'), 'the line');
+    assert.deepEqual(shown(chat), ['one', 'two', 'missing', 'three', 'four']);
+
+    withholds = false;
+    const again = await openGroup(device, id);
+    await until(() => texts(again).includes('withheld'), 'the message');
+    assert.deepEqual(shown(again), ['one', 'two', 'withheld', 'three', 'four']);
   });
 
   test('a node with endless pages cannot keep a jump busy', async t => {

@@ -500,8 +500,10 @@ export type Content =
 
 export interface Quote {
   readonly id: MessageId;
-  /** Absent if this device does not have the message. */
+  /** Absent if this device does not have the message, or if it is `unavailable`. */
   readonly author?: Person;
+  /** It was deleted, has disappeared or cannot be read, so there is nothing to fetch. */
+  readonly unavailable?: true;
   readonly text: string;
 }
 

@@ -1,12 +1,12 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
-import type { ChatId, MessageId } from '../model';
+import type { ChatId, MessageId, Time } from '../model';
 import { IN_TRANSIT_MS, unreadAfter } from './chat-state';
 import type { Chats } from './chats';
-import { TEXT } from './content';
+import { type Previous, TEXT } from './content';
 import type { Opener } from './e2ee/opener';
 import type { Messages } from './messages/messages';
 import type { Reader } from './reader';
-import { compareHlc, pathOf, timeOf } from './records';
+import { compareHlc, hlcAt, pathOf, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
 import type { Chat, Message } from './store/documents';
@@ -41,6 +41,24 @@ export class History {
    */
   completeFrom(chat: Chat): string | null | undefined {
     return chat.complete?.era === this.era ? chat.complete.from : undefined;
+  }
+
+  /** Whether this device has fetched all that the node lists from a time on. */
+  isCompleteSince(chat: Chat, time: Time): boolean {
+    const from = this.completeFrom(chat);
+    return from === null || (from !== undefined && compareHlc(from.split('-')[0]!, hlcAt(time)) < 0);
+  }
+
+  /** Fetches a message by its id and its signed time, near which its stamp is. */
+  async fetchOne(id: ChatId, { id: wanted, ts }: Previous): Promise<void> {
+    const period = `from_ts=${Math.max(0, ts - IN_TRANSIT_MS)}&to_ts=${ts + IN_TRANSIT_MS}`;
+    const { messages } = await this.session.api.get<MessagesPage>(
+      `${pathOf(this.session.store.tables.chat.at(id).peek()!)}/messages?limit=${LARGEST_PAGE}&${period}`,
+    );
+    await this.take(
+      id,
+      messages.filter(({ msg_id }) => msg_id === wanted),
+    );
   }
 
   private get era(): string {

@@ -6,7 +6,7 @@ import { base64, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { isHeld } from './chat-state';
 import type { Chats } from './chats';
-import { DELETE, encodeContent, type FileItem, REACTION, TIMER } from './content';
+import { DELETE, encodeContent, type FileItem, REACTION, TEXT, TIMER } from './content';
 import { latestTimer } from './conversation/chat-timer';
 import type { Messages } from './messages/messages';
 import { contentToSend, timerOf } from './messages/outgoing';
@@ -130,7 +130,9 @@ export class Outbox {
       // A text that was written to disappear does so, even if the timer was turned off since.
       timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat),
     });
-    const control = content ? encodeContent(content).control : unbase64(outgoing.control);
+    const control = content
+      ? encodeContent(content.type === TEXT ? { ...content, previous: chat.lastText } : content).control
+      : unbase64(outgoing.control);
     const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
     const message = sealed
       ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control }

@@ -71,6 +71,9 @@ export class Update {
   private async addMessage(message: Message, news: readonly Change[]): Promise<boolean> {
     const known = await this.rows.get(message.id);
     if (known && (message.closed || !known.closed)) return false;
+    const { id, ts, type, author } = message;
+    if (type === TEXT && author === this.facts.self && ts >= (this.chat.lastText?.ts ?? 0))
+      this.chat = { ...this.chat, lastText: { id, ts } };
     const waiting = await this.rows.waiting(message.id);
     if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];

@@ -13,7 +13,7 @@ import type {
 import type { Network } from '../../network';
 import type { Offer } from '../network/offer';
 import type { SignedWrite } from '../node/api';
-import type { Content, FileItem, Markup } from '../content';
+import type { Content, FileItem, Markup, Previous } from '../content';
 import type { Erased, Posted } from '../conversation/posted';
 import type { Period } from '../e2ee/key-messages';
 import type { Op } from '../group';
@@ -142,6 +142,8 @@ export interface Chat {
   /** The hlc at which the user last joined a group. */
   readonly joined?: string | undefined;
   readonly last?: Preview | undefined;
+  /** The user's newest text, from any device. The next one names it. */
+  readonly lastText?: Previous | undefined;
   /** Whether both sides have written. */
   readonly answered?: boolean | undefined;
   /** The sort key of the conversation in the list. */

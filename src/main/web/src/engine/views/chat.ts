@@ -42,6 +42,7 @@ import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/d
 import type { Written } from '../store/store';
 import type { Contents } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
+import { Gaps } from './gaps';
 import type { GroupView } from './group';
 import { STEP, Window } from './window';
 
@@ -62,6 +63,15 @@ interface Parts {
   readonly group: GroupView | undefined;
 }
 
+const missingBefore = ({ id, author, own, time }: Message): Message => ({
+  id: `missing-${id}`,
+  author,
+  own,
+  time,
+  content: { type: 'missing' },
+  encrypted: false,
+});
+
 export class ChatView implements Chat {
   readonly conversation: ReadonlySignal<Conversation>;
   readonly members: ReadonlySignal<readonly Member[]>;
@@ -72,6 +82,7 @@ export class ChatView implements Chat {
   private closed = false;
 
   private readonly window: Window;
+  private readonly gaps: Gaps;
   private readonly stopFollowing: () => void;
   private readonly views = new WeakMap<Stored, ReadonlySignal<Message | undefined>>();
   private readonly files = new Cache<MessageId, Signal<FileState>>(50);
@@ -93,7 +104,10 @@ export class ChatView implements Chat {
     const chat = this.chats.at(this.id).peek()!;
     const stored = this.window.messages.value.filter(message => this.isVisible(message));
     const sent = new Set(stored.map(message => message.local));
-    const past = stored.flatMap(message => this.viewOf(message).value ?? []);
+    const past = stored.flatMap(message => {
+      const shown = this.viewOf(message).value;
+      return shown && this.gaps.before.value.has(message.id) ? [missingBefore(shown), shown] : (shown ?? []);
+    });
     // A change of members stays visible, since it decides who can read. A new title is only text.
     const events = (
       this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
@@ -122,6 +136,7 @@ export class ChatView implements Chat {
     private readonly parts: Parts,
   ) {
     this.window = new Window(parts.session, parts.history, id);
+    this.gaps = new Gaps(id, this.window.messages, parts);
     this.stopFollowing = parts.session.store.onMessages(written => written.chat === id && this.follow(written));
     this.conversation = parts.conversation;
     this.found = finder.found;
@@ -156,6 +171,7 @@ export class ChatView implements Chat {
     this.closed = true;
     this.finder.search('');
     this.window.close();
+    this.gaps.close();
     this.stopFollowing();
   }
 
@@ -196,6 +212,7 @@ export class ChatView implements Chat {
       (await this.window.find(id)) ??
       (await (await import('./quoted')).fetchQuoted(session, history, this.id, id, signal, progress));
     if (typeof found === 'string') return found;
+    if (found.erased?.hasDisappeared) return 'gone';
     if (found.closed || !this.isVisible(found)) return 'unreadable';
     if (!signal.aborted) await this.window.show(found.id);
     return 'shown';
@@ -293,9 +310,9 @@ export class ChatView implements Chat {
   private quote(id: MessageId): Quote {
     const message = this.window.messages.value.find(one => one.id === id) ?? this.quotes.value.get(id);
     if (!message && !this.quotes.value.has(id)) this.parts.session.background(this.fetchQuote(id));
-    if (!message || !this.isVisible(message)) return { id, text: '' };
+    if (!message) return { id, text: '' };
     const { content } = this.parts.contents.view(this.id, message);
-    if (content?.type !== TEXT) return { id, text: '' };
+    if (content?.type !== TEXT || !this.isVisible(message)) return { id, text: '', unavailable: true };
     const text = content.text || content.file?.name || '';
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
   }

@@ -17,7 +17,7 @@ import type { Session } from '../session';
 import { computedList } from '../signals';
 import type { Outgoing, Preview, Message as Stored } from '../store/documents';
 
-type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & { readonly control?: string };
+type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control' | 'sealedFor'>>;
 type QuoteOf = (id: MessageId) => Quote;
 
 /** How the user sees the people that a message names. */
@@ -123,7 +123,7 @@ function deletedBy(admin: Address | undefined, reader: Reader): Content {
 }
 
 export function contentOf(
-  { type, text, control, closed }: Fields,
+  { type, text, control, closed, sealedFor }: Fields,
   view: MessageView,
   reader: Reader,
   quoteOf?: QuoteOf,
@@ -133,8 +133,11 @@ export function contentOf(
   if (closed) return { type: 'closed', reason: closed };
   if (type === MOVED && control && unbase64(control).length === 32)
     return { type: 'moved', to: hex(unbase64(control)) };
-  if (type === ASKS_FOR_KEYS || type === GIVES_KEYS)
-    return { type: 'keys', change: type === GIVES_KEYS ? 'gave' : 'asked' };
+  if (type === ASKS_FOR_KEYS) return { type: 'keys', change: 'asked' };
+  if (type === GIVES_KEYS) {
+    const to = sealedFor?.find(address => !reader.isSelf(address));
+    return { type: 'keys', change: 'gave', ...(to && { to }) };
+  }
   if (content?.type === TIMER) return { type: 'timer', seconds: content.seconds };
   if (content?.type === TEXT && (content.text || content.file)) return textOf(content, reader, quoteOf);
   // The content has a format that this version does not know.

@@ -137,6 +137,7 @@ function RepliedTo({
   quote: Quoted;
 }): JSX.Element {
   const { id, author, text } = quote;
+  if (quote.unavailable) return <Quote author={undefined} heading={null} text={t('quote.unavailable')} />;
   const jump = (): void => void jumpToQuoted(chat, reply, id);
   if (!author) return <Quote author={undefined} heading={null} text={t('quote.show')} onClick={jump} />;
   const isOwn = author.address === parley.me.peek()?.address;

@@ -1,0 +1,130 @@
+/** Finds the messages that are missing before those on the page. */
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { ChatId, MessageId } from '../../model';
+import { IN_TRANSIT_MS } from '../chat-state';
+import { type Previous, TEXT } from '../content';
+import { gapBefore } from '../conversation/gaps';
+import type { History } from '../history';
+import type { Messages } from '../messages/messages';
+import { viewOf } from '../messages/stored';
+import type { Status } from '../node/status';
+import type { Session } from '../session';
+import type { Message } from '../store/documents';
+
+/** Messages overtake each other between nodes, so a gap gets this long to close by itself. */
+const GRACE_MS = 1_500;
+/** An author can name a message that never existed in each text. For the rest, the node's list is the only attempt. */
+const MAX_REQUESTS = 20;
+
+interface Parts {
+  readonly session: Session;
+  readonly history: History;
+  readonly messages: Messages;
+  readonly status: ReadonlySignal<Status>;
+}
+
+export class Gaps {
+  /** For each missing message, the message that names it. */
+  private readonly missing = signal<ReadonlyMap<MessageId, MessageId>>(new Map());
+  private readonly requested = new Set<MessageId>();
+  private readonly stops: (() => void)[];
+  private isChecking = false;
+  private isDue = false;
+  private isClosed = false;
+
+  /** The messages before which one is missing. */
+  readonly before: ReadonlySignal<ReadonlySet<MessageId>> = computed(() => new Set(this.missing.value.values()));
+
+  constructor(
+    private readonly chat: ChatId,
+    private readonly shown: ReadonlySignal<readonly Message[]>,
+    private readonly parts: Parts,
+  ) {
+    const { store } = parts.session;
+    const canAsk = computed(() => parts.status.value.state === 'live' && !parts.status.value.catchingUp);
+    const completeFrom = computed(() => parts.history.completeFrom(store.tables.chat.get(chat)!));
+    this.stops = [
+      effect(() => {
+        if (!canAsk.value || completeFrom.value === undefined || shown.value.length === 0) return;
+        // Any event may bring a delete for a missing message, and that changes no stored message.
+        if (this.missing.value.size > 0) store.tables.node.get('current');
+        this.isDue = true;
+        if (!this.isChecking) parts.session.background(this.checkWhileDue());
+      }),
+      store.onMessages(({ added }) => {
+        const left = [...this.missing.peek()].filter(([id]) => !added.some(one => one.id === id));
+        if (left.length < this.missing.peek().size) this.missing.value = new Map(left);
+      }),
+    ];
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.stops.forEach(stop => stop());
+  }
+
+  private async checkWhileDue(): Promise<void> {
+    this.isChecking = true;
+    try {
+      while (this.isDue && !this.isClosed) {
+        this.isDue = false;
+        const messages = this.shown.peek();
+        await new Promise(resolve => setTimeout(resolve, GRACE_MS));
+        if (!this.isClosed) await this.check(messages);
+      }
+    } finally {
+      this.isChecking = false;
+    }
+  }
+
+  private async check(messages: readonly Message[]): Promise<void> {
+    const facts = await this.parts.messages.loadFacts(this.chat);
+    const { db, tables } = this.parts.session.store;
+    const known = new Set(messages.map(({ id }) => id));
+    const found = new Map<MessageId, MessageId>();
+    for (const message of messages.filter(({ type }) => type === TEXT)) {
+      const view = viewOf(message, facts, Date.now());
+      const gapWith = (changes: Message['changes'] = []): Previous | undefined =>
+        gapBefore(
+          message,
+          view,
+          id => known.has(id),
+          () => changes,
+          facts,
+          Date.now(),
+        );
+      const gap = gapWith();
+      if (!gap || !this.isExpected(gap) || (await this.has(gap))) continue;
+      if (!gapWith(await db.waitingChanges(tables.chat.numberOf(this.chat)!, gap.id))) continue;
+      if (this.isClosed) return;
+      if (!(await this.request(gap)) || (await this.has(gap))) continue;
+      known.add(gap.id);
+      found.set(gap.id, message.id);
+    }
+    if (`${[...found]}` !== `${[...this.missing.peek()]}`) this.missing.value = found;
+  }
+
+  private async has({ id }: Previous): Promise<boolean> {
+    const { db, tables } = this.parts.session.store;
+    return (await db.message(tables.chat.numberOf(this.chat)!, id)) !== undefined;
+  }
+
+  /** Whether this device has fetched all messages of that time, and the user has not deleted the chat since. */
+  private isExpected({ ts }: Previous): boolean {
+    const chat = this.parts.session.store.tables.chat.at(this.chat).peek()!;
+    const earliest = ts - IN_TRANSIT_MS;
+    return (!chat.deleted || chat.deleted.time < earliest) && this.parts.history.isCompleteSince(chat, earliest);
+  }
+
+  /** Asks the node for a message once. Returns false if the node gave no answer. */
+  private async request(gap: Previous): Promise<boolean> {
+    if (this.requested.has(gap.id) || this.requested.size >= MAX_REQUESTS) return true;
+    try {
+      await this.parts.history.fetchOne(this.chat, gap);
+    } catch {
+      return false;
+    }
+    this.requested.add(gap.id);
+    return true;
+  }
+}
