@@ -244,7 +244,8 @@ final class GroupCommand extends Command {
   private void change(
       BlockingClient link, boolean yes, Function<GroupClient, Future<Receipt>> change) {
     LinkActions actions = new LinkActions(this, link.client(), chat.json(), yes);
-    chat.print(actions.confirmingJoins(client -> change.apply(client.groups())));
+    Receipt receipt = actions.confirmingJoins(client -> change.apply(client.groups()));
+    chat.print(receipt);
   }
 
   private void printChat(Receipt created) {
