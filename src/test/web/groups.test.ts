@@ -45,6 +45,15 @@ test('messages in a group are encrypted for its members', async () => {
   await atBen.send({ text: 'still here?' });
   await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
   assert.deepEqual(atBen.messages.value.at(-1)!.delivery, { state: 'failed', problem: { code: 'not_member' } });
+
+  const saying = (text: string) => atBen.messages.value[texts(atBen).indexOf(text)]!;
+  await atBen.edit(saying('welcome').id, { text: 'bye' });
+  await atBen.react(saying('one').id, '👍');
+  await until(() => atBen.refused.value !== undefined && !saying('one').reactions, 'that the reaction is taken back');
+  assert.deepEqual(atBen.refused.value, { change: 'reaction', problem: { code: 'not_member' } });
+  assert.deepEqual(saying('welcome').delivery, { state: 'failed', problem: { code: 'not_member' }, change: 'edit' });
+  atBen.dismissRefused();
+  await until(() => atBen.refused.value === undefined, 'that the notice is closed');
 });
 
 test('an open group shows the names of people who join it, and of those who have left', async () => {

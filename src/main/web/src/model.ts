@@ -351,6 +351,9 @@ export interface Chat {
   forward(message: MessageId, to: readonly ChatId[]): Promise<void>;
   /** Makes new messages disappear after so many seconds; 0 turns that off. In a group it needs an admin and a node. */
   setTimer(seconds: number): Promise<void>;
+  /** The latest change that could not be sent and was taken back, until `dismissRefused`. */
+  readonly refused: ReadonlySignal<RefusedChange | undefined>;
+  dismissRefused(): void;
 
   /** The people who ask for the keys of earlier messages of this conversation. */
   readonly asking: ReadonlySignal<readonly Person[]>;
@@ -438,6 +441,12 @@ export interface Message {
   readonly disappears?: Time;
 }
 
+/** `delete` is that of an admin; the user's own messages show their failed changes in `delivery`. */
+export interface RefusedChange {
+  readonly change: 'reaction' | 'timer' | 'delete';
+  readonly problem: Problem;
+}
+
 export interface Reaction {
   readonly emoji: string;
   readonly count: number;
@@ -522,7 +531,8 @@ export type Delivery =
   | { readonly state: 'on_nodes'; readonly nodes: number }
   /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
   | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
-  | { readonly state: 'failed'; readonly problem: Problem };
+  /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
+  | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };
 
 export type Warning =
   /** The readers of the message differ from the known members. */

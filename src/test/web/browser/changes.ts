@@ -1,5 +1,6 @@
 /** The sample's reactions, edits, deletes, forwarding and timers. */
-import { type Chat, type Message, type Reaction, Refusal, type Role } from 'model';
+import { signal } from '@preact/signals';
+import { type Chat, type Message, type Reaction, Refusal, type RefusedChange, type Role } from 'model';
 import { mara, message, type Scene } from './people';
 
 interface Parts {
@@ -11,7 +12,10 @@ interface Parts {
   setTimer(seconds: number): void;
 }
 
-type Changes = Pick<Chat, 'can' | 'react' | 'reactors' | 'edit' | 'delete' | 'forward' | 'setTimer'>;
+type Changes = Pick<
+  Chat,
+  'can' | 'react' | 'reactors' | 'edit' | 'delete' | 'forward' | 'setTimer' | 'refused' | 'dismissRefused'
+>;
 
 function withOwnReaction(reactions: readonly Reaction[], chosen: string): Reaction[] {
   const others = reactions.map(({ emoji, count, own }) => ({ emoji, count: own ? count - 1 : count, own: false }));
@@ -28,7 +32,10 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     if (scene().conversation.draft === 'refuse') throw new Refusal({ code: 'refused', detail: 'no room' });
     called(name, ...values);
   };
+  const refused = signal<RefusedChange | undefined>(undefined);
   return {
+    refused,
+    dismissRefused: () => void (refused.value = undefined),
     can: ({ own, content }) => {
       const isText = content.type === 'text';
       return { react: isText, edit: isText && own, delete: isText && (own || role() === 'admin'), forward: isText };

@@ -70,12 +70,16 @@ export class Outbox {
 
   /**
    * A failed edit or delete of the user's own message stays, and shows at that message. Other changes have no place to
-   * show a failure, so they are taken back.
+   * show a failure, so they are taken back, and the chat says so.
    */
   private async fail({ id, chat, type, targets }: Outgoing, problem: Problem): Promise<void> {
     const { store, self } = this.session;
     const target = targets && (await store.db.message(store.tables.chat.numberOf(chat)!, targets[0]!));
     const stays = type !== TIMER && type !== REACTION && (target?.author ?? self) === self;
+    if (!stays) {
+      const change = type === TIMER ? 'timer' : type === REACTION ? 'reaction' : 'delete';
+      await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
+    }
     await this.table.change(id, old => (old && stays ? { ...old, problem } : undefined));
   }
 

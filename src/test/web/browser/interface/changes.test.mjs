@@ -220,4 +220,18 @@ test('a change that fails says so, and an edit keeps its text', () =>
     await composer.press('Enter');
     await page.locator('.composer').getByRole('alert').getByText('That didn’t work.').waitFor();
     assert.equal(await composer.inputValue(), 'I cannot.');
+
+    // The server refuses them later.
+    await page.evaluate(
+      id => {
+        const problem = { code: 'node_full' };
+        const open = window.parley.opened.value;
+        open.refused.value = { change: 'timer', problem };
+        window.parley.alter(open.id, id, { delivery: { state: 'failed', problem, change: 'delete' } });
+      },
+      await row(page, 'if somebody helps').getAttribute('id'),
+    );
+    await button(row(page, 'The message wasn’t deleted.'), 'Cancel').waitFor();
+    await steps(see('wasn’t changed.'), press('Close'))(page);
+    await page.locator('.refused-change').waitFor({ state: 'detached' });
   }));

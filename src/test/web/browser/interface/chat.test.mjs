@@ -235,7 +235,12 @@ test('a message request must be accepted before the user can answer, and blockin
     await chat('Ken Ōtа')(page);
     const request = page.getByRole('group', { name: 'Message request' });
     await messageMenu('It’s me')(page);
-    assert.deepEqual(await page.getByRole('menuitem').locator('span').allTextContents(), ['Copy text', 'Info']);
+    assert.deepEqual(await page.getByRole('menuitem').locator('span').allTextContents(), [
+      'Copy text',
+      'Forward',
+      'Info',
+    ]);
+    assert.equal(await page.getByRole('menuitemcheckbox').count(), 0);
     await page.keyboard.press('Escape');
     await request.getByRole('button', { name: 'Block' }).click();
     await page.getByRole('button', { name: 'Undo' }).click();

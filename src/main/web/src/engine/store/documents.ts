@@ -7,6 +7,7 @@ import type {
   ChatId,
   MessageId,
   Problem,
+  RefusedChange,
   Settings,
   Time,
 } from '../../model';
@@ -187,6 +188,7 @@ export interface Chat {
   readonly asking?: readonly KeyRequest[] | undefined;
   /** The people whom the user has asked for keys, and when. */
   readonly asked?: { readonly [address: Address]: Time } | undefined;
+  readonly refused?: RefusedChange;
 }
 
 export interface Deleted {

@@ -23,7 +23,7 @@ import { unbase64, utf8 } from '../bytes';
 import { Cache } from '../cache';
 import { backInList, isClosedToNewcomer, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
 import type { Chats } from '../chats';
-import { decodeFileItem, MAX_TEXT, TEXT } from '../content';
+import { decodeFileItem, DELETE, MAX_TEXT, TEXT } from '../content';
 import { actionsOn } from '../conversation/actions';
 import { NO_REACTIONS } from '../conversation/reactions';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
@@ -120,6 +120,12 @@ export class ChatView implements Chat {
     const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
+
+  readonly refused = computed(() => this.chats.get(this.id)!.refused);
+
+  dismissRefused(): void {
+    void this.parts.session.store.tables.chat.change(this.id, old => old && { ...old, refused: undefined });
+  }
 
   readonly asking = computed<readonly Person[]>(() => {
     const { asking = [], peer } = this.chats.get(this.id)!;
@@ -249,11 +255,12 @@ export class ChatView implements Chat {
     if (view.state === 'disappeared') return undefined;
     const shown = contents.message(this.id, message, view, id => this.quote(id));
     if (view.state !== 'shown') return shown;
-    const problem = unsent.find(one => one.problem)?.problem;
+    const { problem, type } = unsent.findLast(one => one.problem) ?? {};
+    const change = type === DELETE ? 'delete' : 'edit';
     return {
       ...shown,
       ...(message.closed && this.missingKeyOf(message)),
-      ...(shown.own && { delivery: problem ? { state: 'failed', problem } : this.deliveryOf(message) }),
+      ...(shown.own && { delivery: problem ? { state: 'failed', problem, change } : this.deliveryOf(message) }),
       ...this.warningOf(message),
     };
   }

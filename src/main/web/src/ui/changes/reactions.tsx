@@ -2,7 +2,7 @@
 import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
 import { withoutSelectors } from '../../engine/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../model';
-import type { MessageContext } from '../chat/message-actions';
+import { canReact, type MessageContext } from '../chat/message-actions';
 import { Icon } from '../components/icon';
 import type { Anchor, QuickChoice } from '../components/menu';
 import { present } from '../components/modal';
@@ -22,7 +22,7 @@ const BEFORE_TONES = 0x1f3fa;
 const ownReaction = ({ reactions }: Message): string | undefined => reactions?.find(({ own }) => own)?.emoji;
 
 function react(chat: Chat, { id }: Message, emoji: string): void {
-  chat.react(id, emoji).catch(error => showToast(`${t('reaction.failed')} ${describeProblem(problemOf(error))}`));
+  chat.react(id, emoji).catch(error => showToast(`${t('notSent.reaction')} ${describeProblem(problemOf(error))}`));
 }
 
 export function showReactors(chat: Chat, message: Message): void {
@@ -35,7 +35,7 @@ export function quickReactions(
   message: Message,
   anchor: Anchor,
 ): QuickChoice[] {
-  if (!chat.can(message).react) return [];
+  if (!canReact({ parley, chat }, message)) return [];
   const { skinTone } = parley.settings.value;
   const tone = skinTone > 0 ? String.fromCodePoint(BEFORE_TONES + skinTone) : '';
   const usual = QUICK.map(emoji => (/\p{Emoji_Modifier_Base}/u.test(emoji) ? emoji + tone : emoji));
@@ -57,7 +57,7 @@ export function quickReactions(
 }
 
 interface Props {
-  chat: Chat;
+  context: MessageContext;
   message: Message;
   /** Only the reactions of one message are stops for the Tab key. */
   isTabbable: boolean;
@@ -65,9 +65,10 @@ interface Props {
   children: ComponentChildren;
 }
 
-export function Reactions({ chat, message, isTabbable, children }: Props): JSX.Element {
+export function Reactions({ context, message, isTabbable, children }: Props): JSX.Element {
+  const { chat } = context;
   const toggle = ({ currentTarget }: TargetedMouseEvent<HTMLElement>, { emoji, own, count }: Reaction): void => {
-    if (!chat.can(message).react) return showReactors(chat, message);
+    if (!canReact(context, message)) return showReactors(chat, message);
     // The button is about to disappear.
     if (own && count === 1) currentTarget.closest('li')!.focus({ preventScroll: true });
     react(chat, message, own ? '' : emoji);

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
+import { RefusedChange } from '../changes/refused';
 import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
 import { isNodeRemoved } from '../network/membership';
@@ -35,6 +36,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         {columns.value === 1 && <OfflineStrip />}
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
+          <RefusedChange chat={chat} />
           {asking && <KeyRequestPrompt key={asking.address} chat={chat} person={asking} />}
           {isRequest(parley, chat.id) ? (
             <RequestBar chat={chat} />

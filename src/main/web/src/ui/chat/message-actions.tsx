@@ -36,6 +36,9 @@ export interface MessageContext {
 export const canReply = ({ parley, chat }: Pick<MessageContext, 'parley' | 'chat'>): boolean =>
   !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
 
+export const canReact = (context: Pick<MessageContext, 'parley' | 'chat'>, message: Message): boolean =>
+  canReply(context) && context.chat.can(message).react;
+
 export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message): void {
   stopEditing(chat);
   replyTarget.value = { chat: chat.id, message };
@@ -51,7 +54,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
   const { content, delivery } = message;
   const isText = content.type === 'text';
   const can = chat.can(message);
-  const hasFailed = delivery?.state === 'failed';
+  const hasFailed = delivery?.state === 'failed' && !delivery.change;
   const shortcut = (key: string) => (parley.settings.value.singleKeys ? key : undefined);
   const items: (MenuItem | false | undefined)[] = [
     isText &&
@@ -61,12 +64,13 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
         key: shortcut('R'),
         select: () => reply(context, message),
       },
-    can.edit && {
-      icon: 'edit',
-      label: t('message.edit'),
-      key: shortcut('E'),
-      select: () => startEditing(chat, message),
-    },
+    can.edit &&
+      canReply(context) && {
+        icon: 'edit',
+        label: t('message.edit'),
+        key: shortcut('E'),
+        select: () => startEditing(chat, message),
+      },
     isText &&
       content.text !== '' && {
         icon: 'copy',

@@ -13,7 +13,7 @@ import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
 import { messageText } from '../text/message-text';
-import { canReply, type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
+import { canReact, canReply, type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
 import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
 import { SendFailure } from './send-failure';
@@ -98,7 +98,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
           !hasReactions && meta
         )}
         {hasReactions && (
-          <Reactions chat={chat} message={message} isTabbable={hasTools}>
+          <Reactions context={context} message={message} isTabbable={hasTools}>
             {meta}
           </Reactions>
         )}
@@ -154,7 +154,7 @@ function RepliedTo({
 function Tools({ context, message }: Pick<Props, 'context' | 'message'>): JSX.Element {
   return (
     <span class="message-tools">
-      {hasMouse && context.chat.can(message).react && (
+      {hasMouse && canReact(context, message) && (
         <IconButton
           icon="smile"
           label={t('reaction.add')}

@@ -21,6 +21,7 @@ interface Props {
 
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function SendFailure({ chat, message, problem }: Props): JSX.Element {
+  const change = message.delivery?.state === 'failed' && message.delivery.change;
   const plain =
     (problem.code === 'no_key' || problem.code === 'too_many') &&
     chat.conversation.value.encryption.state !== 'encrypted';
@@ -31,14 +32,14 @@ export function SendFailure({ chat, message, problem }: Props): JSX.Element {
   return (
     <div class="message-note">
       <p class="alarm" role="alert">
-        <Icon name="alert" inline /> {t('delivery.failed')} {describeProblem(problem)}
+        <Icon name="alert" inline /> {t(change ? `notSent.${change}` : 'delivery.failed')} {describeProblem(problem)}
         {problem.code === 'no_key' && ` ${t('message.sendLater')}`}
       </p>
       <Button look="link" onClick={retry}>
         {t(plain ? 'message.sendPlain' : 'retry')}
       </Button>{' '}
       <Button look="link" onClick={() => discard(chat, message)}>
-        {t('delete')}
+        {t(change ? 'cancel' : 'delete')}
       </Button>
     </div>
   );

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { Chat, Message } from '../../model';
 import { currentOf } from '../changes/current';
 import { quickReactions } from '../changes/reactions';
-import { canReply, forward, reply } from '../chat/message-actions';
+import { canReact, canReply, forward, reply } from '../chat/message-actions';
 import { IconButton } from '../components/button';
 import { openMenu } from '../components/menu';
 import { Modal } from '../components/modal';
@@ -143,7 +143,6 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
     action();
   };
   const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
-  const can = chat.can(message);
   const react = ({ currentTarget: anchor }: TargetedMouseEvent<HTMLElement>): void => {
     const quick = quickReactions(context, currentOf(chat, message) ?? message, anchor);
     openMenu({ title: t('reaction.add'), quick, items: [], anchor });
@@ -153,8 +152,12 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
       {canReply(context) && (
         <IconButton icon="reply" label={t('message.reply')} onClick={leave(() => reply(context, message))} />
       )}
-      {can.react && <IconButton icon="smile" label={t('reaction.add')} aria-haspopup="dialog" onClick={react} />}
-      {can.forward && <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message)} />}
+      {canReact(context, message) && (
+        <IconButton icon="smile" label={t('reaction.add')} aria-haspopup="dialog" onClick={react} />
+      )}
+      {chat.can(message).forward && (
+        <IconButton icon="forward" label={t('message.forward')} onClick={() => forward(chat, message)} />
+      )}
       <IconButton
         icon="zoomOut"
         label={t('viewer.zoomOut')}

@@ -79,6 +79,8 @@ export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
       return t('delivery.sent');
     case 'read':
       return inGroup ? t('delivery.readBy', { count: delivery.by.length }) : t('delivery.read');
+    case 'failed':
+      return t(delivery.change ? `notSent.${delivery.change}` : 'delivery.failed');
     default:
       return t(`delivery.${delivery.state}`);
   }
