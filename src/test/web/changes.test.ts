@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
+import { plain } from 'engine/conversation/markdown';
 import type { Chat, Message, Parley } from 'model';
 import {
   addressOf,
@@ -85,11 +86,11 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
     await atBen.react(hello, '');
     await until(() => find(atAda, 'hello') && !reactionsOn(atAda, 'hello'), 'that it is taken back');
     await atAda.edit(own, { text: '**goodbye**', markdown: true });
-    await until(() => previewIn(ben, id) === '**goodbye**' && find(atBen, '**goodbye**')?.edited, 'the edit');
+    await until(() => previewIn(ben, id) === 'goodbye' && find(atBen, '**goodbye**')?.edited, 'the edit');
     assert.deepEqual([await hits(ben, 'hello'), await hits(ben, 'goodbye')], [0, 1]);
 
     const device = await restored(ben);
-    await until(() => previewIn(device, id) === '**goodbye**', 'the preview of a new device');
+    await until(() => previewIn(device, id) === 'goodbye', 'the preview of a new device');
     assert.equal(rowOf(device, id)!.time, before);
   });
 
@@ -227,6 +228,27 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(content.type === 'text' && content.mentions?.map(({ start, me }) => [start, me]), [[2, true]]);
     await atAda.delete([sent]);
     await until(() => !rowOf(ben, id)!.mentioned, 'that the mark goes');
+  });
+
+  test('the list, quotes, search and forwarding show neither markers nor the words under a mention', async () => {
+    const { ben, atAda, id } = await club();
+    ben.close();
+    const text = '> **so** @hidden\n- \ufffc';
+    await atAda.send({ text, markdown: true, mentions: [{ start: 9, end: 16, address: addressOf(ben) }] });
+    await until(() => rowOf(ben, id)!.mentioned, 'the mention');
+    const { content } = rowOf(ben, id)!.last!;
+    assert.equal(content.type === 'text' && plain(content, ({ person }) => `@${person!.name}`), 'so @Ben • \ufffd');
+    assert.deepEqual([await hits(ben, 'so @ben'), await hits(ben, 'hidden')], [1, 0]);
+
+    await ben.open(id);
+    const atBen = ben.opened.value!;
+    const mention = (await atBen.showMention())!;
+    assert.equal(mention, find(atBen, text)!.id);
+    await atBen.send({ text: 'yes', replyTo: mention });
+    await atBen.forward(mention, [id]);
+    await idOf(atBen, '> **so** @Ben\n- \ufffc');
+    const reply = find(atBen, 'yes')!.content;
+    assert.equal(reply.type === 'text' && reply.replyTo!.text, 'so @Ben\n• \ufffc');
   });
 
   test('a forwarded file can be read in its new chat, and stays when the original is deleted', async () => {

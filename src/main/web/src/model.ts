@@ -317,6 +317,8 @@ export interface Chat {
    * `signal` is aborted. `progress` is called before each request, with the time that was reached so far.
    */
   showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
+  /** Moves the window to the first unread message that mentions the user, and returns it. */
+  showMention(): Promise<MessageId | undefined>;
   /** Loads the file of a message, or retries after a failure. */
   file(message: MessageId): ReadonlySignal<FileState>;
   /**

@@ -1,6 +1,15 @@
 /** The sample's reactions, edits, deletes, forwarding and timers. */
 import { signal } from '@preact/signals';
-import { type Chat, type Message, type Reaction, Refusal, type RefusedChange, type Role } from 'model';
+import {
+  type Chat,
+  type Draft,
+  type Message,
+  type Person,
+  type Reaction,
+  Refusal,
+  type RefusedChange,
+  type Role,
+} from 'model';
 import { mara, message, type Scene } from './people';
 
 interface Parts {
@@ -55,7 +64,19 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     },
     edit: async (id, to) => {
       call('edit', JSON.stringify(to));
-      replace(id, old => ({ ...old, edited: Date.now(), content: { ...old.content, type: 'text', text: to.text } }));
+      replace(id, old => ({
+        ...old,
+        edited: Date.now(),
+        content: {
+          ...old.content,
+          type: 'text',
+          text: to.text,
+          ...markupOf(
+            to,
+            scene().members.map(({ person }) => person),
+          ),
+        },
+      }));
     },
     delete: async ids => {
       call('deleteMessages', ...ids);
@@ -81,3 +102,14 @@ export function sampleChanges({ called, scene, role, replace, append, setTimer }
     },
   };
 }
+
+/** The formatting and mentions of a draft, as the engine shows them. */
+export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>, people: readonly Person[]) => ({
+  markdown: markdown || undefined,
+  mentions: mentions?.map(({ start, end, address }) => ({
+    start,
+    end,
+    person: people.find(person => person.address === address),
+    me: !address,
+  })),
+});

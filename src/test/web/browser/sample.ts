@@ -8,7 +8,6 @@ import {
   type Connection,
   type Content,
   type Conversation,
-  type Draft,
   type FileState,
   type Found,
   type Me,
@@ -24,7 +23,7 @@ import {
   type SearchFilter,
   type Settings,
 } from 'model';
-import { sampleChanges } from './changes';
+import { sampleChanges, markupOf } from './changes';
 import { club, ROWERS } from './club';
 import { type SampleNetwork, sampleNetwork } from './network-state';
 import { operatorOf } from './node-state';
@@ -94,15 +93,8 @@ const view = (file: Attachment | undefined): Signal<FileState> =>
       : { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) },
   );
 
-const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'mentions'>) => ({
-  markdown: markdown || undefined,
-  mentions: mentions?.map(({ start, end, address }) => ({
-    start,
-    end,
-    person: PEOPLE.find(person => person.address === address),
-    me: !address,
-  })),
-});
+const mentionsMara = ({ content, own }: Message): boolean =>
+  !own && content.type === 'text' && (content.mentions ?? []).some(({ me }) => me);
 
 function findMessages(scenes: readonly Scene[], text: string, filter: SearchFilter): Found | undefined {
   if (!text && !filter.author && !filter.chat) return undefined;
@@ -201,7 +193,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     const { conversation, messages } = scenes.get(id)!;
     deleted.delete(id);
     const archived = conversation.archived && conversation.muted;
-    change(id, { last: lineOf(next), time: next.time, unread, archived }, [...messages, next]);
+    const mentioned = unread > 0 && (conversation.mentioned || mentionsMara(next));
+    change(id, { last: lineOf(next), time: next.time, unread, mentioned, archived }, [...messages, next]);
   };
   const replace = (id: string, which: string, update: (old: Message) => Message | undefined): void => {
     const messages = scenes.get(id)!.messages.flatMap(one => (one.id === which ? (update(one) ?? []) : one));
@@ -226,7 +219,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     markRead: id => {
       called('markRead', id);
-      change(id, { unread: 0 });
+      change(id, { unread: 0, mentioned: false });
     },
     delete: id => {
       called('delete', id);
@@ -302,6 +295,12 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         await chat.show(which);
         return 'shown';
       },
+      showMention: async () => {
+        const { messages: all, conversation: about } = scenes.get(id)!;
+        const first = all.slice(all.length - about.unread).find(mentionsMara);
+        if (first) await chat.show(first.id);
+        return first?.id;
+      },
       file: which => {
         called('file', which);
         const { content } = scenes.get(id)!.messages.find(one => one.id === which)!;
@@ -321,7 +320,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         const content: Content = {
           type: 'text',
           text: words,
-          ...markupOf(markup),
+          ...markupOf(markup, PEOPLE),
           ...(file && { file: { ...file, size: file.bytes.length } }),
         };
         const next = message(mara, Date.now(), content, {
@@ -347,7 +346,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       }),
       excess: words => Math.max(0, words.length - 1000),
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
-      markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0 }),
+      markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       asking,
       found: foundHere,
       search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chat } from '../screens/steps.mjs';
-import { fenced, write } from '../screens/text.mjs';
+import { fenced, jumpButton, mentionMara, scrollUp, write } from '../screens/text.mjs';
 import { swipe } from '../touch.mjs';
 import { visit } from './visit.mjs';
 
@@ -72,7 +72,22 @@ test('a mention shows the reader’s name for the person, and opens them', async
   });
 });
 
-test('@ completes members by keyboard, and mentions survive typing around them and a draft', async () => {
+test('an unread mention has a badge in the list, and a button that leads to it', async () => {
+  await visit('', {}, async page => {
+    await chat('Rowing club')(page);
+    await scrollUp(page);
+    await mentionMara(page);
+    await page
+      .locator('.chat-row', { hasText: 'Rowing club' })
+      .getByRole('img', { name: 'You were mentioned' })
+      .waitFor();
+
+    await jumpButton(page).click();
+    await page.locator('.message:focus', { hasText: 'can you cox?' }).waitFor();
+  });
+});
+
+test('@ completes members by keyboard, and mentions survive typing around them, a draft and an edit', async () => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const { keyboard } = page;
@@ -99,6 +114,17 @@ test('@ completes members by keyboard, and mentions survive typing around them a
       '@Piotr Nowak=Piotr Nowak',
       '@Élise Martin=Élise Martin',
       '@all=undefined',
+    ]);
+
+    await field.press('ArrowUp');
+    await page.locator('.mention-marks').waitFor();
+    await keyboard.press('Control+Home');
+    await keyboard.type('*Hi* \n');
+    await lastMessage(page).locator('em').waitFor();
+    assert.deepEqual(await lastMessage(page).locator('.mention').allTextContents(), [
+      '@Piotr Nowak',
+      '@Élise Martin',
+      '@all',
     ]);
 
     await field.pressSequentially('@tom\n');

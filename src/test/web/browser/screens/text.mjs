@@ -24,6 +24,22 @@ export const fenced = (code, language = '') => `\`\`\`${language}\n${code}\n\`\`
 
 const type = text => page => page.locator('#composer').pressSequentially(text);
 
+export const mentionMara = page =>
+  page.evaluate(() => {
+    const { parley, people, chatNamed } = window;
+    const mentions = [{ start: 0, end: 4, person: people.mara, me: true }];
+    parley.arrive(people.ada, chatNamed('Rowing club'), { type: 'text', text: '@you can you cox?', mentions });
+  });
+
+export const jumpButton = page => page.getByRole('button', { name: 'Go to the unread mention' });
+
+/** The sample counts everything as read whenever a message is, so this turns reading off. */
+export const scrollUp = page =>
+  page.evaluate(() => {
+    window.parley.opened.value.markRead = () => {};
+    document.querySelector('.log-end').scrollIntoView();
+  });
+
 export default [
   [
     'formatting',
@@ -46,17 +62,6 @@ export default [
     steps(chat('Harbour crew'), write(`{long}{imitator}\n999. ${'W'.repeat(64)}\n> שלום **עולם**`), see('עולם')),
   ],
   ['mentioning', '', steps(chat('Rowing club'), type('Ask @Pr\nor @'), see('Notify everyone'))],
-  [
-    'badge',
-    '',
-    page =>
-      page.evaluate(() => {
-        const content = {
-          type: 'text',
-          text: '@you hello',
-          mentions: [{ start: 0, end: 4, person: window.people.mara, me: true }],
-        };
-        window.parley.arrive(window.people.ada, window.chatNamed('Rowing club'), content);
-      }),
-  ],
+  ['badge', '', mentionMara],
+  ['unread mention', '', steps(chat('Rowing club'), scrollUp, mentionMara, page => jumpButton(page).waitFor())],
 ];

@@ -90,7 +90,9 @@ export class MessageActions {
     const { session, conversations } = this.user;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
-    const { text, markdown, file } = content;
+    const { markdown, file } = content;
+    // The words under a mention were never shown to the user.
+    const text = this.user.contents.withNames({ ...content, markdown: false });
     const files = file && (await import('../files'));
     let bytes: Uint8Array | undefined;
     if (files) {

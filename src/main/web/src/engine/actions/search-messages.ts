@@ -9,9 +9,12 @@ import type { User } from '../user';
 
 const MAX_MESSAGES = 100;
 
-/** The searchable text of a message: its text and its file name. */
-const wordsOf = ({ content }: MessageView): string | undefined =>
-  content?.type !== TEXT ? undefined : content.file ? `${content.text} ${content.file.name}` : content.text;
+/** The searchable text of a message: its text as it is shown, and its file name. */
+function wordsOf(user: User, { content }: MessageView): string | undefined {
+  if (content?.type !== TEXT) return undefined;
+  const text = user.contents.withNames(content);
+  return content.file ? `${text} ${content.file.name}` : text;
+}
 
 /** Adds the newest stored messages that match to `result`, as long as this search is the current one. */
 export async function searchMessages(
@@ -41,7 +44,7 @@ export async function searchMessages(
       const hits = shown
         .filter(message => !author || message.author === author.address)
         .filter(message => {
-          const words = wordsOf(user.contents.view(chat.id, message));
+          const words = wordsOf(user, user.contents.view(chat.id, message));
           return words !== undefined && fold(words).includes(wanted);
         });
       const { messages: before, ...found } = result.peek()!;

@@ -1,7 +1,8 @@
 /** Connects stored messages to the rules of a conversation. Everything here is pure. */
-import type { MessageId, Time } from '../../model';
-import { type Content, contentIn, DELETE, EDIT, TEXT, TIMER } from '../content';
+import type { Address, MessageId, Time } from '../../model';
+import { type Content, contentIn, DELETE, EDIT, type Text, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
+import { plain } from '../conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../conversation/posted';
 import { clean } from '../names';
@@ -9,6 +10,19 @@ import { compareHlc } from '../records';
 import type { Change, Message, Preview } from '../store/documents';
 
 const PREVIEW_CHARS = 140;
+/** Stands for a mention in a preview, since the reader's name for the person can change. */
+export const MENTION_MARK = '\ufffc';
+
+/** The beginning of a text in one line, without markers. */
+function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: string; mentioned: Address[] } {
+  const all: Address[] = [];
+  const whole = plain({ ...content, text: content.text.replaceAll(MENTION_MARK, '\ufffd') }, ({ user }) => {
+    all.push(user);
+    return MENTION_MARK;
+  });
+  const text = clean(whole.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS);
+  return { text, mentioned: all.slice(0, text.split(MENTION_MARK).length - 1) };
+}
 
 /** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Message): string => local ?? id;
@@ -96,19 +110,19 @@ export const textIn = ({ content }: MessageView): string | undefined =>
 export function previewOf(message: Message, view: MessageView): Preview {
   const { id, local, author, hlc, type, closed, encrypted, sealedFor, changes } = message;
   const { state, content, admin, disappearsAt } = view;
-  const text = textIn(view) ?? (type === TEXT ? '' : message.text);
-  const { file, markdown } = content?.type === TEXT ? content : {};
+  const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
+  const { file } = content?.type === TEXT ? content : {};
   return {
     id,
     ...(local && { local }),
     author,
     hlc,
     type,
-    text: clean(text.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS),
+    text,
     encrypted,
     ...(sealedFor && { sealedFor }),
     ...(file && { file: { name: file.name, size: file.size, width: file.width, height: file.height } }),
-    ...(markdown && { markdown }),
+    ...(mentioned.length > 0 && { mentioned }),
     ...(content?.type === TIMER && { seconds: content.seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),
     ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),

@@ -239,7 +239,8 @@ export interface Preview {
   readonly type: number;
   readonly text: string;
   readonly file?: Attachment | undefined;
-  readonly markdown?: boolean | undefined;
+  /** Whom each `MENTION_MARK` in the text stands for. */
+  readonly mentioned?: readonly Address[] | undefined;
   /** What a message of the type `TIMER` sets. */
   readonly seconds?: number | undefined;
   readonly disappears?: Time | undefined;

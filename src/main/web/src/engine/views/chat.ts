@@ -224,6 +224,17 @@ export class ChatView implements Chat {
     return 'shown';
   }
 
+  async showMention(): Promise<MessageId | undefined> {
+    const chat = this.chats.at(this.id).peek()!;
+    const first = chat.mentions?.find(one => compareHlc(one.hlc, unreadAfter(chat)) > 0 && !this.isHidden(one.author));
+    if (!first) return undefined;
+    const before = orderAfter(`${BigInt(first.hlc) - 1n}`);
+    const near = await this.parts.session.store.db.messagesAfter(this.chats.numberOf(this.id)!, before, STEP);
+    const message = near.find(({ hlc, author }) => hlc === first.hlc && author === first.author);
+    if (message) await this.window.show(message.id);
+    return message && idOf(message);
+  }
+
   /** A group hides blocked authors. The dialog with a blocked person is left out of the list instead. */
   private isHidden(author: Address): boolean {
     return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
@@ -320,7 +331,7 @@ export class ChatView implements Chat {
     if (!message) return { id, text: '' };
     const { content } = this.parts.contents.view(this.id, message);
     if (content?.type !== TEXT || !this.isVisible(message)) return { id, text: '', unavailable: true };
-    const text = content.text || content.file?.name || '';
+    const text = this.parts.contents.withNames(content) || content.file?.name || '';
     return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
   }
 

@@ -4,12 +4,13 @@ import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from
 import { hex, unbase64 } from '../bytes';
 import { MOVED } from '../chat-state';
 import { ALL, type Text, TEXT, TIMER } from '../content';
+import { plain } from '../conversation/markdown';
 import { type MessageView, messageView } from '../conversation/message-view';
 import type { Posted } from '../conversation/posted';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/key-messages';
 import type { Messages } from '../messages/messages';
 import { isUnsigned, postedToBe } from '../messages/outgoing';
-import { idOf, viewOf } from '../messages/stored';
+import { idOf, MENTION_MARK, viewOf } from '../messages/stored';
 import type { People } from '../people';
 import { timeOf } from '../records';
 import { append } from '../rules/graph';
@@ -106,13 +107,23 @@ export class Contents {
 
   /** The content of a line in the list. */
   preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
-    const { id = '', author, hlc, type, text, markdown, file, seconds, deleted, closed } = last;
+    const { id = '', author, hlc, type, text, mentioned, file, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
-    const content: Text = { type: TEXT, text, markdown, file: file && { ...file, key: '', hash: '', since: 0 } };
+    const content: Text = { type: TEXT, text, file: file && { ...file, key: '', hash: '', since: 0 } };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));
-    return contentOf(last, messageView(posted, pending, this.messages.facts(chat), Date.now()), this.reader);
+    const view = messageView(posted, pending, this.messages.facts(chat), Date.now());
+    if (!mentioned || view.state !== 'shown' || view.editedAt !== undefined) return contentOf(last, view, this.reader);
+    // These mentions were checked when the preview was stored.
+    let end = 0;
+    const mentions = mentioned.map(user => ({ start: (end = text.indexOf(MENTION_MARK, end) + 1) - 1, end, user }));
+    return textOf({ ...content, mentions }, this.reader);
+  }
+
+  /** A text with the user's names for the people that it mentions. It keeps its markers unless `markdown` is set. */
+  withNames(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): string {
+    return plain(content, ({ user }) => `@${user === ALL ? 'all' : this.reader.person(user).name || '…'}`);
   }
 }
 

@@ -10,6 +10,7 @@ import { chosenHit, focusComposer, messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
 import { day } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
+import { MentionJump } from '../text/mention-jump';
 import { EmptyGroup } from './empty-group';
 import { type Entry, entriesOf, isWritten } from './entries';
 import { FloatingDate, useFloatingDate } from './floating-date';
@@ -164,6 +165,7 @@ function JumpButton({ chat, scroller, isAway }: Omit<Props, 'isCovered'> & { isA
   const number = unreadCapped ? `${unread}+` : unread;
   return (
     <div class="jump">
+      <MentionJump chat={chat} log={scroller} />
       {unread > 0 && <Badge label={t('log.unread', { count: unread, number })}>{number}</Badge>}
       <IconButton icon="down" label={t(returns ? 'quote.back' : 'log.newest')} onClick={jump} />
     </div>

@@ -58,6 +58,13 @@ function wantsBrowserMenu({ target }: Event, item: HTMLElement): boolean {
   return hasSelection || (target as Element).closest('a[href]') !== null;
 }
 
+/** A part of an item that scrolls sideways, such as a code block, keeps the swipe for itself. */
+function scrollsSideways(part: Element | null, item: HTMLElement): boolean {
+  if (!part || part === item) return false;
+  const scrolls = part.scrollWidth > part.clientWidth && getComputedStyle(part).overflowX === 'auto';
+  return scrolls || scrollsSideways(part.parentElement, item);
+}
+
 /** Follows one finger from the moment when it touches an item. */
 class Finger {
   private state: 'resting' | 'swiping' | 'pressed' | 'lifted' = 'resting';
@@ -104,7 +111,8 @@ class Finger {
     const distance = this.distanceOf(event);
     const vertical = Math.abs(event.clientY - this.start.clientY);
     if (this.state === 'resting' && Math.hypot(distance, vertical) > SLOP_PX) {
-      if (vertical >= Math.abs(distance)) return this.cancel();
+      if (vertical >= Math.abs(distance) || scrollsSideways(this.start.target as Element, this.item))
+        return this.cancel();
       this.state = 'swiping';
       ignoreNextClick();
     }
