@@ -11,7 +11,7 @@ const FIRST = ['ui/app', 'engine/index'];
 /** In the order in which users need them. A module belongs to the first bundle whose pattern matches its path. */
 const BUNDLES = [
   // What everybody with an account needs at once.
-  ['chats', /^ui\/main-layout|^engine\/(user|e2ee\/|files|keys\/words|node\/(chat-list|push))/],
+  ['chats', /^ui\/main-layout|^engine\/(user|actions\/messages|e2ee\/|files|keys\/words|node\/(chat-list|push))/],
   ['screens', /^(?!.*operator)/],
   ['operator', /operator/],
 ];

@@ -33,10 +33,10 @@ const TYPES = {
   webmanifest: 'application/manifest+json',
 };
 
-async function bundle() {
+async function bundle(script) {
   const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);
   const { outputFiles } = await build({
-    entryPoints: { main: join(here, 'page.ts'), style: join(client, 'src/style.css') },
+    entryPoints: { main: join(here, script), style: join(client, 'src/style.css') },
     outdir: '/client',
     write: false,
     bundle: true,
@@ -48,16 +48,21 @@ async function bundle() {
     nodePaths: [join(client, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
-    alias: { model: join(client, 'src/model'), operator: join(client, 'src/operator'), ui: join(client, 'src/ui') },
+    alias: {
+      engine: join(client, 'src/engine'),
+      model: join(client, 'src/model'),
+      operator: join(client, 'src/operator'),
+      ui: join(client, 'src/ui'),
+    },
     plugins: [emojiList],
     logLevel: 'warning',
   });
   return new Map(outputFiles.map(file => [file.path, file.contents]));
 }
 
-/** Resolves to its `address`, and `close`. */
-export async function serveSample() {
-  const files = await bundle();
+/** Resolves to its `address`, and `close`. `script` is what the page runs. */
+export async function serveSample(script = 'page.ts') {
+  const files = await bundle(script);
   files.set('/', await readFile(join(client, 'public/index.html')));
   files.set('/client/manifest.webmanifest', await readFile(join(client, 'public/manifest.webmanifest')));
   files.set('/favicon.svg', await readFile(join(client, '../resources/web/favicon.svg')));

@@ -18,7 +18,7 @@ const LARGEST_PAGE = 500;
 /** How many requests one step back may take to get past reactions, edits and deletes. */
 const REQUESTS = 4;
 /** A hostile node could send pages for ever. */
-const MISSED_PAGES = 200;
+const MAX_MISSED_PAGES = 200;
 
 interface MessagesPage {
   readonly messages: readonly WireMessage[];
@@ -139,7 +139,7 @@ export class History {
   async fetchMissedChanges(chat: Chat, since: string): Promise<void> {
     const path = `${pathOf(chat)}/messages?limit=${LARGEST_PAGE}&from_ts=${Math.max(0, timeOf(since) - IN_TRANSIT_MS)}`;
     let next: string | null | undefined = '';
-    for (let pages = 0; pages < MISSED_PAGES && (pages === 0 || next); pages++) {
+    for (let pages = 0; pages < MAX_MISSED_PAGES && (pages === 0 || next); pages++) {
       const page: MessagesPage = await this.session.api.get(`${path}${next && `&after=${next}`}`);
       const changes = page.messages.filter(({ msg_type }) => msg_type !== TEXT);
       if (changes.length > 0) await this.take(chat.id, changes);

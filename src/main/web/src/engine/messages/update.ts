@@ -53,8 +53,9 @@ export class Update {
       if (hasUndecrypted) await this.remove(id);
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content!, target, this.now));
     }
+    const hasWaiting = await this.rows.hasWaiting();
     for (const message of others.values()) {
-      if (await this.addMessage(message, changes.get(message.id) ?? [])) changes.delete(message.id);
+      if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
     }
     for (const [target, news] of changes) await this.addChanges(target, news);
   }
@@ -68,13 +69,13 @@ export class Update {
     if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
   }
 
-  private async addMessage(message: Message, news: readonly Change[]): Promise<boolean> {
+  private async addMessage(message: Message, news: readonly Change[], hasWaiting: boolean): Promise<boolean> {
     const known = await this.rows.get(message.id);
     if (known && (message.closed || !known.closed)) return false;
     const { id, ts, type, author } = message;
     if (type === TEXT && author === this.facts.self && ts >= (this.chat.lastText?.ts ?? 0))
       this.chat = { ...this.chat, lastText: { id, ts } };
-    const waiting = await this.rows.waiting(message.id);
+    const waiting = hasWaiting ? await this.rows.waiting(message.id) : [];
     if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
     this.added.add(await this.save(known, { ...message, ...(changes.length > 0 && { changes }) }));

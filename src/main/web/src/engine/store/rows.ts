@@ -122,6 +122,10 @@ export class Rows {
     return deleteUnusedFile(this.tx, this.vault, hash);
   }
 
+  async hasWaiting(): Promise<boolean> {
+    return (await this.tx.objectStore('changes').index('chat').getKey(this.number)) !== undefined;
+  }
+
   async waiting(target: MessageId): Promise<readonly Change[]> {
     const stored = await this.tx.objectStore('changes').get(waitingTag(this.vault, this.number, target));
     return stored ? (this.vault.open(stored.data) as Waiting).changes : [];
