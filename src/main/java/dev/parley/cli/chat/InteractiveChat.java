@@ -28,7 +28,7 @@ final class InteractiveChat {
         command.flag(
             "--keep-unread",
             "Don't mark messages as read. Then others don't learn what you have read,",
-            "and your other devices don't either.");
+            "and your other devices don't either. It also turns off \"is typing\".");
     plain =
         command.flag(
             "--plain", "Print line after line, for screen readers, instead of filling the screen.");

@@ -94,6 +94,7 @@ public final class ChatModel {
   final Loader loader;
   final RequestCheck requests;
   final Outbox outbox;
+  final Typists typists;
   Connection connection = Connection.CONNECTING;
 
   /** For each other node, the time up to which it is known to have the same messages. */
@@ -105,7 +106,7 @@ public final class ChatModel {
 
   /**
    * @param thread runs each change of the model; draw again after each task
-   * @param marksRead whether to publish the user's read positions
+   * @param marksRead whether to publish the user's read positions, and to send and show typing
    */
   public ChatModel(ChatClient client, Executor thread, Listener listener, boolean marksRead) {
     this.client = client;
@@ -117,6 +118,7 @@ public final class ChatModel {
     this.loader = new Loader(this, marksRead);
     this.requests = new RequestCheck(this);
     this.outbox = new Outbox(this);
+    this.typists = new Typists(this, thread, marksRead);
     this.feed = new LiveFeed(this);
     this.blockedChanged = loader::loadBlocked;
   }
@@ -159,6 +161,10 @@ public final class ChatModel {
 
   public ChatList chats() {
     return chats;
+  }
+
+  public Typists typists() {
+    return typists;
   }
 
   public Connection connection() {

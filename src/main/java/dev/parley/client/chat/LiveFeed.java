@@ -94,6 +94,8 @@ final class LiveFeed {
   private void show(LiveEvent event) {
     if (event instanceof LiveEvent.ReadPosition read) {
       model.chats.find(read.chat()).ifPresent(chat -> show(chat, read));
+    } else if (event instanceof LiveEvent.Typing typing) {
+      model.typists.began(typing);
     } else if (event instanceof GroupChange change) {
       changed(change);
     } else if (event instanceof NewIdentity changed) {
@@ -132,6 +134,7 @@ final class LiveFeed {
     Chat chat = model.chats.with(arrived.chat());
     chat.arrived(Entry.of(arrived));
     chat.noteRequest(arrived);
+    model.typists.arrived(arrived);
     chat.encrypted = !(arrived.protection() instanceof Protection.None);
     loader.learnNames(arrived.users());
     if (!isKnown) {

@@ -147,6 +147,27 @@ class ChatModelTest {
   }
 
   @Test
+  void typing_is_shown_until_the_message_arrives() {
+    alice.says(mallory.dialog, "hello");
+    ChatModel sharing = new ChatModel(alice.chat, thread, listener, true);
+    sharing.start();
+    try {
+      eventually(() -> assertThat(sharing.connection()).isEqualTo(ChatModel.Connection.LIVE));
+      eventually(() -> assertThat(sharing.chats.sorted()).hasSize(1));
+      Chat chat = sharing.chats.sorted().get(0);
+
+      await(mallory.chat.typing(alice.dialog));
+      eventually(() -> assertThat(sharing.typists.in(chat)).containsExactly(mallory.address));
+
+      mallory.says(alice.dialog, "hi");
+      eventually(() -> assertThat(chat.unread).isOne());
+      eventually(() -> assertThat(sharing.typists.in(chat)).isEmpty());
+    } finally {
+      sharing.stop();
+    }
+  }
+
+  @Test
   void a_block_by_another_program_is_applied_with_the_next_event() {
     await(mallory.chat.encrypted().setName("Mallory"));
     Recipient crew = mallory.createsGroup(alice);

@@ -38,10 +38,17 @@ final class KeyActions {
       move(press, view);
     }
     Chat open = model.chats.open();
+    if (open != null && press.key() == Key.TYPED && isWritingMessage()) {
+      model.core.typists().typed(open);
+    }
     if (open != null && open.unread() > 0 && model.isReading(open)) {
       model.core.markAllRead(open);
     }
     return end;
+  }
+
+  private boolean isWritingMessage() {
+    return model.mode == Mode.WRITE && !model.input().text().startsWith("/");
   }
 
   private Optional<Integer> end(Key key) {

@@ -5,6 +5,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Names;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -210,6 +211,16 @@ final class ScreenView {
     if (unread > 0) {
       text += " " + unread + " unread.";
     }
-    return new AttributedString(Cells.fit(text, width), QUIET);
+    return new AttributedString(Cells.fit(text + typing(), width), QUIET);
+  }
+
+  private String typing() {
+    Chat open = model.chats.open();
+    List<Address> users = open == null ? List.of() : model.core.typists().in(open);
+    return switch (users.size()) {
+      case 0 -> "";
+      case 1 -> " " + model.names.of(users.get(0)) + " is typing…";
+      default -> " " + users.size() + " people are typing…";
+    };
   }
 }
