@@ -20,9 +20,6 @@ public final class ReaderClient {
   private static final DeliveryOptions SOON =
       new DeliveryOptions().setSendTimeout(400).setLocalOnly(true);
 
-  /** Larger than any record. */
-  private static final int RECORD_BYTES = 1024 * 1024;
-
   private final Vertx vertx;
   private final DeliveryOptions timeout;
   private final String address;
@@ -107,9 +104,9 @@ public final class ReaderClient {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));
   }
 
-  /** The records with these keys that the store has, up to a MiB of them. */
+  /** All records with these keys that the store has. The caller limits their number. */
   public Future<List<SignedRecord>> records(Domain domain, List<Hash> keys) {
-    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, RECORD_BYTES))
+    return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
         .map(
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
   }

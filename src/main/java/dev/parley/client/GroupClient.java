@@ -2,7 +2,9 @@ package dev.parley.client;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.media.ProfilePicture;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -24,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -169,6 +172,29 @@ public final class GroupClient {
         same ->
             same.withTerms(
                 same.terms().with(Term.TIMER, new Content.Timer(timer).duration().toSeconds())));
+  }
+
+  /**
+   * Changes the picture; an empty array removes it. It is not encrypted.
+   *
+   * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
+   * @return fails with {@link Malformed} if it is not
+   */
+  public Future<Receipt> setPicture(Hash chat, byte[] file) {
+    return retitle(
+        chat,
+        same ->
+            same.withTerms(
+                file.length == 0
+                    ? same.terms().without(Term.PICTURE)
+                    : same.terms().with(Term.PICTURE, ProfilePicture.prepare(file))));
+  }
+
+  /** The picture; empty if there is none that is safe to decode. */
+  public Future<Optional<byte[]>> picture(Hash chat) {
+    return ops(chat)
+        .map(ops -> GroupState.of(ops).titleOp(ops))
+        .map(titled -> titled.flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE))));
   }
 
   /**

@@ -2,7 +2,9 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.VisibleCharacters;
+import dev.parley.client.media.ProfilePicture;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -11,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The format of an identity's content, shared by all clients: the user's public key for encrypted
- * messages, and items such as the name. A client keeps unknown items when it publishes a new
- * identity.
+ * messages, and items such as the name and the picture. A client keeps unknown items when it
+ * publishes a new identity.
  *
  * @param epoch counts the user's keys, from 1; 0 if there was none yet
  * @param key the X25519 public key; 32 zeros if there is none
@@ -22,13 +24,17 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
   public static final int KEY_BYTES = 32;
   public static final int NAME_BYTES = 64;
 
-  /** The total size limit of the items below type 128; the rest is reserved for key management. */
+  /** In the short form, the limit of all items below type 128. The rest is reserved for keys. */
   private static final int APPLICATION_BYTES = 71;
 
   private static final int FIRST_OF_KEYS = 128;
   static final int NAME = 1;
-  private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1, 1};
-  private static final int HEAD = PREFIX.length + 4 + KEY_BYTES;
+  private static final int PICTURE = 2;
+
+  /** The byte after it says how many bytes the length of an item has: 1 or 2. */
+  private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
+
+  private static final int HEAD = PREFIX.length + 1 + 4 + KEY_BYTES;
 
   /** The identity of a user who has neither a key nor a name. */
   public static final IdentityBlob EMPTY =
@@ -37,13 +43,13 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
   /**
    * A typed value in an identity.
    *
-   * @param type below 128 for applications, 1 is the name
+   * @param type below 128 for applications, 1 is the name, 2 the picture
    */
   public record Item(int type, Bytes value) {
 
     public Item {
-      if (type < 0 || type > 255 || value.length() > 255) {
-        throw new Malformed("item", "must have a type and a length up to 255");
+      if (type < 0 || type > 255 || value.length() > 0xffff) {
+        throw new Malformed("item", "must have a type up to 255 and a length up to 65535");
       }
     }
 
@@ -53,14 +59,14 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
 
     /** Reads consecutive items. An incomplete item at the end is ignored. */
     public static List<Item> all(Bytes encoded) {
-      return all(ByteBuffer.wrap(encoded.view()));
+      return all(ByteBuffer.wrap(encoded.view()), 1);
     }
 
-    private static List<Item> all(ByteBuffer in) {
+    private static List<Item> all(ByteBuffer in, int lengthBytes) {
       List<Item> items = new ArrayList<>();
-      while (in.remaining() >= 2) {
+      while (in.remaining() > lengthBytes) {
         int type = Byte.toUnsignedInt(in.get());
-        int length = Byte.toUnsignedInt(in.get());
+        int length = lengthBytes == 1 ? Byte.toUnsignedInt(in.get()) : in.getChar();
         if (length > in.remaining()) {
           break;
         }
@@ -69,7 +75,11 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
       return items;
     }
 
+    /** The short form, with a length of one byte. */
     public Bytes encode() {
+      if (value.length() > 255) {
+        throw new Malformed("item", "must have a length up to 255");
+      }
       ByteBuffer out = ByteBuffer.allocate(length());
       return Bytes.of(out.put((byte) type).put((byte) value.length()).put(value.view()).array());
     }
@@ -91,9 +101,13 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     if (in.remaining() < HEAD || !read(in, PREFIX.length).equals(Bytes.of(PREFIX))) {
       return Optional.empty();
     }
+    int lengthBytes = in.get();
+    if (lengthBytes != 1 && lengthBytes != 2) {
+      return Optional.empty();
+    }
     long epoch = Integer.toUnsignedLong(in.getInt());
     Bytes key = read(in, KEY_BYTES);
-    return Optional.of(new IdentityBlob(epoch, key, Item.all(in)));
+    return Optional.of(new IdentityBlob(epoch, key, Item.all(in, lengthBytes)));
   }
 
   private static Bytes read(ByteBuffer in, int length) {
@@ -102,10 +116,21 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     return Bytes.of(bytes);
   }
 
+  /** Uses the short form if all items fit into it, since older clients read only that. */
   public Bytes encode() {
-    int length = HEAD + items.stream().mapToInt(Item::length).sum();
-    ByteBuffer out = ByteBuffer.allocate(length).put(PREFIX).putInt((int) epoch).put(key.view());
-    items.forEach(item -> out.put(item.encode().view()));
+    int shortLength = HEAD + items.stream().mapToInt(Item::length).sum();
+    int application =
+        items.stream().filter(it -> it.type() < FIRST_OF_KEYS).mapToInt(Item::length).sum();
+    boolean isShort = shortLength <= Limits.SMALL_BLOB_BYTES && application <= APPLICATION_BYTES;
+    ByteBuffer out = ByteBuffer.allocate(shortLength + (isShort ? 0 : items.size()));
+    out.put(PREFIX).put((byte) (isShort ? 1 : 2)).putInt((int) epoch).put(key.view());
+    for (Item item : items) {
+      if (isShort) {
+        out.put(item.encode().view());
+      } else {
+        out.put((byte) item.type()).putChar((char) item.value().length()).put(item.value().view());
+      }
+    }
     return Bytes.of(out.array());
   }
 
@@ -134,12 +159,26 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     if (!value.isEmpty()) {
       changed.add(new Item(type, value));
     }
-    int used =
-        changed.stream().filter(it -> it.type() < FIRST_OF_KEYS).mapToInt(Item::length).sum();
-    if (used > APPLICATION_BYTES) {
-      throw new Malformed("items", "must have at most " + APPLICATION_BYTES + " bytes together");
+    IdentityBlob blob = new IdentityBlob(epoch, key, changed);
+    if (blob.encode().length() > Limits.BLOB_BYTES) {
+      throw new Malformed("identity", "must have at most " + Limits.BLOB_BYTES + " bytes");
     }
-    return new IdentityBlob(epoch, key, changed);
+    return blob;
+  }
+
+  /** Only the key and a valid name. */
+  public IdentityBlob brief() {
+    return EMPTY.withKey(epoch, key).withName(name().orElse(""));
+  }
+
+  /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */
+  public Optional<byte[]> picture() {
+    return item(PICTURE).flatMap(ProfilePicture::read);
+  }
+
+  /** Gives the user another picture; an empty file removes it. */
+  public IdentityBlob withPicture(byte[] file) {
+    return withItem(PICTURE, ProfilePicture.prepare(file));
   }
 
   /**

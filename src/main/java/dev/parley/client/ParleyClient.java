@@ -280,7 +280,7 @@ public final class ParleyClient {
                     .map(made));
   }
 
-  /** Publishes the user's identity, at most 128 bytes. */
+  /** Publishes the user's identity, at most 8 KiB. */
   public Future<Receipt> putIdentity(Bytes blob) {
     return putIdentity(blob, 0);
   }

@@ -56,7 +56,7 @@ public record Identity(Bytes blob, Signed signed, Hash digest, Hash key) impleme
 
   @Override
   public int contentBytes() {
-    return 0;
+    return blob.length();
   }
 
   @Override

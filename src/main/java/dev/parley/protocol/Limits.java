@@ -20,7 +20,11 @@ public final class Limits {
   public static final int TEXT_BYTES = 64 * 1024;
   public static final int CONTROL_BYTES = 64 * 1024;
   public static final int TITLE_BYTES = 256;
-  public static final int BLOB_BYTES = 128;
+  public static final int BLOB_BYTES = 8 * 1024;
+
+  /** The largest blob that nodes of p2p-mes alone accept. It has room for a key and a name. */
+  public static final int SMALL_BLOB_BYTES = 128;
+
   public static final int NONCE_BYTES = 16;
 
   /** How many ops a membership op may name. */

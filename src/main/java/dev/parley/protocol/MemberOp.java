@@ -164,7 +164,7 @@ public record MemberOp(
 
   @Override
   public int contentBytes() {
-    return 0;
+    return terms.bytes().length();
   }
 
   @Override

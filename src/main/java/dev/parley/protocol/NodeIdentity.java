@@ -3,6 +3,7 @@ package dev.parley.protocol;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,7 +63,7 @@ public record NodeIdentity(String name, String url, List<String> addresses) {
   }
 
   private static boolean fits(String name, String url, List<String> addresses) {
-    return write(name, url, addresses).length <= Limits.BLOB_BYTES;
+    return write(name, url, addresses).length <= Limits.SMALL_BLOB_BYTES;
   }
 
   private static byte[] write(String name, String url, List<String> addresses) {
@@ -92,9 +93,12 @@ public record NodeIdentity(String name, String url, List<String> addresses) {
     blob.writeBytes(value);
   }
 
-  /** Reads any blob, and skips the items that are unknown or malformed. */
+  /**
+   * Reads any blob, and skips the items that are unknown or malformed. It reads no more than a node
+   * writes, so that a large blob cannot name hundreds of addresses to dial.
+   */
   public static NodeIdentity decode(Bytes blob) {
-    byte[] bytes = blob.view();
+    byte[] bytes = Arrays.copyOf(blob.view(), Math.min(blob.length(), Limits.SMALL_BLOB_BYTES));
     String name = "";
     String url = null;
     List<String> addresses = new ArrayList<>();

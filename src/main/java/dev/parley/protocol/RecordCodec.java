@@ -112,7 +112,7 @@ public final class RecordCodec {
   }
 
   private static byte[] encodeIdentity(Identity identity) {
-    CborOutput out = new CborOutput(384).map(7);
+    CborOutput out = new CborOutput(256 + identity.blob().length()).map(7);
     out.key(Field.BLOB.key).bytes(identity.blob());
     return signed(out, identity.signed());
   }
@@ -219,7 +219,7 @@ public final class RecordCodec {
     TITLE(Type.TEXT, Limits.TITLE_BYTES),
     PREV(Type.OP_IDS),
     TERMS(Type.BYTES, Limits.TITLE_TERMS_BYTES),
-    BLOB(Type.BYTES),
+    BLOB(Type.BYTES, Limits.BLOB_BYTES),
     POSITION(Type.UINT),
     AUTHOR(Type.BYTES),
     TS(Type.UINT),
@@ -229,6 +229,7 @@ public final class RecordCodec {
     HLC(Type.UINT);
 
     private static final int COUNT = values().length;
+    private static final int SHORT_BYTES = 128;
 
     private final SerializedString key = new SerializedString(name().toLowerCase(Locale.ROOT));
     private final Type type;
@@ -236,7 +237,7 @@ public final class RecordCodec {
 
     /** The record checks the exact length of a short string. */
     Field(Type type) {
-      this(type, Limits.BLOB_BYTES);
+      this(type, SHORT_BYTES);
     }
 
     Field(Type type, int maxBytes) {

@@ -252,4 +252,14 @@ public final class ChatClient {
   public Completable typing(Recipient chat) {
     return completable(() -> delegate.typing(chat));
   }
+
+  /** Sets the user's public picture; an empty array removes it. */
+  public Completable setPicture(byte[] file) {
+    return completable(() -> delegate.setPicture(file));
+  }
+
+  /** Fetches a user's picture, if there is one. */
+  public Maybe<byte[]> picture(Address user) {
+    return maybe(() -> delegate.picture(user));
+  }
 }

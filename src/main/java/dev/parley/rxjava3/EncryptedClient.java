@@ -190,4 +190,9 @@ public final class EncryptedClient {
   public Completable send(KeyOffer offer) {
     return completable(() -> delegate.send(offer));
   }
+
+  /** Sets the user's public picture; an empty array removes it. */
+  public Completable setPicture(byte[] file) {
+    return completable(() -> delegate.setPicture(file));
+  }
 }

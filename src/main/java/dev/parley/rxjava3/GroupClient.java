@@ -1,5 +1,6 @@
 package dev.parley.rxjava3;
 
+import static dev.parley.rxjava3.Adapters.maybe;
 import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
@@ -15,6 +16,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import io.reactivex.rxjava3.core.Flowable;
+import io.reactivex.rxjava3.core.Maybe;
 import io.reactivex.rxjava3.core.Single;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +69,16 @@ public final class GroupClient {
   /** Changes the title. */
   public Single<Receipt> setTitle(Hash chat, String title) {
     return single(() -> delegate.setTitle(chat, title));
+  }
+
+  /** Changes the picture; an empty array removes it. */
+  public Single<Receipt> setPicture(Hash chat, byte[] file) {
+    return single(() -> delegate.setPicture(chat, file));
+  }
+
+  /** The picture, if there is one. */
+  public Maybe<byte[]> picture(Hash chat) {
+    return maybe(() -> delegate.picture(chat));
   }
 
   /** Removes the user from the group. */

@@ -52,6 +52,9 @@ import org.rocksdb.RocksIterator;
 /** Answers queries to the store. Blocks on the disk. */
 public final class StoreReads {
 
+  /** A page of ops ends early if they have many pictures. */
+  private static final int MAX_TERMS_BYTES_A_PAGE = 512 * 1024;
+
   /** The most former members to skip for a page, which limits the work of a read. */
   static final int MAX_FORMER_MEMBERS = 2_000;
 
@@ -251,10 +254,11 @@ public final class StoreReads {
     List<MemberOp> page = new ArrayList<>();
     byte[] prefix = GroupKeys.prefix(chat, GroupKeys.LISTED);
     long last = opCursors.numberOf(asked.after());
+    int termsBytes = 0;
     try (RocksIterator rows = database.within(Column.MEMBERS)) {
       rows.seek(GroupKeys.listed(chat, last + 1));
       for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
-        if (page.size() == asked.limit()) {
+        if (page.size() == asked.limit() || termsBytes >= MAX_TERMS_BYTES_A_PAGE) {
           return new GroupOpsPage(group.heads(), page, opCursors.after(last), true);
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
@@ -262,6 +266,7 @@ public final class StoreReads {
           throw new Malformed("listed", "leads to no op");
         }
         page.add(op);
+        termsBytes += op.contentBytes();
         last = GroupKeys.numberOf(rows.key());
       }
     }

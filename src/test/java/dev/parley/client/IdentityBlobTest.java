@@ -65,7 +65,7 @@ class IdentityBlobTest {
         "",
         "00",
         "e2e101",
-        "e2e10200000001" + KEY,
+        "e2e10300000001" + KEY,
         "e2e10100000001aadd512df66c284d8233be2c268c5c5f0c3758652c4bea3fb8e533ec8b561c",
         "61206e616d65206f6620736f6d65206f746865722070726f6772616d2c206c6f6e676572"
       })
@@ -90,15 +90,16 @@ class IdentityBlobTest {
   }
 
   @Test
-  void application_items_leave_space_for_later_keys() {
+  void a_blob_has_the_short_form_as_long_as_its_items_fit() {
     IdentityBlob named = IdentityBlob.EMPTY.withName("a".repeat(64));
+    IdentityBlob full = named.withItem(3, hex("010203")).withItem(128, hex("ff".repeat(16)));
+    IdentityBlob longer = named.withItem(3, hex("01020304"));
 
-    assertThat(named.withItem(2, hex("010203")).encode().length()).isEqualTo(39 + 71);
-    assertThatThrownBy(() -> named.withItem(2, hex("01020304")))
-        .isInstanceOf(Malformed.class)
-        .hasMessage("items must have at most 71 bytes together");
-    assertThat(named.withItem(2, hex("010203")).withItem(128, hex("ff".repeat(16))).encode())
-        .satisfies(blob -> assertThat(blob.length()).isEqualTo(128));
+    assertThat(full.encode().toHex()).startsWith("e2e101").hasSize(2 * 128);
+    assertThat(longer.encode().toHex()).startsWith("e2e102").endsWith("03000401020304");
+    assertThat(IdentityBlob.parse(longer.encode())).contains(longer);
+    assertThatThrownBy(() -> named.withItem(3, Bytes.of(new byte[8_192])))
+        .hasMessage("identity must have at most 8192 bytes");
   }
 
   @Test

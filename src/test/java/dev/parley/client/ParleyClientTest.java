@@ -271,9 +271,9 @@ class ParleyClientTest {
 
   @Test
   void an_invalid_message_is_not_sent() {
-    assertThat(failure(alice.putIdentity(Bytes.of(new byte[129]))))
+    assertThat(failure(alice.putIdentity(Bytes.of(new byte[8193]))))
         .isInstanceOf(Malformed.class)
-        .hasMessage("blob must be at most 128 bytes");
+        .hasMessage("blob must be at most 8192 bytes");
   }
 
   private static ParleyClient clientAhead(Duration skew) {

@@ -123,7 +123,7 @@ class BadRequestTest {
 
   @Test
   void a_blob_has_a_limit() {
-    String body = new JsonObject().put("blob", "AAAA".repeat(43) + "AA==").encode();
+    String body = new JsonObject().put("blob", "AAAA".repeat(2_731)).encode();
 
     assertThat(alice.call("PUT", "/identity", body, headers).field()).isEqualTo("blob");
   }

@@ -272,6 +272,11 @@ class ClusterTest {
               LiveEvent.NewMessage.class,
               event -> assertThat(event.message().text()).isEqualTo(text));
     }
+
+    await(bob.send(to(alice), Draft.text("yes"), WriteConcern.ACCEPTED));
+    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.NewMessage.class);
+    await(alice.typing(to(bob)));
+    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.Typing.class);
   }
 
   @Test

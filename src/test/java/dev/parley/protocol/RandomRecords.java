@@ -61,7 +61,7 @@ public final class RandomRecords {
   }
 
   public Identity identity() {
-    return Identity.of(bytes(random.nextInt(Limits.BLOB_BYTES + 1)), signed());
+    return Identity.of(bytes(random.nextInt(Limits.SMALL_BLOB_BYTES + 1)), signed());
   }
 
   public ReadMark readMark() {

@@ -82,7 +82,7 @@ final class SimUsers {
   }
 
   private SignedRecord identity(NodeId node, long ts) {
-    Bytes blob = bytes(Limits.BLOB_BYTES);
+    Bytes blob = bytes(Limits.SMALL_BLOB_BYTES);
     return sign(anybody(), node, ts, by -> Identity.of(blob, by));
   }
 

@@ -59,6 +59,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("join", () -> new JoinCommand(this));
     subcommand("link", () -> LinkCommand.toPerson(this));
     subcommand("name", () -> new NameCommand(this));
+    subcommand("picture", () -> PictureCommand.ofUser(this));
     subcommand("keys", () -> new ChatKeysCommand(this));
     subcommand("safety", () -> new SafetyCommand(this));
   }

@@ -43,6 +43,7 @@ final class GroupCommand extends Command {
     subcommand("leave", Leave::new);
     subcommand("link", () -> LinkCommand.toGroup(chat));
     subcommand("members", Members::new);
+    subcommand("picture", () -> PictureCommand.ofGroup(chat));
     subcommand("remove", Remove::new);
     subcommand("renew", Renew::new);
     subcommand("title", Title::new);

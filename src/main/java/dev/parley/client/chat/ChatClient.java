@@ -6,6 +6,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.GroupClient;
+import dev.parley.client.IdentityBlob;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
@@ -23,6 +24,7 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
@@ -335,6 +337,32 @@ public final class ChatClient {
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return reader.blocking().compose(blocking -> client.names(users).map(blocking::withoutHidden));
+  }
+
+  /**
+   * Sets the user's public picture; an empty array removes it. It is not encrypted.
+   *
+   * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
+   * @return fails with {@link Malformed} if it is not
+   */
+  public Future<Void> setPicture(byte[] file) {
+    return client.setPicture(file);
+  }
+
+  /**
+   * Fetches a user's picture; empty if there is none that is safe to decode, or the user is
+   * blocked. A picture proves nothing: anybody can copy it.
+   */
+  public Future<Optional<byte[]>> picture(Address user) {
+    return blocked()
+        .compose(
+            blocked ->
+                blocked.contains(user)
+                    ? Future.succeededFuture(Optional.<Identity>empty())
+                    : client.plain().identity(user))
+        .map(
+            found ->
+                found.flatMap(it -> IdentityBlob.parse(it.blob())).flatMap(IdentityBlob::picture));
   }
 
   /** The title, the members and the latest changes of a group or channel. */

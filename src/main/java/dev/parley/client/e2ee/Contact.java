@@ -2,7 +2,9 @@ package dev.parley.client.e2ee;
 
 import dev.parley.client.IdentityBlob;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.Limits;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,6 +12,7 @@ import java.util.Optional;
  * The cached identity of a user on this device.
  *
  * @param blob the blob of the newest identity seen, empty if none was seen
+ * @param digest of that identity, if {@code blob} is only its {@link #brief} form; otherwise null
  * @param ts the signed time of that identity. An older identity never replaces it.
  * @param checkedMs when it was last requested from a node, 0 if never
  * @param hasKey whether that identity has a key to which others can encrypt
@@ -19,6 +22,7 @@ import java.util.Optional;
  */
 record Contact(
     Bytes blob,
+    Hash digest,
     long ts,
     long checkedMs,
     boolean hasKey,
@@ -26,7 +30,7 @@ record Contact(
     boolean plainAllowed,
     boolean isRecipient) {
 
-  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, 0, 0, false, false, false, false);
+  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, null, 0, 0, false, false, false, false);
 
   private static final long FRESH_MS = Duration.ofDays(1).toMillis();
   private static final long FRESH_KEY_MS = Duration.ofMinutes(1).toMillis();
@@ -41,7 +45,19 @@ record Contact(
   }
 
   Identity.Version version() {
-    return Identity.Version.of(blob, ts);
+    return digest == null ? Identity.Version.of(blob, ts) : new Identity.Version(ts, digest);
+  }
+
+  /**
+   * Without the picture and other large items: a device keeps thousands of contacts in one file.
+   */
+  Contact brief() {
+    if (blob.length() <= Limits.SMALL_BLOB_BYTES) {
+      return this;
+    }
+    Bytes brief = IdentityBlob.parse(blob).map(it -> it.brief().encode()).orElse(Bytes.EMPTY);
+    return new Contact(
+        brief, version().digest(), ts, checkedMs, hasKey, hadKey, plainAllowed, isRecipient);
   }
 
   /** Whether the user's own identity was checked recently enough. */
@@ -84,18 +100,18 @@ record Contact(
             .filter(identity -> identity.epoch() > 0 && InboxKey.isUsable(identity.key()))
             .isPresent();
     return new Contact(
-        newBlob, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed, isRecipient);
+        newBlob, null, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed, isRecipient);
   }
 
   Contact checked(long nowMs) {
-    return new Contact(blob, ts, nowMs, hasKey, hadKey, plainAllowed, isRecipient);
+    return new Contact(blob, digest, ts, nowMs, hasKey, hadKey, plainAllowed, isRecipient);
   }
 
   Contact allowPlain() {
-    return new Contact(blob, ts, checkedMs, hasKey, hadKey, true, isRecipient);
+    return new Contact(blob, digest, ts, checkedMs, hasKey, hadKey, true, isRecipient);
   }
 
   Contact asRecipient() {
-    return new Contact(blob, ts, checkedMs, hasKey, hadKey, plainAllowed, true);
+    return new Contact(blob, digest, ts, checkedMs, hasKey, hadKey, plainAllowed, true);
   }
 }

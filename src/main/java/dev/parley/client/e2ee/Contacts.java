@@ -125,7 +125,8 @@ final class Contacts {
     return state.withContacts(
         asked,
         (user, known) ->
-            (found.containsKey(user) ? known.learn(found.get(user), nowMs) : known).checked(nowMs));
+            (found.containsKey(user) ? known.learn(found.get(user), nowMs).brief() : known)
+                .checked(nowMs));
   }
 
   /** Stores an identity from a live event. */

@@ -91,6 +91,7 @@ final class DeviceStateJson {
   private static JsonObject contact(Contact contact) {
     return new JsonObject()
         .put("blob", base64(contact.blob().view()))
+        .put("digest", contact.digest() == null ? null : contact.digest().toHex())
         .put("ts", contact.ts())
         .put("checked", contact.checkedMs())
         .put("has_key", contact.hasKey())
@@ -102,6 +103,7 @@ final class DeviceStateJson {
   private static Contact contact(JsonObject json) {
     return new Contact(
         Bytes.of(bytes(json, "blob")),
+        json.getString("digest") == null ? null : Hash.parse(json.getString("digest")),
         json.getLong("ts"),
         json.getLong("checked"),
         json.getBoolean("has_key"),

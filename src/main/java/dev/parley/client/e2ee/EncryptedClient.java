@@ -302,7 +302,17 @@ public final class EncryptedClient {
    * @return fails with {@link Malformed} if it has control or invisible characters
    */
   public Future<Void> setName(String name) {
-    return keys.publishName(name).mapEmpty();
+    return keys.publishProfile(identity -> identity.withName(name)).mapEmpty();
+  }
+
+  /**
+   * Sets the user's public picture; an empty array removes it. It is not encrypted.
+   *
+   * @param file a PNG, JPEG or WebP of at most 4 KiB and 512 × 512 pixels. Its metadata is removed.
+   * @return fails with {@link Malformed} if it is not
+   */
+  public Future<Void> setPicture(byte[] file) {
+    return keys.publishProfile(identity -> identity.withPicture(file)).mapEmpty();
   }
 
   /**

@@ -237,22 +237,23 @@ public final class OwnKeys {
                     : client.compute(() -> published(blob, receipt.ts(), keys)));
   }
 
-  /** Publishes a name in the identity, keeping the key. */
-  Future<KeyStatus> publishName(String name) {
+  /** Changes the name or the picture in the identity, keeping the key. */
+  Future<KeyStatus> publishProfile(UnaryOperator<IdentityBlob> edit) {
     return check()
         .compose(
-            status -> publish(own -> named(own.blob(), status, name), (keyring, next) -> keyring));
+            status ->
+                publish(
+                    own -> edit.apply(editable(own.blob(), status)), (keyring, next) -> keyring));
   }
 
-  private static IdentityBlob named(Bytes blob, KeyStatus status, String name) {
+  private static IdentityBlob editable(Bytes blob, KeyStatus status) {
     if (status instanceof KeyStatus.Unknown && blob.isEmpty()) {
       throw new IllegalStateException(
           "the node is still fetching records, and your identity may be among them; try again later");
     }
     return IdentityBlob.parse(blob)
         .or(() -> blob.isEmpty() ? Optional.of(IdentityBlob.EMPTY) : Optional.empty())
-        .orElseThrow(() -> new Malformed("identity", "has a format that this client doesn't know"))
-        .withName(name);
+        .orElseThrow(() -> new Malformed("identity", "has a format that this client doesn't know"));
   }
 
   private DeviceState published(Bytes blob, long ts, UnaryOperator<Keyring> keys) {

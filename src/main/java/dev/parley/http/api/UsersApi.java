@@ -118,7 +118,7 @@ public final class UsersApi {
           if (identity == null) {
             throw HttpError.by(Refusal.NOT_FOUND);
           }
-          JsonWriter json = new JsonWriter(640);
+          JsonWriter json = new JsonWriter(jsonBytes(identity));
           RecordJsonWriter.identity(json, identity);
           call.answer(200, json);
         });
@@ -133,14 +133,17 @@ public final class UsersApi {
     call.then(
         identitiesOf(keys),
         found -> {
-          JsonWriter json = new JsonWriter(64 + 512 * found.size());
+          List<Identity> news =
+              found.stream().map(Identity.class::cast).filter(body::isNew).toList();
+          JsonWriter json = new JsonWriter(64 + news.stream().mapToInt(UsersApi::jsonBytes).sum());
           json.object().name("identities").array();
-          found.stream()
-              .map(Identity.class::cast)
-              .filter(body::isNew)
-              .forEach(identity -> RecordJsonWriter.identity(json, identity));
+          news.forEach(identity -> RecordJsonWriter.identity(json, identity));
           call.answer(200, json.endArray().end());
         });
+  }
+
+  private static int jsonBytes(Identity identity) {
+    return 512 + 4 * identity.contentBytes() / 3;
   }
 
   /** Asks the peers for those that are not here, in one query. */

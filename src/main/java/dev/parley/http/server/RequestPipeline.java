@@ -219,7 +219,7 @@ public final class RequestPipeline {
           ip,
           claimed.user(),
           BODY_COPIES * bodies.expectedLength(request)
-              + (endpoint == Endpoint.IDENTITIES ? SHORT_RESPONSE_BYTES : 0),
+              + (endpoint == Endpoint.IDENTITIES ? LONG_RESPONSE_BYTES : 0),
           () ->
               bodies.read(
                   exchange,

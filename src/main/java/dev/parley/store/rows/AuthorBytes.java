@@ -2,6 +2,8 @@ package dev.parley.store.rows;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
@@ -43,7 +45,8 @@ public final class AuthorBytes {
       int title = op.title().getBytes(StandardCharsets.UTF_8).length;
       return RECORD_BYTES + title + Hash.LENGTH * op.prev().size() + op.terms().bytes().length();
     }
-    return RECORD_BYTES + record.contentBytes();
+    int included = record instanceof Identity ? Limits.SMALL_BLOB_BYTES : 0;
+    return RECORD_BYTES + Math.max(0, record.contentBytes() - included);
   }
 
   public long total() {

@@ -1,0 +1,81 @@
+package dev.parley.cli.chat;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.media.ProfilePicture;
+import dev.parley.protocol.Hash;
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+/** {@code parley chat picture} and {@code parley chat group picture}. */
+final class PictureCommand extends Command implements Callable<Integer> {
+
+  /** A larger file is not even read. A smaller one may fit once its metadata is removed. */
+  private static final int MAX_FILE_BYTES = 1 << 20;
+
+  private static final String HINT = "; the web client can crop and shrink any photo";
+
+  private final ChatCommand chat;
+
+  /** Null for the user's own picture. */
+  private final Argument<Hash> group;
+
+  private final Argument<Path> file;
+  private final Argument<Boolean> remove;
+
+  private PictureCommand(ChatCommand chat, boolean isOfGroup, String summary) {
+    super(summary, "It is not encrypted: those who run nodes can see it.");
+    this.chat = chat;
+    group = isOfGroup ? parameter("GROUP", Hash.class) : null;
+    file =
+        parameter("FILE", Path.class, "A PNG, JPEG or WebP of at most 4 KiB and 512 x 512 pixels.")
+            .optional();
+    remove = flag("--remove", "Remove the picture.");
+  }
+
+  static PictureCommand ofUser(ChatCommand chat) {
+    return new PictureCommand(chat, false, "Set or remove your picture.");
+  }
+
+  static PictureCommand ofGroup(ChatCommand chat) {
+    return new PictureCommand(chat, true, "Set or remove the picture of the group.");
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    if (remove.get() == (file.get() != null)) {
+      throw wrongUsage("give either FILE or --remove");
+    }
+    byte[] picture = remove.get() ? new byte[0] : read(file.get());
+    try (BlockingClient link = chat.open()) {
+      if (group == null) {
+        link.await(link.encrypted().setPicture(picture));
+      } else {
+        chat.print(link.await(link.client().groups().setPicture(group.get(), picture)));
+      }
+    }
+    return 0;
+  }
+
+  private static byte[] read(Path path) throws IOException {
+    if (!Files.isRegularFile(path)) {
+      throw new Failure("there is no file " + path);
+    }
+    long size = Files.size(path);
+    if (size == 0 || size > MAX_FILE_BYTES) {
+      throw new Failure(
+          "the file has %d bytes, but a picture has 1 to %d%s"
+              .formatted(size, ProfilePicture.MAX_BYTES, HINT));
+    }
+    try {
+      return ProfilePicture.prepare(Files.readAllBytes(path)).toArray();
+    } catch (Malformed unfit) {
+      throw new Failure(unfit.getMessage() + HINT);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.parley.client.media;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/** The rule for pictures of people and groups: a small PNG, JPEG or WebP that does not move. */
+public final class ProfilePicture {
+
+  public static final int MAX_BYTES = 4_096;
+  public static final int MAX_SIDE = 512;
+
+  private static final int WEBP_FLAGS = 20;
+  private static final int ANIMATED = 2;
+
+  private ProfilePicture() {}
+
+  /** A picture that somebody has published; empty if it must not be given to a decoder. */
+  public static Optional<byte[]> read(Bytes published) {
+    return Optional.of(published.toArray()).filter(file -> defect(file).isEmpty());
+  }
+
+  /**
+   * What to publish for a file: the same without metadata. An empty file stays empty.
+   *
+   * @throws Malformed if it does not fit
+   */
+  public static Bytes prepare(byte[] file) {
+    if (file.length == 0) {
+      return Bytes.EMPTY;
+    }
+    byte[] bare = Picture.of(file).isPresent() ? PictureMetadata.remove(file) : file;
+    Optional<String> defect = defect(bare);
+    if (defect.isPresent()) {
+      throw new Malformed("the picture", defect.get());
+    }
+    return Bytes.of(bare);
+  }
+
+  private static Optional<String> defect(byte[] file) {
+    Picture picture = Picture.of(file).orElse(null);
+    if (picture == null || mayMove(picture, file)) {
+      return Optional.of("must be a small PNG, JPEG or WebP without animation");
+    }
+    if (file.length > MAX_BYTES || Math.max(picture.width(), picture.height()) > MAX_SIDE) {
+      return Optional.of(
+          "has %d bytes and %d x %d pixels, but may have at most %d bytes and %d x %d pixels"
+              .formatted(
+                  file.length, picture.width(), picture.height(), MAX_BYTES, MAX_SIDE, MAX_SIDE));
+    }
+    return Optional.empty();
+  }
+
+  /** Hundreds of frames fit into a few kilobytes, and a list shows many pictures at once. */
+  private static boolean mayMove(Picture picture, byte[] file) {
+    return switch (picture.format()) {
+      case GIF -> true;
+      case JPEG -> false;
+      case PNG -> latin1(file).contains("acTL");
+      case WEBP -> latin1(file).startsWith("VP8X", 12) && (file[WEBP_FLAGS] & ANIMATED) != 0;
+    };
+  }
+
+  private static String latin1(byte[] file) {
+    return new String(file, StandardCharsets.ISO_8859_1);
+  }
+}
