@@ -15,6 +15,9 @@ export type MessageId = string;
 /** Unix milliseconds. */
 export type Time = number;
 
+/** A `data:` URL of the small picture of a person or group. Its header has been checked. */
+export type PictureUrl = string;
+
 export interface Parley {
   /**
    * `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was
@@ -180,6 +183,7 @@ export type Problem =
 export interface Me {
   readonly address: Address;
   readonly name: string;
+  readonly picture?: PictureUrl;
   /** Where the keys come from. A wallet signs once, and the keys are derived from that signature. */
   readonly key: 'browser' | 'wallet';
   readonly locked: boolean;
@@ -217,6 +221,8 @@ export interface Person {
    * alike have one, and their tags differ.
    */
   readonly tag?: string;
+  /** Absent for strangers and blocked people. */
+  readonly picture?: PictureUrl;
   /** When the user has compared the safety number. */
   readonly verified?: Time;
   readonly blocked?: true;
@@ -233,6 +239,10 @@ export interface Conversation {
   readonly peer?: Person;
   /** The title of a group or channel, sanitized like a name. */
   readonly title: string;
+  /** Of a group or channel that is no request. */
+  readonly picture?: PictureUrl;
+  /** The others who are typing; absent if nobody is. */
+  readonly typing?: readonly Person[];
   /** The user's own role in a group or channel, absent after leaving it. */
   readonly role?: Role;
   readonly last?: Line;
@@ -304,6 +314,8 @@ export interface Chat {
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
   /** Whether the window ends before the newest message. */
   readonly later: ReadonlySignal<boolean>;
+  /** The others who are typing. Always empty without read receipts. */
+  readonly typing: ReadonlySignal<readonly Person[]>;
   /** The first message that was unread when the conversation was opened. */
   readonly firstUnread?: MessageId;
 
@@ -365,6 +377,8 @@ export interface Chat {
   offerKeys(askedBy?: Address): Promise<KeyOffer>;
   /** Dismisses a key request without an answer. */
   refuseKeys(to: Address): Promise<void>;
+  /** Tells the others that the user is typing. Call it for each keystroke. */
+  typed(): void;
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
@@ -506,6 +520,8 @@ export type Content =
       readonly whom?: Person;
     }
   | { readonly type: 'title'; readonly title: string }
+  /** The author has changed or removed the group's picture. */
+  | { readonly type: 'picture'; readonly removed: boolean }
   /** The person has changed their name. */
   | { readonly type: 'renamed'; readonly from: string; readonly to: string };
 
@@ -588,7 +604,7 @@ export interface Settings {
   readonly singleKeys: boolean;
   readonly notify: boolean;
   readonly notifyWithText: boolean;
-  /** Whether to send read receipts. */
+  /** Whether to send read receipts, and to send and show that somebody is typing. */
   readonly tellReads: boolean;
   /** Whether the page has offered to turn on notifications. */
   readonly notificationsOffered: boolean;
@@ -609,6 +625,8 @@ export interface Account {
   readonly hasWallet: boolean;
   startWithWallet(name: string): Promise<void>;
   rename(name: string): Promise<void>;
+  /** Sets or removes the picture. It must pass `profilePictureIn`. */
+  setPicture(picture: Uint8Array | undefined): Promise<void>;
 
   /** Decrypts a key file to find out whose key it holds. */
   readCopy(file: string, passphrase: string): Promise<Copy>;
@@ -700,6 +718,8 @@ export interface Groups {
    */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
+  /** As `Account.setPicture`. */
+  setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
   leave(chat: ChatId): Promise<void>;
   /** Creates a new group with the same members except `without`, and announces it in the old group. */
   recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId>;

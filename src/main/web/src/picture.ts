@@ -22,6 +22,21 @@ export function pictureIn(bytes: Uint8Array, maxPixels = MAX_PIXELS): Picture | 
   }
 }
 
+/** The limits for the picture of a person or group. */
+export const MAX_PROFILE_BYTES = 4_096;
+const MAX_PROFILE_SIDE = 512;
+
+/** Like `pictureIn`, for the picture of a person or group. It must not move: a few kilobytes hold hundreds of frames. */
+export function profilePictureIn(bytes: Uint8Array): Picture | undefined {
+  const picture = bytes.length <= MAX_PROFILE_BYTES ? pictureIn(bytes) : undefined;
+  if (!picture || Math.max(picture.width, picture.height) > MAX_PROFILE_SIDE) return undefined;
+  const moves =
+    picture.type === 'image/gif' ||
+    (picture.type === 'image/png' && new TextDecoder('latin1').decode(bytes).includes('acTL')) ||
+    (picture.type === 'image/webp' && text(bytes, 12, 16) === 'VP8X' && (bytes[20]! & 2) !== 0);
+  return moves ? undefined : picture;
+}
+
 function read(bytes: Uint8Array, view: DataView): Picture | undefined {
   if (text(bytes, 0, 8) === '\x89PNG\r\n\x1a\n' && text(bytes, 12, 16) === 'IHDR') {
     return { type: 'image/png', width: view.getUint32(16), height: view.getUint32(20) };

@@ -13,6 +13,7 @@ import './interface/links.test.mjs';
 import './interface/list.test.mjs';
 import './interface/log.test.mjs';
 import './interface/notifications.test.mjs';
+import './interface/profile.test.mjs';
 import './interface/settings.test.mjs';
 import './interface/text.test.mjs';
 import './interface/viewer.test.mjs';

@@ -46,6 +46,7 @@ import {
   unnamed,
 } from './people';
 import { paintPhoto } from './scenery';
+import { pictureUrl } from '../../../main/web/src/engine/profile-picture';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS =
@@ -76,6 +77,8 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   readonly node: ReturnType<typeof operatorOf>;
   /** Somebody is no longer in the network. */
   depart(person: Person): void;
+  /** Changes a row of the list, and the open chat. */
+  describe(chat: string, about: Partial<Conversation>): void;
   /** Somebody writes. */
   arrive(author: Person, chat: string, words: string | Content, more?: Partial<Message>): string;
   /** Somebody else changes a message. Without `changes`, it disappears. */
@@ -345,6 +348,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         setTimer: timer => change(id, { timer }),
       }),
       excess: words => Math.max(0, words.length - 1000),
+      typing: computed(() => shown.conversation.value.typing ?? []),
+      typed: () => undefined,
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       asking,
@@ -398,6 +403,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     start: begin,
     hasWallet: true,
     startWithWallet: begin,
+    setPicture: async bytes => void (me.value = { ...me.value!, picture: pictureUrl(bytes) }),
     rename: async name => void (me.value = { ...me.value!, name }),
     readCopy: async (_, passphrase) => {
       if (passphrase !== 'right') throw new Refusal({ code: 'wrong_passphrase' });
@@ -531,6 +537,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       changeMembers(id, members => members.filter(one => one.person.address !== who));
     },
     undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
+    setPicture: async (id, bytes) => change(id, { picture: pictureUrl(bytes) }),
     rename: async (id, title) => change(id, { title }),
     leave: async id => change(id, { role: undefined }),
     recreate: async id => id,
@@ -610,6 +617,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       return () => outdatedListeners.delete(listener);
     },
     report: () => 'Parley 0.1.0',
+    describe: change,
     arrive: (author, id, words, more) => {
       const next = message(author, Date.now(), words, more);
       append(id, next, scenes.get(id)!.conversation.unread + 1);

@@ -25,11 +25,17 @@ export const equal = (a: Uint8Array, b: Uint8Array): boolean =>
 
 export function base64(bytes: Uint8Array): string {
   let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
+  for (let at = 0; at < bytes.length; at += 4_096)
+    text += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 4_096));
   return btoa(text);
 }
 
-export const unbase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), char => char.charCodeAt(0));
+export function unbase64(text: string): Uint8Array {
+  const chars = atob(text);
+  const bytes = new Uint8Array(chars.length);
+  for (let at = 0; at < chars.length; at++) bytes[at] = chars.charCodeAt(at);
+  return bytes;
+}
 
 const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -6,6 +6,7 @@ import type { Groups } from './groups';
 import { requestsAfter } from './e2ee/key-requests';
 import type { Messages } from './messages/messages';
 import { clean } from './names';
+import { pictureOfOp, pictureUrl } from './profile-picture';
 import { compareHlc, dialogId, laterHlc, pathOf, readContent, timeOf } from './records';
 import type { Session } from './session';
 import { orderAfter } from './store/database';
@@ -105,10 +106,11 @@ export class Chats {
     if (kind === 'network') return undefined;
     const { self } = this.session;
     const title = clean(state.title);
+    const picture = pictureUrl(pictureOfOp(state.titled));
     const changed = await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind });
       const next = withMembership(
-        { ...chat, title, hasLinks: state.hasLinks || undefined, timer: state.timer || undefined },
+        { ...chat, title, picture, hasLinks: state.hasLinks || undefined, timer: state.timer || undefined },
         state,
         self,
       );

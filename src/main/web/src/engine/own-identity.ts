@@ -1,10 +1,12 @@
-/** The user's own identity (name and encryption key), maintained by all of the user's devices. */
+/** The user's own identity (name, picture and encryption key), maintained by all of the user's devices. */
 import type { Problem } from '../model';
-import { base64 } from './bytes';
-import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName } from './identity';
+import { base64, unbase64 } from './bytes';
+import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from './identity';
 import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
 import { keptDays } from './network/state';
+import { Unreachable } from './node/api';
 import { identityOf, type People } from './people';
+import { requireFitting } from './profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';
 import type { Account, SecretLine } from './store/documents';
@@ -70,7 +72,7 @@ export class OwnIdentity {
     if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
     if (Date.now() - known.ts > RENEW_AFTER) {
       await this.publish(identity!, renewed(followed, Date.now()));
-    } else if (!served || isServedOlder || this.account.name !== undefined) {
+    } else if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined) {
       await this.publish(identity!, followed);
     }
     const now = Date.now();
@@ -90,11 +92,12 @@ export class OwnIdentity {
     return undefined;
   }
 
-  /** Announces the newest key of a line, and the name that the user has chosen. */
+  /** Announces the newest key of a line, and the name and picture that the user has chosen. */
   async publish(identity: Identity, line: SecretLine): Promise<void> {
-    const { name } = this.account;
+    const { name, picture } = this.account;
     const next = { ...identity, epoch: line.latest, key: presentKey(line).public };
-    const blob = encodeIdentity(name === undefined ? next : withName(next, name));
+    const named = name === undefined ? next : withName(next, name);
+    const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
     // Stores the secret first, so that messages encrypted for the announced key are always readable.
     await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
     const write = await this.session.api.prepare(
@@ -117,7 +120,12 @@ export class OwnIdentity {
       sig,
       sig_version,
     });
-    await this.change(old => ({ ...old, identityTs: write.ts, ...(old.name === name && { name: undefined }) }));
+    await this.change(old => ({
+      ...old,
+      identityTs: write.ts,
+      ...(old.name === name && { name: undefined }),
+      ...(old.picture === picture && { picture: undefined }),
+    }));
     await this.people.ask(this.session.self, 0);
   }
 
@@ -125,6 +133,13 @@ export class OwnIdentity {
     withName(NO_IDENTITY, name);
     await this.change(old => ({ ...old, name }));
     await this.check();
+  }
+
+  async setPicture(picture: Uint8Array | undefined): Promise<void> {
+    requireFitting(picture);
+    await this.change(old => ({ ...old, picture: picture ? base64(picture) : '' }));
+    // Without a connection it is published with the next one.
+    await this.check().catch(e => e instanceof Unreachable || Promise.reject(e));
   }
 }
 

@@ -5,8 +5,9 @@ import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { computedFor } from './signals';
-import { type Identity, keyOf, nameOf, parseIdentity } from './identity';
+import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from './identity';
 import { distinctTags, isMisleading, skeleton } from './names';
+import { pictureUrl } from './profile-picture';
 import { identityDigest, isNewerIdentity } from './records';
 import { keepValid } from './pace';
 import type { Session } from './session';
@@ -49,9 +50,7 @@ export class People {
     return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
   });
 
-  private readonly chosenName = computedFor(address =>
-    nameOf(identityOf(this.session.store.tables.person.get(address))),
-  );
+  private readonly chosenName = computedFor(address => nameOf(this.identity(address).value));
   private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
   private readonly shownName = computedFor(address => {
     const name = this.chosenName(address).value;
@@ -74,16 +73,32 @@ export class People {
     return new Map([...bySkeleton.values()].filter(alike => alike.length > 1).flatMap(distinctTags));
   });
 
-  constructor(private readonly session: Session) {}
+  private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
+  private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
+  /** Strangers and blocked people have none: a picture can offend, and no decoder should run for them. */
+  private readonly shownPicture = computedFor(address => {
+    if (!pictureOf(this.identity(address).value)) return undefined;
+    const { blocked, colleague } = this.session.store.tables.person.get(address)!;
+    const isShown = !blocked && (colleague || address === this.session.self || this.isContact(address));
+    return isShown ? this.chosenPicture(address).value : undefined;
+  });
+
+  /** @param isContact reads signals */
+  constructor(
+    private readonly session: Session,
+    private readonly isContact: (address: Address) => boolean,
+  ) {}
 
   /** A blocked person has no name, except in the list in which the user looks for them. */
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
     const tag = name && this.tags.value.get(address);
+    const picture = this.shownPicture(address).value;
     return {
       address,
       name,
+      ...(picture && { picture }),
       ...(tag && { tag }),
       ...(known?.checked && { verified: known.checked }),
       ...(known?.blocked && { blocked: true }),

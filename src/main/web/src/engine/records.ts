@@ -9,7 +9,7 @@ export type GroupKind = Exclude<(typeof KINDS)[number], 'dm'>;
 /** The kinds of chats that have messages. */
 export type Kind = Exclude<(typeof KINDS)[number], 'network'>;
 
-export type RecordKind = 'message' | 'member' | 'identity' | 'read';
+export type RecordKind = 'message' | 'member' | 'identity' | 'read' | 'signal';
 
 /** The subject of a signature: a record, or a request that stores nothing. */
 export type Signable =
@@ -108,6 +108,10 @@ export function opContent(chat: ChatId, op: OpFields): Uint8Array {
 }
 
 export const readContent = (chat: ChatId, position: string): Uint8Array => concat(unhex(chat), uint(position, 8));
+/** @param peer absent in a group */
+export const signalContent = (chat: ChatId, peer: Address | undefined): Uint8Array =>
+  concat(unhex(chat), peer ? unhex(peer) : new Uint8Array(20));
+
 export const identityContent = sized;
 
 /** A version of a user's identity: its signed time, and its blob in base64. */

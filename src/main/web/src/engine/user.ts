@@ -2,7 +2,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
 import { Api } from './node/api';
-import { unhex } from './bytes';
+import { unbase64, unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
 import { isHeld } from './chat-state';
@@ -22,6 +22,7 @@ import { isTemporary, Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
 import { identityOf, People } from './people';
 import { invitationOf } from './browser/location';
+import { pictureUrl } from './profile-picture';
 import { Reader } from './reader';
 import { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
@@ -30,6 +31,7 @@ import { CONNECTING, type Status } from './node/status';
 import type { Account, Chat } from './store/documents';
 import type { Store } from './store/store';
 import { Sync } from './node/sync';
+import { Typing } from './typing';
 import { ChatView } from './views/chat';
 import { Clock } from './views/clock';
 import { Contacts } from './views/contacts';
@@ -41,6 +43,7 @@ const CHECK_LINKS_MS = 15 * 60_000;
 
 export class User {
   readonly people: People;
+  readonly typing: Typing;
   readonly groups: Groups;
   readonly network: NetworkState;
   readonly newcomers: Newcomers;
@@ -73,7 +76,8 @@ export class User {
     private readonly base: URL,
     arrived: (arrival: Arrival) => void,
   ) {
-    this.people = new People(session);
+    this.people = new People(session, address => this.contacts.has(address));
+    this.typing = new Typing(session, this.people);
     this.groups = new Groups(session);
     this.network = new NetworkState(session, this.people);
     this.newcomers = new Newcomers(session, this.people, this.end.signal);
@@ -95,6 +99,7 @@ export class User {
       this.contacts,
       this.contents,
       this.deletions,
+      this.typing,
       this.status,
       new Clock(this.end.signal),
     );
@@ -130,6 +135,7 @@ export class User {
         network: this.network,
         newcomers: this.newcomers,
         identity: this.identity,
+        typing: this.typing,
       },
       status => this.tell(status),
       (chat, messages) => session.background(arrivals.announce(chat, messages)),
@@ -152,10 +158,12 @@ export class User {
 
   readonly me: ReadonlySignal<Me> = computed(() => {
     const { account, person } = this.session.store.tables;
-    const { address, wallet, name, copied, push } = account.get('me')!;
+    const { address, wallet, name, picture: chosen, copied, push } = account.get('me')!;
+    const picture = chosen === undefined ? this.people.at(address).value.picture : pictureUrl(unbase64(chosen));
     return {
       address,
       name: name ?? nameOf(identityOf(person.get(address))),
+      ...(picture && { picture }),
       key: wallet ? 'wallet' : 'browser',
       locked: false,
       push,
@@ -312,6 +320,7 @@ export class User {
       actions: async () => new (await import('./actions/messages')).MessageActions(this, id),
       earlierKeys,
       status,
+      typing: this.typing,
       conversation: this.conversations.at(id),
       group,
     });
@@ -366,6 +375,7 @@ export class User {
 
   stop(): void {
     this.end.abort();
+    this.typing.stop();
     this.close();
   }
 }

@@ -5,6 +5,7 @@ import { MAX_HEADS, type Op } from './group';
 import {
   dialogId,
   groupId,
+  hlcAt,
   identityContent,
   isLimited,
   type Kind,
@@ -17,6 +18,7 @@ import {
   type RecordKind,
   ROLES,
   signingString,
+  signalContent,
   timeOf,
 } from './records';
 import { isSignedBy, type Signature } from './signing';
@@ -135,6 +137,19 @@ export function checkIdentity(identity: WireIdentity, now: number): void {
   require(isAddress(identity.address) && isBase64(identity.blob), 'fields');
   checkSignature(identity, identity.address, 'identity', identityContent(unbase64(identity.blob)));
   require(identity.ts <= now + MINUTE, 'an identity of the future');
+}
+
+export interface WireSignal extends Omit<WireRecord, 'hlc'> {
+  readonly chat_id: ChatId;
+  readonly author: Address;
+  readonly peer?: Address;
+}
+
+export function checkSignal(signal: WireSignal): void {
+  const { chat_id: chat, author, peer, ts } = signal;
+  require(isHash(chat) && isAddress(author) && (peer === undefined || isAddress(peer)), 'fields');
+  // A signal has no stamp.
+  checkSignature({ ...signal, hlc: hlcAt(ts) }, author, 'signal', signalContent(chat, peer));
 }
 
 /** The fields of a verified op that are stored. */

@@ -9,6 +9,7 @@ import links from './links.mjs';
 import list from './list.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
+import profile from './profile.mjs';
 import settings from './settings.mjs';
 import text from './text.mjs';
 import welcome from './welcome.mjs';
@@ -24,6 +25,7 @@ const AREAS = {
   finding,
   details,
   settings,
+  profile,
   notifications,
   operator,
   admin,

@@ -67,6 +67,10 @@ export class AccountActions implements Account {
     await this.device.user.peek()!.identity.rename(clean(name));
   }
 
+  setPicture(picture: Uint8Array | undefined): Promise<void> {
+    return this.device.user.peek()!.identity.setPicture(picture);
+  }
+
   async markSaved(): Promise<void> {
     await this.device.store.tables.account.change('me', old => old && { ...old, copied: Date.now() });
   }

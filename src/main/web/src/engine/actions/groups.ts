@@ -7,6 +7,7 @@ import { GroupWriter } from '../group-writer';
 import { clean } from '../names';
 import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
+import { requireFitting } from '../profile-picture';
 import { groupId, type GroupKind, hlcAt } from '../records';
 import { resolve } from '../rules/resolve';
 import type { User } from '../user';
@@ -71,6 +72,11 @@ export class GroupActions implements Groups {
 
   setTimer(chat: ChatId, seconds: number): Promise<void> {
     return this.write(chat, () => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
+  }
+
+  async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
+    requireFitting(picture);
+    await this.write(chat, () => this.writer.retitle(chat, { picture }));
   }
 
   async leave(chat: ChatId): Promise<void> {

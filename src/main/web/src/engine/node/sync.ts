@@ -21,6 +21,7 @@ import { laterHlc } from '../records';
 import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from '../store/documents';
+import type { Typing } from '../typing';
 import type { WireIdentity, WireMember, WireMessage } from '../wire';
 
 const CHECK_AGAIN_MS = 5_000;
@@ -41,6 +42,7 @@ export interface Parts {
   readonly network: NetworkState;
   readonly newcomers: Newcomers;
   readonly identity: OwnIdentity;
+  readonly typing: Typing;
 }
 
 export class Sync {
@@ -140,7 +142,8 @@ export class Sync {
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
-      if (event.id) await this.node.change('current', old => old && { ...old, cursor: event.id });
+      if (event.id && event.type !== 'signal')
+        await this.node.change('current', old => old && { ...old, cursor: event.id });
     }
   }
 
@@ -163,6 +166,7 @@ export class Sync {
     let chat: ChatId | undefined;
     try {
       const record = JSON.parse(data);
+      if (type === 'signal') return this.parts.typing.take(record);
       chat = record.chat_id;
       if (type === 'message') await this.takeMessage(record);
       if (type === 'member') await this.takeMember(record);

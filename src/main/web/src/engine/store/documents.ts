@@ -64,6 +64,8 @@ export interface Account {
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
   readonly name?: string | undefined;
+  /** The same for the picture, in base64; empty if the user has removed it. */
+  readonly picture?: string | undefined;
   /** When the user last saved a copy of the current keys, or restored them from one. */
   readonly copied?: Time | undefined;
   /** The node's id of this browser's push subscription. */
@@ -126,6 +128,8 @@ export interface Chat {
   readonly kind: Kind;
   readonly peer?: Address | undefined;
   readonly title: string;
+  /** The picture of a group, as a `data:` URL. */
+  readonly picture?: string | undefined;
   /**
    * The user has begun it, written in it or accepted it, or has opened it when it came from a contact. In a group this
    * holds for one membership.

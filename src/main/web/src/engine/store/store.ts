@@ -41,6 +41,8 @@ export type WriteNotice = {
   readonly check: true;
   /** Asks the leader tab to connect at once. */
   readonly connect: true;
+  /** A verified signal that somebody is typing. */
+  readonly typing: { readonly chat: ChatId; readonly author: string; readonly ts: number };
   readonly removed: true;
 };
 

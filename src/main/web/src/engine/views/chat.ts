@@ -40,6 +40,7 @@ import type { Status } from '../node/status';
 import { orderAfter } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Written } from '../store/store';
+import type { Typing } from '../typing';
 import type { Contents } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import { Gaps } from './gaps';
@@ -59,6 +60,7 @@ interface Parts {
   readonly actions: () => Promise<MessageActions>;
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly status: ReadonlySignal<Status>;
+  readonly typing: Typing;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
 }
@@ -112,7 +114,8 @@ export class ChatView implements Chat {
     const events = (
       this.parts.group?.events(stored[0]?.hlc, this.earlier.value === 'end', this.later.value) ?? this.renaming(stored)
     ).filter(
-      ({ author, content, time }) => time > deletedAt && (content.type !== 'title' || !this.isHidden(author.address)),
+      ({ author, content, time }) =>
+        time > deletedAt && (!['title', 'picture'].includes(content.type) || !this.isHidden(author.address)),
     );
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
@@ -126,6 +129,10 @@ export class ChatView implements Chat {
   dismissRefused(): void {
     void this.parts.session.store.tables.chat.change(this.id, old => old && { ...old, refused: undefined });
   }
+
+  readonly typing = computed(() =>
+    this.parts.typing.in(this.id).value.map(address => this.parts.people.at(address).value),
+  );
 
   readonly asking = computed<readonly Person[]>(() => {
     const { asking = [], peer } = this.chats.get(this.id)!;
@@ -486,6 +493,10 @@ export class ChatView implements Chat {
   async discard(message: MessageId): Promise<void> {
     for (const id of [message, ...this.failedChanges(message)])
       await discard(this.parts.session, id, ({ problem, file, signed }) => Boolean(problem ?? (file && !signed)));
+  }
+
+  typed(): void {
+    if (this.parts.status.peek().state === 'live') this.parts.typing.send(this.id);
   }
 
   saveDraft(draft: string, mentions?: Draft['mentions']): void {

@@ -16,6 +16,7 @@ import { identityOf, type People } from '../people';
 import { compareHlc, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
+import type { Typing } from '../typing';
 import type { Clock } from './clock';
 import type { Contacts } from './contacts';
 import type { Contents } from './contents';
@@ -86,6 +87,7 @@ export class Conversations {
     private readonly contacts: Contacts,
     private readonly contents: Contents,
     private readonly deletions: Deletions,
+    private readonly typing: Typing,
     private readonly status: ReadonlySignal<Status>,
     private readonly clock: Clock,
   ) {}
@@ -111,14 +113,17 @@ export class Conversations {
   }
 
   private show(chat: Chat): Conversation {
-    const { id, kind, peer, title, role, unread, unreadCapped, draft, joined } = chat;
+    const { id, kind, peer, title, role, unread, unreadCapped, draft, joined, picture } = chat;
     const line = this.lineOf(chat);
     const muted = this.clock.isBefore(mutedUntil(chat));
+    const typing = this.typing.in(id).value;
     return {
       id,
       kind: kind === 'dm' ? 'dialog' : kind,
       ...(peer && { peer: this.people.at(peer).value }),
       title,
+      ...(picture && this.listOf(id).value === 'accepted' && { picture }),
+      ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
       ...(role && { role }),
       ...(line && { last: line }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),

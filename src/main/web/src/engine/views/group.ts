@@ -8,6 +8,7 @@ import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { clean } from '../names';
 import { identityOf, type People } from '../people';
+import { pictureChanges } from '../profile-picture';
 import { compareHlc, isLimited, timeOf } from '../records';
 import type { Session } from '../session';
 
@@ -58,6 +59,10 @@ export class GroupView {
     const latest = state.memberships.slice(-MAX_READERS).flatMap(({ user, addedBy }) => [user, addedBy]);
     return [...new Set([...members, ...latest])];
   });
+
+  private readonly pictureLines = computed(() =>
+    pictureChanges(this.ops.value.filter(({ op_id }) => this.state.value?.counting.has(op_id))),
+  );
 
   /** Who let the user in, whoever has changed the user's role since. */
   readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
@@ -122,8 +127,8 @@ export class GroupView {
     return { id: op.op_id, author, own: actor === this.session.self, time: timeOf(op.hlc), content, encrypted: false };
   }
 
-  private contentOf({ op, author, target, role, title, hlc }: Op, state: GroupState): Content {
-    if (op === 'set_title') return { type: 'title', title: clean(title ?? '') };
+  private contentOf({ op, op_id, author, target, role, title, hlc }: Op, state: GroupState): Content {
+    if (op === 'set_title') return this.pictureLines.value.get(op_id) ?? { type: 'title', title: clean(title ?? '') };
     if (op === 'create') return { type: 'member', change: 'created' };
     const himself = author === target;
     const whom = himself ? {} : { whom: this.people.at(target).value };

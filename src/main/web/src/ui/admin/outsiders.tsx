@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Admin, Outsider, Overview, Purge } from '../../network';
 import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { FlagOf, FlagRow } from '../components/flag';
+import { FlagRow, PersonFlag } from '../components/flag';
 import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
@@ -93,7 +93,7 @@ function OutsiderRow({
     });
   return (
     <Row
-      picture={<FlagOf address={person.address} size={36} />}
+      picture={<PersonFlag person={person} size={36} />}
       label={<Name person={person} />}
       detail={t(`outsiders.${standing}`)}
       arrow

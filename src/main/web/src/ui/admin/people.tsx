@@ -5,7 +5,7 @@ import { Badge } from '../components/badge';
 import { Button, IconButton } from '../components/button';
 import { Confirm } from '../components/confirm';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { openMenu } from '../components/menu';
 import { present } from '../components/modal';
@@ -158,7 +158,7 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
   return (
     <li>
       <span class="cell-main">
-        <FlagOf address={address} size={28} />
+        <PersonFlag person={person} size={28} />
         <Name person={person} />
         {role === 'admin' && <Badge look="tag">{t('people.admin')}</Badge>}
       </span>

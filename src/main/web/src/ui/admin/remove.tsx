@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import type { Admin, NetworkNode, RemoveOptions } from '../../network';
 import { Confirm } from '../components/confirm';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
@@ -25,7 +25,7 @@ export const askToRemovePerson = (admin: Admin, person: Person): void =>
       kind="person"
       address={person.address}
       name={nameOf(person)}
-      picture={<FlagOf address={person.address} />}
+      picture={<PersonFlag person={person} />}
       onClose={close}
     />
   ));

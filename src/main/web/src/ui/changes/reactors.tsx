@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Message } from '../../model';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { ErrorMessage } from '../shared/action';
@@ -31,7 +31,7 @@ export function Reactors({
           {shown.map(({ person, emoji }) => (
             <Row
               key={person.address}
-              picture={<FlagOf address={person.address} size={36} />}
+              picture={<PersonFlag person={person} size={36} />}
               label={
                 person.address === me ? <span class="name">{t('message.you')}</span> : <Name person={person} marks />
               }

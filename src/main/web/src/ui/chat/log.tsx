@@ -8,6 +8,7 @@ import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
 import { chosenHit, focusComposer, messageToFocus } from '../shared/focus';
 import { t } from '../shared/texts';
+import { TypingLine } from '../shared/typing';
 import { day } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
 import { MentionJump } from '../text/mention-jump';
@@ -133,6 +134,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
           {hasEarlier ? !isOpening && <ShowMore chat={chat} direction="earlier" /> : <Beginning chat={chat} />}
           <ol>{entries.map(rowOf)}</ol>
           {hasLater ? <ShowMore chat={chat} direction="later" /> : kind !== 'dialog' && <EmptyGroup chat={chat} />}
+          {kind !== 'channel' && <TypingLine chat={chat} />}
         </div>
       </div>
       <FloatingDate date={floating.date} />

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Chat, Delivery, Message, Person } from '../../model';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { copyText } from '../shared/clipboard';
@@ -46,11 +46,7 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
 
 function PersonRow({ person, detail }: { person: Person; detail?: string }): JSX.Element {
   return (
-    <Row
-      picture={<FlagOf address={person.address} size={36} />}
-      label={<Name person={person} marks />}
-      detail={detail}
-    />
+    <Row picture={<PersonFlag person={person} size={36} />} label={<Name person={person} marks />} detail={detail} />
   );
 }
 

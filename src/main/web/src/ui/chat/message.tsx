@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import type { Message, Quote as Quoted, Warning } from '../../model';
 import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { File } from '../files/file';
 import { describeDeleted, names } from '../shared/descriptions';
@@ -64,7 +64,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
       class={`message ${own ? 'own' : 'theirs'}${startsRun ? ' starts-run' : ''}${isIndented ? ' indented' : ''}`}
       tabIndex={-1}
     >
-      {showsAuthor && <FlagOf address={author.address} size={32} />}
+      {showsAuthor && <PersonFlag person={author} size={32} />}
       <div
         class={`bubble${hasNotch ? ' notched' : ''}${hasPhoto ? ' with-photo' : ''}${written && !text ? ' without-text' : ''}`}
         role={spokenAuthor ? 'group' : undefined}

@@ -1,4 +1,6 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Person } from '../../model';
 
 /**
  * A flag is an identicon of an address: one of nine patterns in one of twelve pairs of colours. It helps to recognize
@@ -83,11 +85,47 @@ export function FlagShapes(): JSX.Element {
 function FlagSvg({ flag, shape, size }: { flag: Flag; shape: FlagShape; size: number }): JSX.Element {
   return (
     <svg class="flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
+      {cloth(flag, shape)}
+    </svg>
+  );
+}
+
+const cloth = (flag: Flag, shape: FlagShape): JSX.Element => (
+  <g clip-path={`url(#${shape}-flag)`}>
+    <path fill={flag.ground} d="M0 0h12v12H0z" />
+    <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
+    <path class="hem" d={SHAPES[shape]} />
+  </g>
+);
+
+/** Anybody can copy a photo, so from this size on it has its flag in the corner. */
+const CORNER_FROM_PX = 36;
+const LARGEST_CORNER_PX = 26;
+
+/** A photo in the shape of a flag. If the browser cannot decode it, the flag is shown. */
+function Photo({ flag, shape, size, picture }: { flag: Flag; shape: FlagShape; size: number; picture: string }) {
+  const [broken, setBroken] = useState<string>();
+  if (broken === picture) return <FlagSvg flag={flag} shape={shape} size={size} />;
+  const scale = Math.min(0.31, LARGEST_CORNER_PX / size);
+  const offset = 12 * (1 - scale + 2 / size);
+  return (
+    <svg class="flag photo-flag" width={size} height={size} viewBox="0 0 12 12" aria-hidden="true">
       <g clip-path={`url(#${shape}-flag)`}>
-        <path fill={flag.ground} d="M0 0h12v12H0z" />
-        <path fill={flag.figure} fill-rule="evenodd" d={flag.pattern} />
+        <image
+          href={picture}
+          width={12}
+          height={12}
+          preserveAspectRatio="xMidYMid slice"
+          onError={() => setBroken(picture)}
+        />
         <path class="hem" d={SHAPES[shape]} />
       </g>
+      {size >= CORNER_FROM_PX && (
+        <g transform={`translate(${offset} ${offset}) scale(${scale})`}>
+          <path class="flag-ring" d={SHAPES.dialog} />
+          {cloth(flag, 'dialog')}
+        </g>
+      )}
     </svg>
   );
 }
@@ -97,15 +135,29 @@ interface Props {
   shape?: FlagShape;
   /** In pixels. */
   size?: number;
+  /** The URL of a photo that is shown instead. */
+  picture?: string;
 }
 
 /** The flag of a person, a group, a channel or a node. */
-export function FlagOf({ address, shape = 'dialog', size = 48 }: Props): JSX.Element {
-  return <FlagSvg flag={flags(address, 1)[0]!} shape={shape} size={size} />;
+export function FlagOf({ address, shape = 'dialog', size = 48, picture }: Props): JSX.Element {
+  const props = { flag: flags(address, 1)[0]!, shape, size };
+  return picture ? <Photo {...props} picture={picture} /> : <FlagSvg {...props} />;
+}
+
+/** A person's photo, or else the flag. */
+export function PersonFlag({
+  person,
+  size,
+}: {
+  person: Pick<Person, 'address' | 'picture'>;
+  size?: number;
+}): JSX.Element {
+  return <FlagOf address={person.address} picture={person.picture} size={size} />;
 }
 
 /** Six flags in a row: 40 bits of the address. */
-export function FlagRow({ address, size = 20 }: Omit<Props, 'shape'>): JSX.Element {
+export function FlagRow({ address, size = 20 }: Pick<Props, 'address' | 'size'>): JSX.Element {
   return (
     <span class="flag-row">
       {flags(address, 6).map(flag => (

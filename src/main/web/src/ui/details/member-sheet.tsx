@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
 import { Badge } from '../components/badge';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { showToast } from '../components/toast';
@@ -51,7 +51,7 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
     showToast(t(isAdmin ? 'member.noLongerAdmin' : 'member.nowAdmin', { name }));
   };
   return (
-    <Sheet title={name} picture={<FlagOf address={person.address} size={64} />} onClose={onClose}>
+    <Sheet title={name} picture={<PersonFlag person={person} size={64} />} onClose={onClose}>
       <div class="member-about centered">
         <Flags person={person} />
         <p class="quiet">{current ? origin(member, me.value?.address) : t('member.gone')}</p>

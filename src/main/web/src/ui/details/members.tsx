@@ -4,7 +4,7 @@ import type { Address, Chat, Member } from '../../model';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';
 import { useParley } from '../shared/context';
@@ -96,7 +96,7 @@ function MemberRow({ chat, member, isMe }: { chat: Chat; member: Member; isMe: b
   const { person, role } = member;
   return (
     <Row
-      picture={<FlagOf address={person.address} size={36} />}
+      picture={<PersonFlag person={person} size={36} />}
       label={
         <>
           <Name person={person} marks /> {isMe && <small class="member-you">{t('member.you')}</small>}

@@ -3,7 +3,9 @@ import type { Conversation, Person } from '../../model';
 import { FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Strip } from '../components/strip';
+import { PhotoButton } from '../profile/photo-button';
 import { describeMute } from '../shared/chat-actions';
+import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
 import { ChatFlag, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -11,12 +13,24 @@ import { columns } from '../shared/viewport';
 
 /** The top of the details: who or what the chat is, and who can read it. */
 export function Profile({ conversation }: { conversation: Conversation }): JSX.Element {
-  const { peer, encryption, mutedUntil } = conversation;
+  const { groups } = useParley();
+  const { id, kind, role, picture, peer, encryption, mutedUntil } = conversation;
+  const size = columns.value === 3 ? 72 : 84;
   const warning = encryptionWarning(conversation);
   return (
     <>
       <div class="details-profile centered">
-        <ChatFlag chat={conversation} size={columns.value === 3 ? 72 : 84} />
+        {role === 'admin' ? (
+          <PhotoButton
+            address={id}
+            shape={kind}
+            picture={picture}
+            size={size}
+            onChange={next => groups.setPicture(id, next)}
+          />
+        ) : (
+          <ChatFlag chat={conversation} size={size} />
+        )}
         <h1 tabIndex={-1}>
           <bdi>{titleOf(conversation)}</bdi>
         </h1>

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Chat, Member, Person } from '../../model';
 import { Confirm } from '../components/confirm';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Card } from '../components/row';
 import { CheckRow } from '../components/switch';
 import { useManyJoins } from '../links/use-many-joins';
@@ -86,7 +86,7 @@ export function RemoveMember({ chat, person, onClose }: Props): JSX.Element {
           {others.slice(0, MAX_LISTED).map(({ person: other }) => (
             <CheckRow
               key={other.address}
-              picture={<FlagOf address={other.address} size={36} />}
+              picture={<PersonFlag person={other} size={36} />}
               label={<Name person={other} />}
               checked={also.includes(other.address)}
               onChange={on => setSelected(on ? [...also, other.address] : also.filter(one => one !== other.address))}

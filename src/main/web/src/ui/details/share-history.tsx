@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { type Chat, type KeyOffer, type Person, type Problem, Refusal } from '../../model';
 import { Button } from '../components/button';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Sheet } from '../components/sheet';
 import { showToast } from '../components/toast';
 import { ErrorMessage, problemOf } from '../shared/action';
@@ -46,7 +46,7 @@ export function ShareHistory({ chat, people, prepared, onClose }: Props): JSX.El
     showToast(t('history.shared'));
   };
 
-  const flags = remaining.slice(0, MAX_NAMES).map(({ address }) => <FlagOf key={address} address={address} />);
+  const flags = remaining.slice(0, MAX_NAMES).map(person => <PersonFlag key={person.address} person={person} />);
   return (
     <Sheet title={t('history.title')} picture={<span class="history-flags">{flags}</span>} onClose={onClose}>
       <p class="centered quiet" role="status">

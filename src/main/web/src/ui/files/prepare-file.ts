@@ -4,9 +4,9 @@ import { gifBlocks, gifStart, pictureIn } from '../../picture';
 
 const MAX_BYTES = 2 * 1024 * 1024;
 /** The size limit of a picture before it is scaled down. */
-const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
+export const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
 /** Higher than the limit for received pictures, since phone cameras take very large photos. */
-const MAX_PIXELS = 200_000_000;
+export const MAX_PIXELS = 200_000_000;
 /** Enough for a large screen, in a few hundred kilobytes. */
 const MAX_SIDE = 1600;
 /** Drawings and screenshots stay lossless (PNG) up to this size. */

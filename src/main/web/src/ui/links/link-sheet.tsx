@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Link } from '../../network';
 import { Button } from '../components/button';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { QrCode } from '../components/qr-code';
 import { Card, Row } from '../components/row';
@@ -52,7 +52,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
   return (
     <Sheet
       title={news ?? title}
-      picture={friend && <FlagOf address={friend.address} size={72} />}
+      picture={friend && <PersonFlag person={friend} size={72} />}
       text={spent ? t('link.used.text') : text}
       onClose={onClose}
     >

@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Problem } from '../../model';
 import type { LinkPreview } from '../../network';
-import { FlagOf, FlagRow, Logo } from '../components/flag';
+import { FlagOf, FlagRow, Logo, PersonFlag } from '../components/flag';
 import { Icon, type IconName } from '../components/icon';
 import { useParley } from '../shared/context';
 import { describeProblem, describeRemedy } from '../shared/descriptions';
@@ -89,7 +89,7 @@ function describeLink(
   if (isForFirstAdmin(preview)) return { picture: logo, title: t('join.first'), text: t('join.first.text'), body };
   if (leadsTo === 'person' && inviter) {
     return {
-      picture: <FlagOf address={inviter.address} size={size} />,
+      picture: <PersonFlag person={inviter} size={size} />,
       title: t(isInNetwork || !title ? 'join.person' : 'join.personTo', { name: nameOf(inviter), network: title }),
       text: <FlagRow address={inviter.address} />,
       body,
@@ -105,7 +105,7 @@ function describeLink(
       ),
     lead: (
       <p class="join-lead quiet">
-        {inviter && <FlagOf address={inviter.address} size={20} />}
+        {inviter && <PersonFlag person={inviter} size={20} />}
         <span>{who ? richText(t('join.invites', { name: ELEMENT }), who) : t('join.invited')}</span>
       </p>
     ),

@@ -9,6 +9,7 @@ import { ChatFlag, nameOf, TitleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
 import { brief } from '../shared/time';
+import { Typing } from '../shared/typing';
 
 /** More than any row can show. The rest would only cost layout. */
 const PREVIEW_LENGTH = 160;
@@ -56,7 +57,14 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
 }
 
 /** The author and the text are separate boxes, so that each has its own direction and the line has the page's. */
-function preview({ draft, last, kind }: Conversation, me: Address | undefined): JSX.Element {
+function preview({ draft, last, kind, typing }: Conversation, me: Address | undefined): JSX.Element {
+  if (typing) {
+    return (
+      <span class="preview-text preview-typing">
+        <Typing people={typing} short={kind === 'dialog'} />
+      </span>
+    );
+  }
   if (draft) {
     return (
       <>

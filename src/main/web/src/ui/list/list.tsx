@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
 import { SearchField } from '../components/field';
-import { FlagOf, Logo } from '../components/flag';
+import { Logo, PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { useParley } from '../shared/context';
 import { FirstChat } from '../new-chat/first-chat';
@@ -98,7 +98,7 @@ function HomeBar(): JSX.Element {
         title={t('settings')}
         onClick={() => go({ at: 'settings' })}
       >
-        {me && <FlagOf address={me.address} size={32} />}
+        {me && <PersonFlag person={me} size={32} />}
       </button>
     </header>
   );

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showInviteSheet } from '../links/show-sheets';
@@ -34,7 +34,7 @@ export function NewChat(): JSX.Element {
   const row = (person: Person): JSX.Element => (
     <Row
       key={person.address}
-      picture={<FlagOf address={person.address} size={36} />}
+      picture={<PersonFlag person={person} size={36} />}
       label={<Name person={person} marks />}
       onClick={() => start(person.address)}
     />

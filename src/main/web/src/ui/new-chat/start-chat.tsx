@@ -45,7 +45,7 @@ export function PasteLink({ address, onChange }: Props): JSX.Element {
         {address && (
           <div ref={card} class="pasted-person card stack">
             <p>
-              <FlagOf address={address} />
+              <FlagOf address={address} picture={person?.picture} />
               {person && <Name person={person} marks />}
             </p>
             <ErrorMessage of={problem} />

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { Badge } from '../components/badge';
 import { Button, IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
-import { FlagOf, Logo } from '../components/flag';
+import { Logo, PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { useParley } from '../shared/context';
@@ -53,7 +53,7 @@ export function OperatorBar(): JSX.Element {
       </a>
       {!(network && isNarrow) && (
         <span role="img" aria-label={account} title={account}>
-          <FlagOf address={me.address} size={32} />
+          <PersonFlag person={me} size={32} />
         </span>
       )}
     </header>

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { Button } from '../components/button';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { moveAmongRows } from '../list/focus';
 import { focusHit } from '../shared/focus';
 import { Name } from '../shared/person';
@@ -56,7 +56,7 @@ export function ChatSearch({ chat, onClose }: { chat: Chat; onClose: () => void 
               key={message.id}
               message={message}
               wanted={found.text}
-              flag={<FlagOf address={message.author.address} />}
+              flag={<PersonFlag person={message.author} />}
               title={message.own ? <span class="name">{t('list.you')}</span> : <Name person={message.author} />}
               onClick={() => void show(message)}
             />

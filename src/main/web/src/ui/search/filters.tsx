@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { fold } from '../../fold';
 import type { Conversation, Parley, Person, SearchFilter } from '../../model';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
@@ -31,7 +31,7 @@ const authorOption = (author: Person, me: string): Option => ({
   label: author.address === me ? t('message.you') : nameOf(author),
   filter: { author },
   view: () => [
-    <FlagOf address={author.address} size={24} />,
+    <PersonFlag person={author} size={24} />,
     author.address === me ? <span class="name">{t('message.you')}</span> : <Name person={author} />,
   ],
 });

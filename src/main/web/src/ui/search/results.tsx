@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation, Found, Message, Person } from '../../model';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { ChatList } from '../list/chat-list';
 import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage, useAction } from '../shared/action';
@@ -67,7 +67,7 @@ function People({ people }: { people: readonly Person[] }): JSX.Element {
           return (
             <li key={person.address}>
               <button type="button" class="chat-row search-hit" onClick={() => void run(() => open(person))}>
-                <FlagOf address={person.address} />
+                <PersonFlag person={person} />
                 <span class="chat-row-title">
                   <Name person={person} marks />
                 </span>

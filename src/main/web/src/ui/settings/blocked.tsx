@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Person } from '../../model';
 import { Button } from '../components/button';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showToast } from '../components/toast';
@@ -37,7 +37,7 @@ export function Blocked(): JSX.Element {
         {blocked.map(person => (
           <Row
             key={person.address}
-            picture={<FlagOf address={person.address} size={36} />}
+            picture={<PersonFlag person={person} size={36} />}
             label={
               <span class="one-line">
                 <Name person={person} />

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import type { Me } from '../../model';
 import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
-import { FlagOf, FlagRow } from '../components/flag';
+import { FlagRow } from '../components/flag';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Page } from '../components/page';
@@ -11,6 +11,7 @@ import { showInviteSheet } from '../links/show-sheets';
 import { NetworkCard } from '../network/settings-card';
 import { InstallRow } from '../notifications/install-row';
 import { NotificationRows } from '../notifications/settings-rows';
+import { PhotoButton } from '../profile/photo-button';
 import { useParley } from '../shared/context';
 import type { SettingsPage } from '../shared/route';
 import { t } from '../shared/texts';
@@ -46,7 +47,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
       <NetworkCard />
       <Card>
         <NotificationRows />
-        <SettingSwitch icon="checks" setting="tellReads" />
+        <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
       </Card>
       <Card>
         <PageRow page="devices" icon="laptop" label={t('device')} />
@@ -81,8 +82,14 @@ function Profile({ me }: { me: Me }): JSX.Element {
     ));
   return (
     <div class="card own-profile">
-      <button type="button" onClick={rename}>
-        <FlagOf address={me.address} size={60} />
+      <PhotoButton
+        address={me.address}
+        shape="dialog"
+        picture={me.picture}
+        size={60}
+        onChange={picture => parley.account.setPicture(picture)}
+      />
+      <button type="button" class="own-profile-rename" onClick={rename}>
         <span class="own-profile-text">
           <span class="own-profile-name">
             <bdi class="name truncated">{me.name || t('welcome.name')}</bdi>

@@ -43,6 +43,8 @@ export function event(content: Content, author: string, own: boolean, { me, kind
     }
     case 'title':
       return t(`${who}.title`, { author, title: content.title });
+    case 'picture':
+      return t(`${who}.${content.removed ? 'photoRemoved' : 'photo'}`, { author });
     case 'timer':
       if (content.seconds === 0) return t(`${who}.timerOff`, { author });
       return t(`${who}.timer`, { author, time: exactDuration(content.seconds) });

@@ -2,7 +2,7 @@ import type { JSX, TargetedMouseEvent } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import { SearchField } from '../components/field';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Card, Row } from '../components/row';
 import { CheckRow } from '../components/switch';
@@ -87,7 +87,7 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
           {shown.map(person => (
             <CheckRow
               key={person.address}
-              picture={<FlagOf address={person.address} size={36} />}
+              picture={<PersonFlag person={person} size={36} />}
               label={<Name person={person} marks />}
               checked={chosen.includes(person.address)}
               onChange={isChosen => choose(person.address, isChosen)}
@@ -122,7 +122,7 @@ function Chips({ people, onRemove }: { people: readonly Person[]; onRemove: (add
           aria-label={t('picker.remove', { name: nameOf(person) })}
           onClick={event => remove(event, person)}
         >
-          <FlagOf address={person.address} size={24} />
+          <PersonFlag person={person} size={24} />
           <Name person={person} />
           <Icon name="close" inline />
         </button>

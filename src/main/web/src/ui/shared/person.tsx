@@ -48,5 +48,5 @@ export function TitleOf({ chat }: { chat: Conversation }): JSX.Element {
 export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat.id;
 
 export function ChatFlag({ chat, size }: { chat: Conversation; size?: number }): JSX.Element {
-  return <FlagOf address={flagOf(chat)} shape={chat.kind} size={size} />;
+  return <FlagOf address={flagOf(chat)} shape={chat.kind} picture={(chat.peer ?? chat).picture} size={size} />;
 }

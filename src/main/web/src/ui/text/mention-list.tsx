@@ -1,7 +1,7 @@
 /** What the composer shows of mentions. */
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { FlagOf } from '../components/flag';
+import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
@@ -23,7 +23,7 @@ export function MentionList({ writing: { completion, active, choose } }: { writi
     >
       {completion.options.map(({ text, person }, index) => (
         <li id={optionId(index)} role="option" aria-selected={index === active} onClick={() => choose(index)}>
-          {person ? <FlagOf address={person.address} size={28} /> : <Icon name="group" />}
+          {person ? <PersonFlag person={person} size={28} /> : <Icon name="group" />}
           {person ? <Name person={person} /> : <bdi class="name">{text}</bdi>}
           {!person && <small class="quiet truncated">{t('mention.all')}</small>}
         </li>

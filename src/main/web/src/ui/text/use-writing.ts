@@ -86,6 +86,7 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void): Wr
     onInput: (): void => {
       const { value, selectionEnd } = field.current!;
       write(withTypedAll(chat, retyped(latest.current, value, selectionEnd), selectionEnd));
+      if (value) chat.typed();
       setTypedAt(selectionEnd);
       setChosen(0);
     },

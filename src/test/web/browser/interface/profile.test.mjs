@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chooseFile, choosePhoto, photoSheet } from '../screens/profile.mjs';
+import { chat, press } from '../screens/steps.mjs';
+import { visit } from './visit.mjs';
+
+/** Saves the photo, and returns its type, its size, and the colour in its middle. */
+async function save(page) {
+  await press('Save')(page);
+  await page.locator('.own-profile image').waitFor();
+  return page.evaluate(async () => {
+    const image = Object.assign(new Image(), { src: window.parley.me.value.picture });
+    await image.decode();
+    const context = document.createElement('canvas').getContext('2d');
+    context.drawImage(image, 0, 0, 2, 2);
+    const [red, , blue] = context.getImageData(0, 0, 1, 1).data;
+    return { type: /image\/\w+/.exec(image.src)[0], isSquare: image.width === image.height, isBlue: blue > red };
+  });
+}
+
+test('a photo is cropped by keyboard, saved and removed', () =>
+  visit('', {}, async page => {
+    await photoSheet(page);
+    await page.getByText('people who run servers').waitFor();
+    await choosePhoto(false)(page);
+    for (let i = 0; i < 10; i++) await page.keyboard.press('ArrowLeft');
+    assert.deepEqual(await save(page), { type: 'image/webp', isSquare: true, isBlue: true });
+
+    await press('Change photo')(page);
+    await press('Remove photo')(page);
+    await page.getByRole('button', { name: 'Add photo' }).waitFor();
+  }));
+
+test('even noise fits, also where the browser cannot write WebP; a file that is no photo is refused', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => {
+      const { toBlob } = HTMLCanvasElement.prototype;
+      HTMLCanvasElement.prototype.toBlob = function (done, type, quality) {
+        toBlob.call(this, done, type === 'image/webp' ? 'image/png' : type, quality);
+      };
+    });
+    await photoSheet(page);
+    await chooseFile(Buffer.from('<svg/>'))(page);
+    await page.getByRole('alert').filter({ hasText: 'can’t be used' }).waitFor();
+    await choosePhoto(true)(page);
+    assert.equal((await save(page)).type, 'image/jpeg');
+  }));
+
+test('typing shows in the chat and in its row, moves no message and is no live region; a damaged photo shows the flag', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const last = page.locator('.message').last();
+    const before = await last.boundingBox();
+    await page.evaluate(() => {
+      const { parley, people, chatNamed } = window;
+      const peer = { ...people.ada, picture: 'data:image/png;base64,iVBORw0KGgo=' };
+      parley.describe(chatNamed('Ada'), { peer, typing: [peer] });
+    });
+    const line = page.locator('.typing-line', { hasText: /Ada Ferreira.? is typing/ });
+    assert.equal(await line.evaluate(one => one.closest('[aria-live], [role=status], [role=log]')), null);
+    assert.deepEqual(await last.boundingBox(), before);
+    await page.locator('.chat-row', { hasText: 'typing' }).waitFor();
+    await page.locator('.chat-header image').waitFor({ state: 'detached' });
+  }));
