@@ -382,9 +382,13 @@ public final class ChatClient {
    * What a change has done to its group; empty if it has no effect, or if the user is not a member.
    */
   public Future<Optional<GroupUpdate>> update(LiveEvent.GroupChange change) {
+    MemberOp op = change.op();
     return change.standing() == null || change.isOfNetwork()
         ? Future.succeededFuture(Optional.empty())
-        : client.groupState(change.op().chat()).map(state -> GroupUpdate.of(change.op(), state));
+        : client
+            .groupState(op.chat())
+            .compose(
+                state -> client.groupOps(op.chat()).map(ops -> GroupUpdate.of(op, state, ops)));
   }
 
   /**

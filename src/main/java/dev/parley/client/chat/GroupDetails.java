@@ -49,7 +49,7 @@ public record GroupDetails(
         ops.stream()
             .filter(op -> !blocking.hides(op))
             .sorted(Comparator.comparingLong(MemberOp::hlc).reversed())
-            .flatMap(op -> GroupUpdate.of(op, state).stream())
+            .flatMap(op -> GroupUpdate.of(op, state, ops).stream())
             .limit(MAX_UPDATES)
             .collect(Collectors.toCollection(ArrayList::new));
     Collections.reverse(latest);

@@ -2,12 +2,14 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A change to the people, the title or the timer of a group that has taken effect. Making and
- * revoking links are none.
+ * A change to the people, the title, the picture or the timer of a group that has taken effect.
+ * Making and revoking links are none.
  *
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link
@@ -36,11 +38,17 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     LEFT,
     /** The op has the new timer for disappearing messages. */
     TIMER_SET,
+    PICTURE_SET,
+    PICTURE_REMOVED,
     RENAMED
   }
 
-  /** Empty if the op does not count, for example because its author was not an admin. */
-  static Optional<GroupUpdate> of(MemberOp op, GroupState state) {
+  /**
+   * Empty if the op does not count, for example because its author was not an admin.
+   *
+   * @param ops all ops of the group
+   */
+  static Optional<GroupUpdate> of(MemberOp op, GroupState state, List<MemberOp> ops) {
     boolean tookEffect = state.counting().contains(op.key()) || state.leaves().contains(op.key());
     if (!tookEffect || op.role().isLimited()) {
       return Optional.empty();
@@ -56,10 +64,26 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
           case CREATE -> Action.CREATED;
           case ADD -> added(op, roleBefore(op, state));
           case REMOVE -> op.isLeave() ? Action.LEFT : Action.REMOVED;
-          case SET_TITLE -> op.terms().has(Term.TIMER) ? Action.TIMER_SET : Action.RENAMED;
+          case SET_TITLE -> retitled(op, state, ops);
           case CONFIGURE, PURGE -> null;
         };
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
+  }
+
+  /** An op that sets the timer or the picture repeats the title. */
+  private static Action retitled(MemberOp op, GroupState state, List<MemberOp> ops) {
+    if (op.terms().has(Term.TIMER)) {
+      return Action.TIMER_SET;
+    }
+    Bytes picture = op.terms().bytes(Term.PICTURE);
+    return ops.stream()
+        .filter(one -> one.type() == OpType.CREATE || one.type() == OpType.SET_TITLE)
+        .filter(one -> one.hlc() < op.hlc() && state.counting().contains(one.key()))
+        .max(Comparator.comparingLong(MemberOp::hlc))
+        .filter(before -> before.title().equals(op.title()))
+        .filter(before -> !before.terms().bytes(Term.PICTURE).equals(picture))
+        .map(before -> picture.isEmpty() ? Action.PICTURE_REMOVED : Action.PICTURE_SET)
+        .orElse(Action.RENAMED);
   }
 
   private static Role roleBefore(MemberOp op, GroupState state) {
@@ -94,6 +118,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
       case LEFT -> who + " left the group.";
       case TIMER_SET -> who + timerText(op.terms().number(Term.TIMER).orElse(0));
+      case PICTURE_SET -> who + " changed the picture.";
+      case PICTURE_REMOVED -> who + " removed the picture.";
       case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";
     };
   }

@@ -15,6 +15,7 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,6 @@ class ForgedQuoteAttackTest {
             state.heads(),
             signed);
 
-    assertThat(GroupUpdate.of(unknown, state)).isEmpty();
+    assertThat(GroupUpdate.of(unknown, state, List.of())).isEmpty();
   }
 }

@@ -8,6 +8,7 @@ import dev.parley.client.ClientOptions;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.TestNode;
+import dev.parley.client.chat.GroupUpdate.Action;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -106,6 +107,9 @@ class ProfilePictureAttackTest {
     await(alice.groups().setPicture(chat, new byte[0]));
     assertThat(await(bob.groups().picture(chat))).isEmpty();
     assertThat(await(bob.group(chat)).title()).isEqualTo("Coffee");
+    assertThat(await(bob.group(chat)).updates())
+        .extracting(GroupUpdate::action)
+        .endsWith(Action.PICTURE_SET, Action.RENAMED, Action.PICTURE_REMOVED);
   }
 
   @Test
