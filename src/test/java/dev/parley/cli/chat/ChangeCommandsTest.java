@@ -119,7 +119,7 @@ class ChangeCommandsTest {
 
     assertThat(ok("bob", "timer", bob).out()).contains("after 1 day");
     assertThat(ok("bob", "read", bob).out())
-        .contains("[set disappearing messages to 1 day]")
+        .contains("[set messages to disappear after 1 day]")
         .contains("you> the code is 1234 (forwarded) (disappears ");
     ok("bob", "read", alice);
     assertThat(ok("bob", "search", "code").lines()).hasSize(2);

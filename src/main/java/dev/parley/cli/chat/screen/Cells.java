@@ -22,6 +22,15 @@ final class Cells {
 
   private static final int LAST_TAG = 0xe007f;
 
+  /** Two of these letters make the flag of a country, which takes two columns. */
+  private static final int FIRST_FLAG_LETTER = 0x1f1e6;
+
+  private static final int LAST_FLAG_LETTER = 0x1f1ff;
+
+  /** The emoji that take two columns, although JLine counts one. In ascending order. */
+  private static final String WIDE_EMOJI =
+      "⌚⌛⏩⏪⏫⏬⏰⏳◽◾☔☕♈♉♊♋♌♍♎♏♐♑♒♓♿⚓⚡⚪⚫⚽⚾⛄⛅⛎⛔⛪⛲⛳⛵⛺⛽✅✊✋✨❌❎❓❔❕❗➕➖➗➰➿⬛⬜⭐⭕";
+
   /** The limit of combining marks on one letter; more could paint over other lines. */
   private static final int MAX_MARKS = 4;
 
@@ -58,7 +67,12 @@ final class Cells {
   }
 
   static int width(int point) {
-    return Math.max(0, WCWidth.wcwidth(point));
+    if (point >= FIRST_FLAG_LETTER && point <= LAST_FLAG_LETTER) {
+      return 1;
+    }
+    return point >= WIDE_EMOJI.charAt(0) && WIDE_EMOJI.indexOf(point) >= 0
+        ? 2
+        : Math.max(0, WCWidth.wcwidth(point));
   }
 
   /** The number of columns that visible text takes. */

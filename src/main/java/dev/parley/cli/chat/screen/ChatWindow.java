@@ -1,7 +1,6 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.cli.chat.screen.Key.Press;
-import dev.parley.cli.chat.screen.ScreenView.Picture;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
 import org.jline.terminal.TerminalBuilder;
-import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
@@ -35,7 +33,7 @@ public final class ChatWindow {
   private static final long SHORTEST_WAIT_MS = 50;
 
   private final Terminal terminal;
-  private final Display display;
+  private final Painter painter;
   private final ScheduledExecutorService thread;
   private final ScreenModel model;
   private final LongSupplier clock;
@@ -64,7 +62,7 @@ public final class ChatWindow {
     System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
     this.terminal = terminal;
     this.clock = client.encrypted().plain()::nowMs;
-    this.display = new Display(terminal, true);
+    this.painter = new Painter(terminal);
     this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
     Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
     this.model = new ScreenModel(client, muted, this::change, marksRead, bell);
@@ -158,8 +156,7 @@ public final class ChatWindow {
     if (size.getColumns() == 0 || size.getRows() == 0) {
       size = new Size(80, 24);
     }
-    display.resize(size.getRows(), size.getColumns());
-    display.clear();
+    painter.reset();
   }
 
   private ScreenView view() {
@@ -168,8 +165,7 @@ public final class ChatWindow {
 
   private void draw() {
     isDrawDue = false;
-    Picture picture = view().draw();
-    display.update(picture.lines(), size.cursorPos(picture.row(), picture.column()));
+    painter.paint(view().draw());
     scheduleRemoval();
   }
 

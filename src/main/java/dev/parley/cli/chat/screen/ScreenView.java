@@ -183,17 +183,17 @@ final class ScreenView {
       parts.add(chat.members().size() == 1 ? "1 member" : chat.members().size() + " members");
       parts.add(admins == 1 ? "1 admin" : admins + " admins");
     }
-    if (!chat.timer().isZero()) {
-      parts.add("timer " + TimerText.of(chat.timer()));
-    }
-    if (model.isMuted(chat)) {
-      parts.add("muted");
-    }
     if (chat.isChannel()) {
       parts.add("every node can read it");
     } else {
       chat.isEncrypted()
           .ifPresent(yes -> parts.add(yes ? "end-to-end encrypted" : "not encrypted"));
+    }
+    if (!chat.timer().isZero()) {
+      parts.add("timer " + TimerText.of(chat.timer()));
+    }
+    if (model.isMuted(chat)) {
+      parts.add("muted");
     }
     return String.join(", ", parts);
   }

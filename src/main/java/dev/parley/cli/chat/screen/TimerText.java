@@ -53,6 +53,6 @@ public final class TimerText {
   public static String change(Duration timer) {
     return timer.isZero()
         ? "turned off disappearing messages"
-        : "set disappearing messages to " + of(timer);
+        : "set messages to disappear after " + of(timer);
   }
 }

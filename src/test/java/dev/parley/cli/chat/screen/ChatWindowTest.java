@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.GroupClient;
+import dev.parley.client.Markup;
+import dev.parley.client.Mention;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
@@ -31,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +112,53 @@ class ChatWindowTest {
     assertThat(page.page().peerRead()).isNotNull();
     done(bobClient.plain().markRead(to, page.messages().get(0).record().hlc()));
     sees("Read ");
+  }
+
+  @Test
+  void a_chosen_message_is_answered_edited_and_deleted() throws Exception {
+    bobSends("tea?");
+    sees("Message requests");
+    type("\u001ba");
+    sees("tea?");
+
+    type("at fife\u0010r\r");
+    sees("Sent");
+    type("draft\u0010g1");
+    sees("[👍 1]");
+    type("\u0010e\u0017five\r");
+    sees("at five (edited)");
+    type("\u0010d");
+    sees("Delete this message for everybody?");
+    type("\r");
+
+    sees("You: [deleted]");
+    sees("> draft");
+  }
+
+  @Test
+  void a_muted_group_rings_only_for_a_mention() throws Exception {
+    Map<Address, Role> members = Map.of(alice.address(), Role.MEMBER);
+    Hash id = done(bobClient.plain().groups().create(ChatKind.GROUP, "Rowing", members)).chat();
+    Recipient group = new Recipient.Group(id);
+    type("/to " + id + "\r");
+    sees("2 members");
+    type("hello\r");
+    sees("Sent");
+    type("/mute\r");
+    sees("muted");
+    type("/to " + bob.address() + "\r");
+    sees("Say hello");
+    window.screen.reset();
+
+    done(bobClient.send(group, Draft.text("anybody?"), WriteConcern.COMMITTED, Fallback.NONE));
+    sees("1 unread");
+    assertThat(window.screen.toString(StandardCharsets.UTF_8)).doesNotContain("\u0007");
+
+    Markup markup = new Markup(false, List.of(new Mention(0, 2, alice.address())));
+    Draft mention = Content.Text.of("@A").withMarkup(markup).toDraft();
+    done(bobClient.send(group, mention, WriteConcern.COMMITTED, Fallback.NONE));
+    sees(" @ 2 ");
+    assertThat(window.screen.toString(StandardCharsets.UTF_8)).containsOnlyOnce("\u0007");
   }
 
   @Test

@@ -135,6 +135,7 @@ class ScreenViewTest {
 
     assertThat(drawn.lines(80, 8).get(0).indexOf('│')).isEqualTo(24 - 3);
     assertThat(drawn.view(80, 8).draw().column()).isEqualTo(2 + 4);
+    assertThat(Cells.width("✅🇩🇪")).isEqualTo(4);
     assertThat(Cells.wrap("日本語 日本語", 7)).containsExactly("日本語", "日本語");
     assertThat(Cells.wrap("日本語日本語", 7)).containsExactly("日本語", "日本語");
   }
