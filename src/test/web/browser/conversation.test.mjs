@@ -1,36 +1,13 @@
-// People in browsers and terminals, and the node at PARLEY_NODE between them. PARLEY_WEB is the page of `parley web`
-// for a second node, and PARLEY_COMMAND the words that begin a command, as JSON.
+// People in browsers and terminals, and two nodes between them.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, afterEach, before, test } from 'node:test';
-import { launch } from './browser.mjs';
+import { test } from 'node:test';
+import { browser, command, createGroup, elsewhere, failures, node } from './two-nodes.mjs';
 import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
-
-const node = process.env.PARLEY_NODE;
-const elsewhere = process.env.PARLEY_WEB;
-const command = JSON.parse(process.env.PARLEY_COMMAND);
-
-let browser;
-before(async () => (browser = await launch()));
-afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
-after(() => browser?.close());
-
-/** What went wrong in pages, without what a node does not have. */
-const failures = (...pages) =>
-  pages.flatMap(page => page.errors).filter(error => !error.startsWith('Failed to load resource'));
-
-async function createGroup(page, title, member) {
-  await press(page, 'New chat');
-  await press(page, 'New group');
-  await page.getByLabel('Group name').fill(title);
-  await page.getByRole('checkbox', { name: member }).check();
-  await press(page, 'Create group');
-  await page.getByRole('heading', { name: title }).waitFor();
-}
 
 test('two people connect by an invitation, write to each other, and create a group', async () => {
   const ada = await openPage(browser, node);

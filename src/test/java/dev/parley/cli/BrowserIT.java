@@ -75,13 +75,14 @@ class BrowserIT {
       try {
         String page = web.inputReader().readLine();
         String command = new JsonArray(Jar.process(directory, Map.of()).command()).encode();
-        run(
-            "conversation",
+        Map<String, String> environment =
             Map.of(
                 "PARLEY_NODE", url,
                 "PARLEY_WEB", page,
                 "PARLEY_COMMAND", command,
-                "PARLEY_CODE", codeOf(node)));
+                "PARLEY_CODE", codeOf(node));
+        run("conversation", environment);
+        run("changes", environment);
       } finally {
         web.destroyForcibly();
       }

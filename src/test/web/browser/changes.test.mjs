@@ -1,0 +1,196 @@
+// Two browsers on two nodes and a terminal change their messages, and all see the same.
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { promisify } from 'node:util';
+import { browser, command, createGroup, elsewhere, failures, node } from './two-nodes.mjs';
+import { chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
+
+/** A user of the first node in a terminal. `run` returns the JSON lines of a `parley chat` command. */
+async function terminalUser(name, directory) {
+  const parley = async (...words) => {
+    const all = [...command.slice(1), ...words, '--key', join(directory, 'key')];
+    const env = { ...process.env, PARLEY_PASSPHRASE: 'secret' };
+    return (await promisify(execFile)(command[0], all, { env })).stdout.split('\n').filter(Boolean);
+  };
+  const run = async (...words) =>
+    (await parley('chat', ...words, '--json', '--node', node)).map(line => JSON.parse(line));
+  const [address] = await parley('key', 'new', '--light');
+  await run('name', name);
+  return { address, run };
+}
+
+/** A message by its own words, not by those that it quotes. */
+const row = (page, text) => page.locator('.message', { has: page.locator('.words', { hasText: text }) });
+const reaction = (page, text, name) => row(page, text).getByRole('button', { name, exact: true }).waitFor();
+const isSent = (page, text) =>
+  row(page, text)
+    .getByRole('img', { name: /^(Sent|Read)/ })
+    .waitFor();
+
+async function choose(page, text, item) {
+  await row(page, text).press('Shift+F10');
+  await page.locator('dialog[open] button', { hasText: item }).first().click();
+}
+
+async function edit(page, text, to) {
+  await choose(page, text, 'Edit');
+  await page.waitForFunction(text => document.getElementById('composer').value.includes(text), text);
+  await page.locator('#composer').fill(to);
+  await page.keyboard.press('Enter');
+}
+
+async function remove(page, text) {
+  await choose(page, text, 'Delete…');
+  await press(page, 'Delete for everyone');
+}
+
+async function forward(page, text, to) {
+  await choose(page, text, 'Forward');
+  for (const name of to) await page.getByRole('checkbox', { name }).check();
+  await press(page, /^Forward/);
+}
+
+async function mention(page, name, text) {
+  await page.locator('#composer').pressSequentially(`@${name[0]}`);
+  await page.getByRole('option', { name }).click();
+  await page.keyboard.insertText(text);
+  await page.keyboard.press('Enter');
+}
+
+async function openChat(page, name) {
+  await page.locator('.list-pane .chat-row', { has: page.locator('.chat-row-title', { hasText: name }) }).click();
+  await page.getByRole('heading', { name }).first().waitFor();
+}
+
+async function setTimer(page, name) {
+  if (!(await page.locator('.details-pane > *').count()))
+    await page.getByRole('button', { name: 'Chat details' }).last().click();
+  await press(page, /^Disappearing messages/);
+  await page.getByRole('radio', { name }).check();
+  await press(page, 'Save');
+}
+
+test('browsers and a terminal react, edit, delete, mention, format, forward and let messages disappear', async t => {
+  const directory = mkdtempSync(join(tmpdir(), 'parley-'));
+  t.after(() => rmSync(directory, { recursive: true }));
+  const meet = async () => {
+    const ada = await openPage(browser, node);
+    await start(ada, 'Ada');
+    const invitation = await copyInviteLink(ada);
+    const ken = await openPage(browser, `${elsewhere}#${invitation}`);
+    await start(ken, 'Ken');
+    await write(ken, 'Hello');
+    await openRequest(ada, 'Hello');
+    await press(ada, 'Accept');
+    await createGroup(ada, 'Crew', 'Ken');
+    return [ada, ken, /0x[0-9a-f]{40}/.exec(invitation)[0]];
+  };
+  const [tom, [ada, ken, adaAddress]] = await Promise.all([terminalUser('Tom', directory), meet()]);
+  const both = step => Promise.all([step(ada), step(ken)]);
+  await ada.getByRole('button', { name: 'Chat details' }).last().click();
+  await press(ada, 'Add');
+  await ada
+    .getByRole('dialog')
+    .getByLabel(/invite link/)
+    .fill(tom.address);
+  await press(ada, /^Add 1/);
+  await ada.getByRole('dialog').waitFor({ state: 'detached' });
+  const crew = await ada.evaluate(() => history.state.route.chat);
+  await openChat(ken, 'Crew');
+
+  // Mentions and formatting.
+  await mention(ada, 'Ken', 'bring the **rope**');
+  await mention(ken, 'Tom', 'is it `dock 3`?');
+  await row(ken, 'rope').locator('.mention.me').waitFor();
+  await row(ken, 'rope').locator('strong').waitFor();
+  await row(ada, 'dock 3').locator('code').waitFor();
+  await Promise.all([write(ada, 'At sevn'), write(ken, 'Ten minuets')]);
+  await Promise.all([write(ada, 'Wrong chat'), write(ken, 'Never mind')]);
+  await Promise.all([sees(ken, 'Wrong chat'), sees(ada, 'Never mind')]);
+  const [rope, dock] = [await row(ken, 'rope').getAttribute('id'), await row(ada, 'dock 3').getAttribute('id')];
+  const [{ id: answer }] = await tom.run('send', crew, `@${adaAddress} says *dock 2*`, '--reply', dock);
+  await row(ada, 'dock 2').locator('.mention.me').waitFor();
+  await row(ken, 'dock 2').locator('.quote', { hasText: 'dock 3' }).waitFor();
+
+  // All three change messages while Ken is offline.
+  await ken.context().setOffline(true);
+  const change = async (page, emoji, theirs, typo, right, regret) => {
+    await choose(page, theirs, emoji);
+    await choose(page, 'dock 2', '🙏');
+    await edit(page, typo, right);
+    await remove(page, regret);
+    await row(page, right).getByText('edited').waitFor();
+    await row(page, regret).waitFor({ state: 'detached' });
+  };
+  await Promise.all([
+    change(ada, '😂', 'dock 3', 'At sevn', 'At seven', 'Wrong chat'),
+    change(ken, '👍', 'rope', 'Ten minuets', 'Ten minutes', 'Never mind'),
+    tom.run('react', crew, rope, ':+1:').then(() => tom.run('edit', crew, answer, 'It is *dock 2*, by the crane')),
+  ]);
+  await ken.context().setOffline(false);
+  await both(async page => {
+    await reaction(page, 'rope', '👍 2');
+    await reaction(page, 'dock 3', '😂 1');
+    await reaction(page, 'by the crane', '🙏 2');
+    for (const text of ['At seven', 'Ten minutes', 'by the crane']) await row(page, text).getByText('edited').waitFor();
+    await page.locator('.message', { hasText: 'Message deleted' }).nth(1).waitFor();
+    assert.doesNotMatch(await page.locator('body').textContent(), /sevn|minuets|Wrong chat|Never mind/);
+  });
+  const read = await tom.run('read', crew);
+  const find = id => read.find(({ msg_id }) => msg_id === id);
+  assert.deepEqual(find(rope).reactions, [{ emoji: '👍', count: 2, own: true }]);
+  assert.deepEqual(find(answer).reactions, [{ emoji: '🙏', count: 2, own: false }]);
+  assert.ok(find(rope).markdown && find(dock).mentions_you);
+  assert.deepEqual(
+    read
+      .filter(one => one.edited_ts)
+      .map(({ text }) => text)
+      .sort(),
+    ['At seven', 'It is *dock 2*, by the crane', 'Ten minutes'],
+  );
+  assert.equal(read.filter(one => one.deleted_by).length, 2);
+  assert.ok(!read.some(one => one.missing_before));
+
+  // The terminal deletes, and everybody forwards.
+  await tom.run('delete', crew, answer);
+  await both(page => page.locator('.message', { hasText: 'Message deleted' }).nth(2).waitFor());
+  await Promise.all([tom.run('forward', crew, dock, adaAddress), forward(ken, 'At seven', ['Ada'])]);
+  await chatRow(ada, 'dock 3').waitFor();
+  await forward(ada, 'Ten minutes', ['Ken', 'Tom']);
+  await openChat(ken, 'Ada');
+  await row(ken, 'Ten minutes').getByText('Forwarded').waitFor();
+  await openChat(ada, 'Tom');
+  await row(ada, 'dock 3').getByText('Forwarded').waitFor();
+
+  // The terminal sets a timer, and the page ends it.
+  await tom.run('timer', adaAddress, '1s');
+  await ada.locator('.event-line', { hasText: 'disappear' }).waitFor();
+  await tom.run('send', adaAddress, 'Code 4711');
+  await write(ada, 'Code 0815');
+  await setTimer(ada, 'Off');
+  await write(ada, 'This stays');
+  await isSent(ada, 'This stays');
+  await ada.waitForFunction(() => !document.body.textContent.includes('Code '));
+
+  // A page's shortest timer is 30 seconds, so the clock is moved.
+  const [atTom] = await Promise.all([
+    tom.run('read', adaAddress),
+    setTimer(ken, /^30 sec/).then(() => write(ken, 'Gate 1234')),
+  ]);
+  const texts = atTom.filter(({ text }) => text).map(({ text, forwarded }) => (forwarded ? 'forwarded' : text));
+  assert.deepEqual(texts, ['forwarded', 'forwarded', 'This stays']);
+  await openChat(ada, 'Ken');
+  await row(ada, 'At seven').getByText('Forwarded').waitFor();
+  await row(ada, 'Gate 1234').getByRole('img', { name: 'Disappearing message' }).waitFor();
+  await both(async page => {
+    await page.clock.setSystemTime(Date.now() + 31_000);
+    await page.reload();
+    await sees(page, 'At seven');
+    assert.doesNotMatch(await page.locator('body').textContent(), /Gate 1234|missing/);
+  });
+  assert.deepEqual(failures(ada, ken), []);
+});
