@@ -86,7 +86,16 @@ final class HistoryWriter {
   private void add(Partition part, List<Kept> messages, ChangeIndex unplaced) throws IOException {
     PartitionFile file = files.file(part);
     Map<Hash, Kept> stored = new HashMap<>();
-    file.messages(chat).forEach(kept -> stored.put(kept.id(), kept));
+    ChangeIndex changes = new ChangeIndex();
+    Set<Hash> targets = new HashSet<>(unplaced.targets());
+    messages.forEach(kept -> targets.add(kept.id()));
+    for (Kept kept : file.messagesAndChanges(chat, targets)) {
+      if (kept.isChange()) {
+        changes.add(kept);
+      } else {
+        stored.put(kept.id(), kept);
+      }
+    }
     Map<Hash, Kept> added = new LinkedHashMap<>();
     messages.stream()
         .filter(kept -> !stored.containsKey(kept.id()))
@@ -96,7 +105,6 @@ final class HistoryWriter {
         .filter(stored::containsKey)
         .forEach(id -> touched.put(id, stored.get(id)));
 
-    ChangeIndex changes = file.changes(chat, touched.keySet());
     deletesElsewhere(part, added).forEach(unplaced::add);
     Due due = new Due();
     boolean mustRewrite = false;

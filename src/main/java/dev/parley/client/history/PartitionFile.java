@@ -49,9 +49,22 @@ final class PartitionFile {
     if (ids.isEmpty()) {
       return List.of();
     }
+    Set<Long> prefixes = prefixes(ids);
+    return read(summary -> summary.refersTo(prefixes) && summary.chat().equals(chat));
+  }
+
+  /** The {@link #messages} of a chat and the changes of some of them, in one pass. */
+  List<Kept> messagesAndChanges(Hash chat, Set<Hash> targets) {
+    Set<Long> prefixes = prefixes(targets);
+    return read(
+        summary ->
+            (!summary.isChange() || summary.refersTo(prefixes)) && summary.chat().equals(chat));
+  }
+
+  private static Set<Long> prefixes(Set<Hash> ids) {
     Set<Long> prefixes = new HashSet<>();
     ids.forEach(id -> prefixes.add(MessageBatch.prefix(id)));
-    return read(summary -> summary.refersTo(prefixes) && summary.chat().equals(chat));
+    return prefixes;
   }
 
   ChangeIndex changes(Hash chat, Set<Hash> ids) {

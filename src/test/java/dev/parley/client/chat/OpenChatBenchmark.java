@@ -2,24 +2,27 @@ package dev.parley.client.chat;
 
 import static dev.parley.client.TestNode.await;
 
+import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
+import dev.parley.client.Draft;
 import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
-import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
-import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.TestSealer;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.SigningString;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Measures the client's CPU time for opening an encrypted dialog of 10 000 texts, with and without
@@ -42,24 +45,35 @@ public final class OpenChatBenchmark {
     }
 
     void write(User author, boolean withChanges) {
-      EncryptedClient client = start(author, author.storage).encrypted();
+      author.says(reader.dialog, "The end.");
+      UnaryOperator<Draft> seal =
+          TestSealer.toPeer(author.address, author.storage.keys(), reader.address);
+      Author signer = new Author(author.key, SigningString.PLAIN, chatters.node.peerId());
+      List<Message> records = new ArrayList<>();
+      long start = System.currentTimeMillis() - 1_000L * (TEXTS + 60);
       Content.Previous previous = null;
       for (int i = 0; i < TEXTS; i++) {
+        long ts = start + 1_000L * i;
         Content text =
             Content.Text.of("This is message " + i + " of a long chat.").withPrevious(previous);
-        Receipt sent = send(client, text);
-        previous = new Content.Previous(sent.key(), sent.ts());
+        Message record = sign(signer, seal.apply(text.toDraft()), ts);
+        records.add(record);
+        previous = new Content.Previous(record.key(), ts);
         if (withChanges && i % 2 == 0) {
-          send(client, change(i / 2 % 10, sent.key()));
+          records.add(sign(signer, seal.apply(change(i / 2 % 10, record.key()).toDraft()), ts + 1));
         }
       }
-      author.says(reader.dialog, "The end.");
+      chatters.node.receive(records);
     }
 
-    private Receipt send(EncryptedClient client, Content content) {
-      return await(
-              client.send(reader.dialog, content.toDraft(), WriteConcern.ACCEPTED, Fallback.NONE))
-          .receipt();
+    private Message sign(Author signer, Draft draft, long ts) {
+      return signer
+          .record(
+              ts,
+              signed ->
+                  Message.dialog(
+                      reader.address, draft.type(), draft.text(), draft.control(), signed))
+          .stamped(Hlc.of(ts, 0));
     }
 
     /** Returns the milliseconds of CPU time. */
