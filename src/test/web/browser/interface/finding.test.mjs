@@ -19,7 +19,7 @@ test('a typed name becomes a filter, a chat is chosen from a list, and both can 
     await page.locator('#search:focus').waitFor();
     assert.deepEqual(await titles(page), ['Harbour crew']);
 
-    await steps(press(/^Remove filter: from .*Ada/), press(/^Remove filter: in .*Harbour/))(page);
+    await steps(press(/^From Ada.*Remove filter/), press(/^In Harbour.*Remove filter/))(page);
     await page.locator('.search-results').waitFor({ state: 'detached' });
   }));
 

@@ -161,10 +161,10 @@ test('on a phone, Back leads from a result to the results and then ends the sear
   visit('', PHONE, async page => {
     const field = page.getByRole('searchbox');
     await field.fill('hannah');
-    await button(page, 'Hannah Clarke').tap();
+    await button(page, /^Hannah Clarke/).tap();
     await heading(page, 'Hannah Clarke').waitFor();
     await goBack(page);
-    await hasFocus(button(page, 'Hannah Clarke'));
+    await hasFocus(button(page, /^Hannah Clarke/));
 
     await field.fill('TOW');
     assert.equal(await button(page, 'Who can tow').locator('mark').innerText(), 'tow');

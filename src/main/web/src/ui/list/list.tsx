@@ -18,7 +18,8 @@ import { ConnectionStrip, Notices } from './strips';
 import { closeView, endSearch, followRoute, openView, view } from './view';
 
 const Results = lazy(async () => (await import('../search/results')).Results);
-const Filters = lazy(async () => (await import('../search/filters')).Filters);
+// Loaded with the results, which would otherwise move when the filters appear above them.
+const Filters = lazy(async () => (await import('../search/results')).Filters);
 
 type Folder = 'requests' | 'archived';
 

@@ -109,16 +109,9 @@ export function Filters({ text, filter, within, onSearch }: Props): JSX.Element 
       )}
       {kinds.map(kind =>
         chosen[kind] ? (
-          <button
-            key={kind}
-            type="button"
-            class="chip"
-            aria-label={t(`search.${kind}.remove`, { name: chosen[kind].label })}
-            onClick={() => apply(text, { [kind]: undefined })}
-          >
-            <small>{t(`search.${kind}`)}</small>
-            {chosen[kind].view()}
-            <Icon name="close" inline />
+          <button key={kind} type="button" class="chip" onClick={() => apply(text, { [kind]: undefined })}>
+            <small>{t(`search.${kind}`)}</small> {chosen[kind].view()}
+            <Icon name="close" inline label={t('search.removeFilter')} />
           </button>
         ) : (
           <button key={kind} type="button" class="chip unset" aria-haspopup="dialog" onClick={() => pick(kind)}>

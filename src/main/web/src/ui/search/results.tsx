@@ -13,6 +13,8 @@ import { t } from '../shared/texts';
 import { HitRow } from './hit-row';
 import { Outcome } from './outcome';
 
+export { Filters } from './filters';
+
 /** A section shows no more, so that the sections below it can be reached. Typing on narrows it. */
 const MAX_ROWS = 20;
 
