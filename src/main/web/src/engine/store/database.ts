@@ -49,9 +49,11 @@ export class Database {
   static async open(name: string, closed: () => void): Promise<Database> {
     const db = await openDB<Schema>(name, VERSION, {
       upgrade,
-      blocking() {
+      blocking(_, newVersion) {
         db.close();
-        closed();
+        // With a version, a newer page in another tab upgrades the database.
+        if (newVersion === null) closed();
+        else globalThis.location?.reload();
       },
     });
     return new Database(db);
