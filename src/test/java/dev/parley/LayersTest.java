@@ -127,9 +127,9 @@ class LayersTest {
     List<String> allowed = new ArrayList<>();
     for (String name :
         List.of(
+            "client.media",
             "client",
             "client.network",
-            "client.media",
             "client.conversation",
             "client.e2ee",
             "client.history",

@@ -93,7 +93,7 @@ class CompactTest {
   }
 
   @Test
-  void a_damaged_table_fails_compact_and_export() throws IOException {
+  void a_damaged_table_fails_compact_and_export(@TempDir Path elsewhere) throws IOException {
     try (Stream<Path> files = Files.list(ParleyOptions.database(data))) {
       Path largest = files.max(Comparator.comparing(file -> file.toFile().length())).orElseThrow();
       byte[] bytes = Files.readAllBytes(largest);
@@ -102,7 +102,7 @@ class CompactTest {
       }
       Files.write(largest, bytes);
     }
-    Path file = data.resolve("export.jsonl");
+    Path file = elsewhere.resolve("export.jsonl");
 
     assertThat(run("export", data, "--to", file).err()).contains("parley repair");
     assertThat(file).doesNotExist();
