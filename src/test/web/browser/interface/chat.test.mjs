@@ -252,18 +252,33 @@ test('a message request must be accepted before the user can answer, and blockin
   });
 });
 
-test('markup, disguised links and reversed text stay text', async () => {
+test('the label of a link reads from left to right, whatever stands before it', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    // The second is nested too deeply for a browser to isolate the link. The third makes the line run to the left.
+    for (const [i, before] of ['\u202e', '\u202d\u202e'.repeat(70) + '\u202e', '\u05d0 '].entries()) {
+      const url = `https://evil.example/${i}/\u05d0/moc.knab//:sptth`;
+      await write(page, before + url);
+      const link = page.locator('.message .text a', { hasText: url });
+      const lefts = await link.evaluate(({ firstChild: label }) =>
+        [0, 1, label.length - 1].map(at => {
+          const range = new Range();
+          range.setStart(label, at);
+          range.setEnd(label, at + 1);
+          return range.getBoundingClientRect().left;
+        }),
+      );
+      assert.ok(lefts[0] < lefts[1] && lefts[1] < lefts[2], `case ${i}: ${lefts}`);
+    }
+  }));
+
+test('markup and disguised links stay text', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
     const last = page.locator('.message .text').last();
-    for (const text of [
-      '<img src=x onerror=alert(1)>',
-      'https://example.org@198.51.100.7/',
-      'javascript:alert(1)',
-      '\u202ehttps://example.org',
-    ]) {
+    for (const text of ['<img src=x onerror=alert(1)>', 'https://example.org@198.51.100.7/', 'javascript:alert(1)']) {
       await write(page, text);
-      await last.getByText(text.replace('\u202e', ''), { exact: false }).waitFor();
+      await last.getByText(text, { exact: false }).waitFor();
       assert.equal(await last.textContent(), text);
     }
     assert.equal(await last.locator('img').count(), 0);

@@ -5,6 +5,8 @@ import type { Span } from '../shared/find-words';
 
 /** Ends at spaces, quotes and characters that change the direction of text. */
 const LINK = /https?:\/\/[^\s<>"'\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gi;
+/** Embeddings, overrides and isolates. One of them before a link would reorder the link's label. */
+const REORDERING = /[\u202a-\u202e\u2066-\u2069]/g;
 const AFTER_LINK = '.,:;!?]}…';
 
 interface Link {
@@ -39,7 +41,7 @@ function InviteLink({ href, children }: { href: string; children: ComponentChild
     if (!event.ctrlKey && !event.metaKey && openLinkIn(parley, href)) event.preventDefault();
   };
   return (
-    <a href={href} target="_blank" rel="noopener noreferrer" onClick={open}>
+    <a href={href} dir="ltr" target="_blank" rel="noopener noreferrer" onClick={open}>
       {children}
     </a>
   );
@@ -54,10 +56,11 @@ interface Props {
 
 /** Renders a message as plain text; only http(s) URLs become links. */
 export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
+  const slice = (from: number, to: number): string => text.slice(from, to).replace(REORDERING, '');
   const piece = (from: number, to: number): ComponentChildren => {
-    if (!marked || marked[1] <= from || marked[0] >= to) return text.slice(from, to);
+    if (!marked || marked[1] <= from || marked[0] >= to) return slice(from, to);
     const [start, end] = [Math.max(from, marked[0]), Math.min(to, marked[1])];
-    return [text.slice(from, start), <mark>{text.slice(start, end)}</mark>, text.slice(end, to)];
+    return [slice(from, start), <mark>{slice(start, end)}</mark>, slice(end, to)];
   };
   const parts: ComponentChildren[] = [];
   let end = 0;
@@ -71,7 +74,7 @@ export function LinkifiedText({ text, isCut, marked }: Props): JSX.Element {
       target.href.includes('#join=') ? (
         <InviteLink href={target.href}>{label}</InviteLink>
       ) : (
-        <a href={target.href} target="_blank" rel="noopener noreferrer">
+        <a href={target.href} dir="ltr" target="_blank" rel="noopener noreferrer">
           {label}
         </a>
       ),
