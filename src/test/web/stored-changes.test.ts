@@ -72,6 +72,24 @@ test('10 000 reactions to one message take the room of one, and harm no other me
   );
 });
 
+test('deletes with hundreds of targets erase those that are here and those that come later', async context => {
+  const { messages, db, number } = await device(context);
+  const texts = Array.from({ length: 300 }, () => message(BEN, { type: TEXT, text: 'secret' }));
+  const ids = texts.map(({ id }) => id);
+  await messages.add(CHAT, texts.slice(200, 280));
+  await messages.add(CHAT, [
+    message(BEN, { type: DELETE, targets: ids.slice(1, 257) }),
+    message(BEN, { type: DELETE, targets: ids.slice(257) }),
+  ]);
+  await messages.add(CHAT, texts);
+
+  const kept = (await db.messagesBefore(number, LAST, 300)).filter(({ erased }) => !erased);
+  assert.deepEqual(
+    kept.map(({ id }) => id),
+    [ids[0]],
+  );
+});
+
 test('a waiting edit expires, and a waiting delete stays, also through a new passphrase', async context => {
   const { db, messages, views, eraser } = await device(context);
   const [one, two] = [message(BEN, { type: TEXT, text: 'one' }), message(BEN, { type: TEXT, text: 'two' })];
