@@ -30,6 +30,8 @@ final class HistoryView {
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy", Locale.ENGLISH);
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
+  private static final DateTimeFormatter DATE_WITH_YEAR =
+      DateTimeFormatter.ofPattern("d MMM yyyy HH:mm", Locale.ENGLISH);
   private static final int INDENT = 6;
   private static final AttributedStyle QUIET = AttributedStyle.DEFAULT.faint();
   private static final AttributedStyle NEW =
@@ -295,6 +297,9 @@ final class HistoryView {
 
   private String disappearance(Entry entry) {
     ZonedDateTime time = entry.disappearsAt().atZone(zone);
+    if (time.getYear() != day(entry).getYear()) {
+      return DATE_WITH_YEAR.format(time);
+    }
     return (time.toLocalDate().equals(day(entry)) ? TIME : DATE).format(time);
   }
 

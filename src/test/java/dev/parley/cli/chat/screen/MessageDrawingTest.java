@@ -11,6 +11,7 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Staged;
 import dev.parley.protocol.Address;
+import java.time.Duration;
 import java.util.List;
 import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,13 @@ class MessageDrawingTest {
         .containsSequence("12:00 Ada: @You now", "      > so", "      • one", "        *x*");
     assertThat(drawn.view(59, 12).draw().lines().stream().map(AttributedString::toAnsi))
         .anyMatch(line -> line.contains("\u001b[1mnow"));
+  }
+
+  @Test
+  void a_text_that_disappears_in_another_year_says_which() {
+    stage.add(chat, ada, null, Content.Text.of("hi").withTimer(Duration.ofSeconds(0xffff_ffffL)));
+
+    assertThat(drawn.screen(59, 12)).containsPattern("disappears \\d+ \\w+ 2\\d{3} ");
   }
 
   @Test
