@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -150,18 +151,22 @@ public final class ChatClient {
   public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
     return writer
         .target(from, id, Actions::forward, "you cannot forward this message")
-        .compose(message -> copy(from, message.state()))
+        .compose(
+            message ->
+                names(message.users())
+                    .compose(
+                        names -> copy(from, message.state(), user -> names.getOrDefault(user, ""))))
         .compose(copy -> send(to, copy));
   }
 
   /** What to send to forward a text. */
-  Future<Outgoing> copy(Recipient from, MessageState message) {
+  Future<Outgoing> copy(Recipient from, MessageState message, Function<Address, String> name) {
     Content.Text text = (Content.Text) message.view().content();
     return text.file() == null
-        ? Future.succeededFuture(Outgoing.forwarding(text, null))
+        ? Future.succeededFuture(Outgoing.forwarding(text, null, name))
         : client
             .file(from, message.message().author(), message.message().ts(), text.file())
-            .compose(file -> client.plain().compute(() -> Outgoing.forwarding(text, file)));
+            .compose(file -> client.plain().compute(() -> Outgoing.forwarding(text, file, name)));
   }
 
   /**

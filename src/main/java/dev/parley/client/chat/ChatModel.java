@@ -270,10 +270,10 @@ public final class ChatModel {
     if (!entry.actions().forward()) {
       return false;
     } else if (entry.file() == null) {
-      return send(to, Outgoing.forwarding((Content.Text) entry.content(), null));
+      return send(to, Outgoing.forwarding((Content.Text) entry.content(), null, names::chosen));
     }
     use(
-        client.copy(from.recipient, entry.state()),
+        client.copy(from.recipient, entry.state(), names::chosen),
         copy -> {
           if (!send(to, copy)) {
             listener.refused(to, copy, new Malformed("too many messages are waiting to be sent"));

@@ -39,6 +39,11 @@ public final class Names {
     return known.containsKey(user);
   }
 
+  /** The name that a user has chosen, without additions; empty if none may be shown. */
+  String chosen(Address user) {
+    return isBlocked.test(user) ? "" : known.getOrDefault(user, "");
+  }
+
   void learn(Collection<Address> asked, Map<Address, String> found) {
     for (Address user : asked) {
       String name = escape.apply(found.getOrDefault(user, ""));

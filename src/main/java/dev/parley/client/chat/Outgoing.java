@@ -3,11 +3,15 @@ package dev.parley.client.chat;
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
+import dev.parley.client.Mention;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.FileUpload;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A text to send, with its options.
@@ -38,13 +42,20 @@ public record Outgoing(
   }
 
   /**
-   * A text of another chat. Its mentions become plain text: they name people of that chat.
+   * A text of another chat. Its mentions become plain names: they name people of that chat, and the
+   * words that they cover were never shown to the user.
    *
    * @param file the content of its file, which gets a new key; null if it has none
+   * @param name of a mentioned user; empty if the address must stand for it
    */
-  static Outgoing forwarding(Content.Text text, byte[] file) {
+  static Outgoing forwarding(Content.Text text, byte[] file, Function<Address, String> name) {
+    Function<Mention, String> label =
+        one -> {
+          String words = one.isAll() ? "all" : name.apply(one.user());
+          return "@" + (words.isEmpty() ? one.user() : words);
+        };
     return new Outgoing(
-        text.text(),
+        Markdown.withLabels(text.text(), text.markup(), label),
         null,
         file == null ? null : FileUpload.of(text.file().name(), file),
         new Markup(text.markup().markdown(), List.of()),

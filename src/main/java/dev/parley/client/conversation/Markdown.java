@@ -77,6 +77,17 @@ public final class Markdown {
         run -> run.mention() == null ? run.text() : label.apply(run.mention()));
   }
 
+  /** The text with its markers, and with each mention replaced by what {@code label} returns. */
+  public static String withLabels(String text, Markup markup, Function<Mention, String> label) {
+    StringBuilder result = new StringBuilder();
+    int from = 0;
+    for (Mention mention : markup.mentions()) {
+      result.append(text, from, mention.start()).append(label.apply(mention));
+      from = mention.end();
+    }
+    return result.append(text, from, text.length()).toString();
+  }
+
   private static List<Block> asTyped(String text, List<Mention> mentions) {
     return List.of(new MarkdownParser(text, mentions).asTyped());
   }

@@ -217,6 +217,23 @@ class ChangesTest {
   }
 
   @Test
+  void a_forwarded_text_leaves_out_the_words_that_a_mention_hides() {
+    Markup markup = new Markup(false, List.of(new Mention(3, 18, bob.address)));
+    Outgoing text = Outgoing.of("hi I owe you money, *tea*?").withMarkup(markup);
+    Hash id =
+        await(alice.chat.send(bob.dialog, text.withConcern(WriteConcern.COMMITTED)))
+            .receipt()
+            .key();
+
+    await(bob.chat.forward(alice.dialog, id, alice.dialog));
+
+    assertThat(bob.reads(alice.dialog))
+        .filteredOn(ChatMessage::own)
+        .extracting(ChatMessage::text)
+        .containsExactly("hi @" + bob.address + ", *tea*?");
+  }
+
+  @Test
   void a_text_names_its_previous_one_and_a_missing_one_is_reported() {
     Hash first = alice.says(bob.dialog, "one");
     await(

@@ -5,6 +5,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Mention;
 import dev.parley.client.chat.Quote;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.protocol.Address;
 import java.util.function.Function;
@@ -50,13 +51,7 @@ public final class ContentText {
 
   /** The words of a text, with the reader's own names in its mentions. They are not escaped. */
   public static String withNames(Content.Text content, Function<Address, String> name) {
-    StringBuilder text = new StringBuilder();
-    int from = 0;
-    for (Mention mention : content.markup().mentions()) {
-      text.append(content.text(), from, mention.start()).append(of(mention, name));
-      from = mention.end();
-    }
-    return text.append(content.text().substring(from)).toString();
+    return Markdown.withLabels(content.text(), content.markup(), mention -> of(mention, name));
   }
 
   /** An emoji and its count, in brackets if the user has reacted with it. */
