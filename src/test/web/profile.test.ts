@@ -3,7 +3,22 @@ import { after, test } from 'node:test';
 import { base64, concat, uint } from 'engine/bytes';
 import { encodeIdentity, NO_IDENTITY, nameOf, parseIdentity, pictureOf, withName, withPicture } from 'engine/identity';
 import { pictureUrl } from 'engine/profile-picture';
-import { addressOf, closeAll, dialog, openGroup, person, rowOf, say, texts, until } from './people';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  editDocuments,
+  nodes,
+  openGroup,
+  person,
+  rowOf,
+  say,
+  texts,
+  until,
+} from './people';
 
 after(closeAll);
 
@@ -93,4 +108,23 @@ test('a group says who is typing, and who has changed or removed its picture', a
       { type: 'picture', removed: true },
     ],
   );
+});
+
+test('a new picture and name show with the next message, also in a group', async () => {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  const group = await ada.groups.create('group', 'Tea', [addressOf(ben)]);
+  const atAda = await openGroup(ada, group);
+  await say(atAda, 'hello');
+  await until(() => rowOf(ben, group)?.last?.author.name === 'Ada', 'the name');
+  await ben.people.accept(group);
+  await closeTabs(ben);
+  await editDocuments(ben, 'person', old => ({ ...old, asked: Date.now() - 61_000 }));
+  const later = await browser(nodes[0], databaseOf(ben));
+  await until(() => later.connection.value.state === 'live', 'the connection');
+
+  await ada.account.setPicture(PICTURE);
+  await ada.account.rename('Ada F');
+  await say(atAda, 'look');
+  await until(() => rowOf(later, group)?.last?.author.picture === URL, 'the picture');
+  assert.equal(rowOf(later, group)!.last!.author.name, 'Ada F');
 });

@@ -15,6 +15,8 @@ import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
 
 const DAY = 86_400_000;
+/** Nodes don't announce a new name or picture, so people whom the user looks at are fetched again after this time. */
+export const FRESH_MS = 60_000;
 const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;

@@ -3,14 +3,12 @@ import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
 import { isMisleading } from '../names';
-import { identityOf } from '../people';
+import { FRESH_MS, identityOf } from '../people';
 import { addressIn } from '../browser/location';
 import { hlcAt, laterHlc } from '../records';
 import { keySigner, newPrivateKey } from '../signing';
 import type { User } from '../user';
 import { checkIdentity, type WireIdentity } from '../wire';
-
-const FRESH_MS = 60_000;
 
 /** The user's actions that concern other people. */
 export class PeopleActions implements People {

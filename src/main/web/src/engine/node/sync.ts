@@ -16,7 +16,7 @@ import type { Newcomers } from '../network/newcomers';
 import type { NetworkState } from '../network/state';
 import { isRetryable, isTemporary, type Outbox, problemOf } from '../outbox';
 import type { OwnIdentity } from '../own-identity';
-import type { People } from '../people';
+import { FRESH_MS, type People } from '../people';
 import { laterHlc } from '../records';
 import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
@@ -190,7 +190,7 @@ export class Sync {
   private async takeMessage(wire: WireMessage): Promise<void> {
     const { session, people, chats, history } = this.parts;
     const { chat_id: id, kind, author, peer } = wire;
-    if (author !== session.self) await people.ask(author).catch(() => undefined);
+    if (author !== session.self) await people.ask(author, FRESH_MS).catch(() => undefined);
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
     if (chat.peer === author && !chat.accepted)
