@@ -191,6 +191,37 @@ test('a message is forwarded to the chosen chats, and only those where the user 
     await row(page, 'Wind from').getByText('Forwarded').waitFor();
   }));
 
+test('a message is forwarded to somebody with whom the user has no chat yet', () =>
+  visit('', {}, async page => {
+    await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);
+    const { name } = await page.evaluate(() => {
+      const { contacts, conversations, archived } = window.parley;
+      const peers = [...conversations.value, ...archived.value].map(({ peer }) => peer?.address);
+      return contacts.value.find(({ address, name, tag }) => name && !tag && !peers.includes(address));
+    });
+    await page.getByRole('searchbox', { name: 'Search chats and people' }).fill(name);
+    await page.getByRole('checkbox', { name }).check();
+    await steps(press('Forward'), see('Forwarded to'), chat(name))(page);
+    await row(page, 'Wind from').getByText('Forwarded').waitFor();
+  }));
+
+test('editing does not count as typing', () =>
+  visit('', {}, async page => {
+    await chat('Rowing club')(page);
+    await page.evaluate(() => {
+      window.typed = 0;
+      window.parley.opened.value.typed = () => window.typed++;
+    });
+    const composer = page.locator('#composer');
+    await composer.fill('Wich boat?');
+    await composer.press('Enter');
+    await row(page, 'Wich boat?').waitFor();
+    await composer.press('ArrowUp');
+    await composerHas(page, 'Wich boat?');
+    await composer.fill('Which boat?');
+    assert.equal(await page.evaluate(() => window.typed), 1);
+  }));
+
 test('a timer shows in the details, the header and the chat; in a group only admins set it', () =>
   visit('', {}, async page => {
     await steps(details('Ada'), press('Disappearing messages'), see('An encrypted copy stays'))(page);

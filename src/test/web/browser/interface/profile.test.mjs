@@ -62,3 +62,12 @@ test('typing shows in the chat and in its row, moves no message and is no live r
     await page.locator('.chat-row', { hasText: 'typing' }).waitFor();
     await page.locator('.chat-header image').waitFor({ state: 'detached' });
   }));
+
+test('the picture beside a message opens its author', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Rowing club')(page);
+    const message = page.locator('.message:has(> .flag)').last();
+    const name = await message.locator('.author bdi').first().textContent();
+    await message.locator('> .flag').tap();
+    await page.getByRole('dialog', { name }).waitFor();
+  }));

@@ -57,7 +57,12 @@ const cannotReach = (peer: Person): string =>
 
 function Form({ chat, onSend }: Props): JSX.Element {
   const parley = useParley();
-  const writing = useWriting(chat, ({ text, mentions }) => isEditing(chat) || chat.saveDraft(text, mentions));
+  const writing = useWriting(
+    chat,
+    ({ text, mentions }) => isEditing(chat) || chat.saveDraft(text, mentions),
+    // An edit brings no new message, which would end the signal.
+    () => isEditing(chat) || chat.typed(),
+  );
   const editing = useEditing(chat, writing);
   const edited = editing.message;
   const { written, write } = writing;

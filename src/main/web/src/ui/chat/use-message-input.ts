@@ -6,6 +6,7 @@ import { showReactors } from '../changes/reactions';
 import { useGestures } from '../components/gestures';
 import { focusComposer } from '../shared/focus';
 import { actionsOf, canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
+import { openPerson } from './open-person';
 import { visibleRows } from './visible-rows';
 
 /** A message that is swiped this far is replied to. It follows the finger a little further. */
@@ -63,8 +64,13 @@ export function useMessageInput(
   const onPointerOver = (event: PointerEvent): void => {
     if (event.pointerType === 'mouse') context.hovered.value = rowAt(event)?.id ?? '';
   };
-  // A screen reader can click on a message without focusing it.
-  return { context, handlers: { onKeyDown, onFocusIn, onClick: onFocusIn, onPointerOver } };
+  const onClick = (event: Event): void => {
+    // A screen reader can click on a message without focusing it.
+    onFocusIn(event);
+    const message = (event.target as Element).closest('.message > .flag') && messageOf(rowAt(event)!);
+    if (message) void openPerson(parley, message.author);
+  };
+  return { context, handlers: { onKeyDown, onFocusIn, onClick, onPointerOver } };
 }
 
 /** Moves a row with the finger, and reveals the arrow behind it. */

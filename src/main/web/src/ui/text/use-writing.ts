@@ -26,7 +26,7 @@ export interface Writing {
 }
 
 /** The composer's text with its mentions and formatting. It starts with the chat's draft. */
-export function useWriting(chat: Chat, onChange: (written: Written) => void): Writing {
+export function useWriting(chat: Chat, onChange: (written: Written) => void, onTyped: () => void): Writing {
   const me = useParley().me.peek()?.address;
   const field = useRef<HTMLTextAreaElement>(null);
   const [written, setWritten] = useState((): Written => {
@@ -86,7 +86,7 @@ export function useWriting(chat: Chat, onChange: (written: Written) => void): Wr
     onInput: (): void => {
       const { value, selectionEnd } = field.current!;
       write(withTypedAll(chat, retyped(latest.current, value, selectionEnd), selectionEnd));
-      if (value) chat.typed();
+      if (value) onTyped();
       setTypedAt(selectionEnd);
       setChosen(0);
     },
