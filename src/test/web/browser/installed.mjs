@@ -41,7 +41,10 @@ async function answer(seen, text) {
   await chatRow(page, 'Rowing club').click();
   await sees(page, seen);
   await write(page, text);
-  await page.locator('.message', { hasText: text }).getByRole('img', { name: /Sent|Read/ }).waitFor();
+  await page
+    .locator('.message', { hasText: text })
+    .getByRole('img', { name: /Sent|Read/ })
+    .waitFor();
 }
 
 try {
