@@ -7,7 +7,7 @@ import { openDB } from 'idb';
 import { Tabs } from 'engine/browser/tabs';
 import { base64 } from 'engine/bytes';
 import { newChat } from 'engine/chats';
-import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/content';
+import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT } from 'engine/content';
 import type { GroupState } from 'engine/group';
 import type { Groups } from 'engine/groups';
 import { Eraser } from 'engine/messages/eraser';
@@ -77,10 +77,10 @@ test('deletes with hundreds of targets erase those that are here and those that 
   const texts = Array.from({ length: 300 }, () => message(BEN, { type: TEXT, text: 'secret' }));
   const ids = texts.map(({ id }) => id);
   await messages.add(CHAT, texts.slice(200, 280));
-  await messages.add(CHAT, [
-    message(BEN, { type: DELETE, targets: ids.slice(1, 257) }),
-    message(BEN, { type: DELETE, targets: ids.slice(257) }),
-  ]);
+  const deletes = [];
+  for (let at = 1; at < ids.length; at += MAX_TARGETS)
+    deletes.push(message(BEN, { type: DELETE, targets: ids.slice(at, at + MAX_TARGETS) }));
+  await messages.add(CHAT, deletes);
   await messages.add(CHAT, texts);
 
   const kept = (await db.messagesBefore(number, LAST, 300)).filter(({ erased }) => !erased);

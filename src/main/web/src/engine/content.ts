@@ -12,7 +12,7 @@ export const MAX_TEXT = 42 * 1024;
 /** Further mentions in a message stay plain text. */
 export const MAX_MENTIONS = 64;
 /** How many messages one delete can name. */
-export const MAX_TARGETS = 256;
+export const MAX_TARGETS = 16;
 
 /** The types of messages. */
 export const TEXT = 0;

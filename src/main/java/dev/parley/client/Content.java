@@ -272,7 +272,7 @@ public sealed interface Content {
   /** Deletes texts for everybody: those of the author or, if an admin sends it, anybody's. */
   record Delete(List<Hash> targets) implements Content {
 
-    public static final int MAX_TARGETS = 256;
+    public static final int MAX_TARGETS = 16;
 
     public Delete {
       if (targets.isEmpty() || targets.size() > MAX_TARGETS) {

@@ -14,7 +14,7 @@ final class DeleteCommand extends MessageCommand {
   DeleteCommand(ChatCommand chat) {
     super(
         chat,
-        "Delete messages for everybody: your own, or as an admin of a group anybody's.",
+        "Delete up to 16 messages for everybody: your own, or as an admin of a group anybody's.",
         "Nodes keep the encrypted text until it expires.");
   }
 

@@ -140,7 +140,7 @@ public final class ChatClient {
   }
 
   /**
-   * Deletes up to 256 messages for everybody: the user's own, or as an admin anybody's. Clients
+   * Deletes up to 16 messages for everybody: the user's own, or as an admin anybody's. Clients
    * erase them; nodes keep the encrypted text until it expires.
    */
   public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
