@@ -290,3 +290,16 @@ test('markup and disguised links stay text', async () => {
     assert.equal(await link.getAttribute('rel'), 'noopener noreferrer');
   });
 });
+
+test('a chat on a phone says so when a wrong clock keeps it offline', () =>
+  visit('', { phone: true }, async page => {
+    await page.clock.install();
+    await chat('Rowing club')(page);
+    await page.evaluate(() => {
+      window.parley.problems.value = [{ code: 'clock', ms: -7_200_000 }];
+      window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' };
+    });
+    const strip = page.locator('.chat .strip');
+    while ((await strip.count()) === 0) await page.clock.runFor(1_000);
+    assert.match(await strip.innerText(), /clock is .*ahead/);
+  }));

@@ -6,6 +6,7 @@ import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
 import { isNodeRemoved } from '../network/membership';
 import { useParley } from '../shared/context';
+import { describeProblem } from '../shared/descriptions';
 import { lazy } from '../shared/lazy';
 import { titleOf } from '../shared/person';
 import { route } from '../shared/route';
@@ -64,8 +65,11 @@ function SearchLayer({ chat }: { chat: Chat }): JSX.Element {
 /** On a wider screen, the list beside the chat says this. */
 function OfflineStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
-  if (isNodeRemoved(useParley())) return <Strip urgent>{t('problem.node_removed')}</Strip>;
+  const parley = useParley();
+  if (isNodeRemoved(parley)) return <Strip urgent>{t('problem.node_removed')}</Strip>;
   if (trouble !== 'offline') return null;
+  const clock = parley.problems.value.find(({ code }) => code === 'clock');
+  if (clock) return <Strip urgent>{describeProblem(clock)}</Strip>;
   return (
     <Strip icon="offline">
       <b>{t('strip.offline')}</b> {t('strip.offline.text')}
