@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.parley.http.server.HttpLimits;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -145,6 +148,40 @@ class GreedyUserAttackTest {
       TestUser other = new TestUser(node);
       assertThat(other.send(other.address(), "hi").status()).isEqualTo(202);
       assertThat(memory(node)).isLessThan(1 << 20);
+    }
+  }
+
+  @Test
+  void the_longest_identities_fit_into_the_memory_that_is_reserved_before_the_request_is_read() {
+    try (TestNode node = TestNode.withStore(directory, options())) {
+      JsonArray users = new JsonArray();
+      for (int i = 0; i < 80; i++) {
+        TestUser user = new TestUser(node);
+        assertThat(user.publish(new byte[Limits.BLOB_BYTES]).status()).isLessThan(300);
+        users.add(user.address().toString());
+      }
+      TestUser greedy = new TestUser(node);
+      String body = JsonObject.of("addresses", users).encode();
+      await()
+          .until(
+              () ->
+                  greedy
+                          .signed("POST", "/identities", body)
+                          .json()
+                          .getJsonArray("identities")
+                          .size()
+                      == 80);
+      int answerBytes = greedy.signed("POST", "/identities", body).body().length();
+      await().until(() -> memory(node) == 0);
+
+      StringBuilder head = new StringBuilder("POST /identities HTTP/1.1\r\nhost: localhost\r\n");
+      head.append("content-type: application/json\r\ncontent-length: " + body.length() + "\r\n");
+      greedy
+          .requestHeaders("POST", "/identities", body, greedy.ts)
+          .forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
+      open.add(new RawConnection(node.port()).write(head + "\r\n"));
+
+      await().untilAsserted(() -> assertThat(memory(node)).isGreaterThan(answerBytes));
     }
   }
 }

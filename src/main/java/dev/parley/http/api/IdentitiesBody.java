@@ -1,5 +1,7 @@
 package dev.parley.http.api;
 
+import static dev.parley.http.server.IdentitiesSize.MAX_USERS;
+
 import dev.parley.http.server.HttpError;
 import dev.parley.http.server.JsonReader;
 import dev.parley.protocol.Address;
@@ -17,9 +19,6 @@ import java.util.Map;
  * @param versions for each user, the version of the identity that the client has; null for none
  */
 record IdentitiesBody(Map<Address, Version> versions) {
-
-  /** Enough for all readers of an encrypted group. */
-  static final int MAX_USERS = 256;
 
   static IdentitiesBody read(byte[] body) {
     Map<Address, Version> versions = new LinkedHashMap<>();

@@ -11,6 +11,7 @@ import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
+import dev.parley.http.server.IdentitiesSize;
 import dev.parley.http.server.JsonReader;
 import dev.parley.http.server.QueryParameters;
 import dev.parley.protocol.Address;
@@ -143,7 +144,7 @@ public final class UsersApi {
   }
 
   private static int jsonBytes(Identity identity) {
-    return 512 + 4 * identity.contentBytes() / 3;
+    return IdentitiesSize.jsonBytes(identity.contentBytes());
   }
 
   /** Asks the peers for those that are not here, in one query. */

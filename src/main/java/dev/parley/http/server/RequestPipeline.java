@@ -213,13 +213,14 @@ public final class RequestPipeline {
     }
     if (endpoint.takesBody()) {
       bodies.requireAcceptable(request);
+      long length = bodies.expectedLength(request);
       withMemory(
           exchange,
           endpoint,
           ip,
           claimed.user(),
-          BODY_COPIES * bodies.expectedLength(request)
-              + (endpoint == Endpoint.IDENTITIES ? LONG_RESPONSE_BYTES : 0),
+          BODY_COPIES * length
+              + (endpoint == Endpoint.IDENTITIES ? IdentitiesSize.longestResponse(length) : 0),
           () ->
               bodies.read(
                   exchange,

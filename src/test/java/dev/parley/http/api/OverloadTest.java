@@ -11,6 +11,7 @@ import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.server.HttpLimits;
+import dev.parley.http.server.IdentitiesSize;
 import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
@@ -190,7 +191,7 @@ class OverloadTest {
     HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 16));
     try (TestNode node = TestNode.with(store, options)) {
       List<String> addresses =
-          IntStream.range(0, IdentitiesBody.MAX_USERS).mapToObj("0x%040x"::formatted).toList();
+          IntStream.range(0, IdentitiesSize.MAX_USERS).mapToObj("0x%040x"::formatted).toList();
       String body = new JsonObject().put("addresses", addresses).encode();
 
       assertThat(new TestUser(node).signed("POST", "/identities", body).status()).isEqualTo(200);
