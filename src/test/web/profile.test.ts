@@ -128,3 +128,14 @@ test('a new picture and name show with the next message, also in a group', async
   await until(() => rowOf(later, group)?.last?.author.picture === URL, 'the picture');
   assert.equal(rowOf(later, group)!.last!.author.name, 'Ada F');
 });
+
+test('a recreated group keeps its picture and its timer', async () => {
+  const ada = await person('Ada');
+  const group = await ada.groups.create('group', 'Tea', []);
+  await (await openGroup(ada, group)).setTimer(3_600);
+  await ada.groups.setPicture(group, PICTURE);
+
+  const { conversation } = await openGroup(ada, await ada.groups.recreate(group, []));
+
+  assert.deepEqual([conversation.value.picture, conversation.value.timer], [URL, 3_600]);
+});

@@ -17,6 +17,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -138,12 +139,29 @@ public final class GroupClient {
 
   /** Creates a group or channel with initial members. */
   public Future<Receipt> create(ChatKind kind, String title, Map<Address, Role> members) {
+    return create(kind, title, members, Terms.NONE);
+  }
+
+  private Future<Receipt> create(
+      ChatKind kind, String title, Map<Address, Role> members, Terms terms) {
     byte[] random = new byte[Limits.NONCE_BYTES];
     SharedRandom.INSTANCE.nextBytes(random);
     Bytes nonce = Bytes.of(random);
-    kinds.put(Ids.groupChat(requests.address(), kind, nonce), kind);
+    Hash chat = Ids.groupChat(requests.address(), kind, nonce);
+    kinds.put(chat, kind);
     return sender.create(
-        signed -> MemberOp.create(kind, nonce, title, signed),
+        signed ->
+            MemberOp.of(
+                chat,
+                signed.author(),
+                OpType.CREATE,
+                Role.ADMIN,
+                kind,
+                nonce,
+                title,
+                List.of(),
+                terms,
+                signed),
         members.entrySet().stream().map(one -> Change.add(one.getKey(), one.getValue())).toList());
   }
 
@@ -291,8 +309,8 @@ public final class GroupClient {
   }
 
   /**
-   * Recreates a group with the same title, members and roles, and with this user as its creator.
-   * That is the only way to get rid of a creator whose key was stolen.
+   * Recreates a group with the same title, picture, timer, members and roles, and with this user as
+   * its creator. That is the only way to get rid of a creator whose key was stolen.
    *
    * @param without the members to leave out
    */
@@ -307,8 +325,23 @@ public final class GroupClient {
                       .filter(user -> !user.getKey().equals(requests.address()))
                       .filter(user -> !without.contains(user.getKey()))
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
-              return create(state.group().kind(), state.group().title(), members);
+              return create(
+                  state.group().kind(),
+                  state.group().title(),
+                  members,
+                  pictureAndTimer(ops, state));
             });
+  }
+
+  private static Terms pictureAndTimer(List<MemberOp> ops, GroupState state) {
+    Terms terms =
+        state
+            .titleOp(ops)
+            .flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)))
+            .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
+            .orElse(Terms.NONE);
+    Duration timer = state.timer(ops);
+    return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
   }
 
   /** Whether a chat is a group or a channel. */

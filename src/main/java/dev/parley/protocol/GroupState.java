@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,26 @@ public record GroupState(
   /** The op that gives the title and the picture, among the ops of this state. */
   public Optional<MemberOp> titleOp(Collection<MemberOp> ops) {
     return ops.stream().filter(op -> titled != null && op.key().equals(titled.op())).findFirst();
+  }
+
+  /**
+   * The timer of the youngest create or set_title that counts and has one.
+   *
+   * @param ops those from which this state was computed
+   */
+  public Duration timer(Collection<MemberOp> ops) {
+    if (ops.stream().noneMatch(op -> op.terms().has(Term.TIMER))) {
+      return Duration.ZERO;
+    }
+    GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
+    for (int i = graph.size() - 1; i >= 0; i--) {
+      GroupOp op = graph.op(i);
+      boolean hasTitle = op.isCreate() || op.type() == OpType.SET_TITLE;
+      if (hasTitle && counting.contains(op.id()) && op.terms().has(Term.TIMER)) {
+        return Duration.ofSeconds(op.terms().number(Term.TIMER).orElseThrow());
+      }
+    }
+    return Duration.ZERO;
   }
 
   /** A user's current and past roles in the group. */

@@ -7,9 +7,10 @@ import { GroupWriter } from '../group-writer';
 import { clean } from '../names';
 import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
-import { requireFitting } from '../profile-picture';
+import { pictureOfOp, pictureUrl, requireFitting } from '../profile-picture';
 import { groupId, type GroupKind, hlcAt } from '../records';
 import { resolve } from '../rules/resolve';
+import { writeTerms } from '../terms';
 import type { User } from '../user';
 
 /** The user's actions in groups and channels. The node checks the permissions. */
@@ -28,14 +29,27 @@ export class GroupActions implements Groups {
     return this.found(kind, title, new Map(members.map(member => [member, 'member'])));
   }
 
-  private async found(kind: GroupKind, title: string, members: ReadonlyMap<Address, Role>): Promise<ChatId> {
+  private async found(
+    kind: GroupKind,
+    title: string,
+    members: ReadonlyMap<Address, Role>,
+    terms = '',
+  ): Promise<ChatId> {
     const { self } = this.present.session;
     const nonce = hex(random(16));
     const chat = groupId(self, kind, nonce);
     const adds = [...members]
       .filter(([member]) => member !== self)
       .map(([target, role]): Change => ({ op: 'add', target, role, kind }));
-    const create: Change = { op: 'create', target: self, role: 'admin', kind, nonce, title: clean(title) };
+    const create: Change = {
+      op: 'create',
+      target: self,
+      role: 'admin',
+      kind,
+      nonce,
+      title: clean(title),
+      ...(terms && { terms }),
+    };
     await this.write(chat, () => this.writer.create(chat, [create, ...adds]));
     return chat;
   }
@@ -116,7 +130,12 @@ export class GroupActions implements Groups {
   async recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
     const state = await this.present.groups.current(chat).catch(e => Promise.reject(new Refusal(problemOf(e))));
     const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
-    const next = await this.found(state.create.kind, state.title, members);
+    const picture = pictureOfOp(state.titled);
+    const terms = writeTerms({
+      picture: pictureUrl(picture) ? picture : undefined,
+      timer: state.timer ? uint(state.timer, 4) : undefined,
+    });
+    const next = await this.found(state.create.kind, state.title, members, terms);
     const id = hex(random(32));
     const text = `This group goes on as ${next}`;
     await this.present.session.store.tables.outgoing.change(id, () => ({

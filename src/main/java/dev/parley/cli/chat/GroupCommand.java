@@ -137,7 +137,7 @@ final class GroupCommand extends Command {
 
     Renew() {
       super(
-          "Recreate a group with the same title, members and roles, and notify the old group.",
+          "Recreate a group with the same title, picture, timer, members and roles, and notify the old group.",
           "Use this if the creator's key was stolen, since nobody can remove the creator.",
           "Prints the new chat id.");
     }

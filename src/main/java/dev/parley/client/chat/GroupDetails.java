@@ -1,7 +1,6 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
-import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
@@ -55,11 +54,6 @@ public record GroupDetails(
     Collections.reverse(latest);
     long joined = state.membership(blocking.self()).since();
     return new GroupDetails(
-        state.group().kind(),
-        state.group().title(),
-        members,
-        joined,
-        ChatTimer.ofGroup(ops, state),
-        latest);
+        state.group().kind(), state.group().title(), members, joined, state.timer(ops), latest);
   }
 }

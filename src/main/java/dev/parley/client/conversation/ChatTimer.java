@@ -1,12 +1,6 @@
 package dev.parley.client.conversation;
 
 import dev.parley.client.Content;
-import dev.parley.protocol.GroupGraph;
-import dev.parley.protocol.GroupOp;
-import dev.parley.protocol.GroupState;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.Term;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -30,25 +24,5 @@ public final class ChatTimer {
     return messages.stream()
         .filter(one -> one.content() instanceof Content.Timer && one.ts() <= now + MAX_AHEAD_MS)
         .max(Posted.BY_SIGNED_TIME);
-  }
-
-  /**
-   * The timer of the youngest create or set_title that counts and has one.
-   *
-   * @param state computed from these ops
-   */
-  public static Duration ofGroup(Collection<MemberOp> ops, GroupState state) {
-    if (ops.stream().noneMatch(op -> op.terms().has(Term.TIMER))) {
-      return Duration.ZERO;
-    }
-    GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
-    for (int i = graph.size() - 1; i >= 0; i--) {
-      GroupOp op = graph.op(i);
-      boolean hasTitle = op.isCreate() || op.type() == OpType.SET_TITLE;
-      if (hasTitle && state.counting().contains(op.id()) && op.terms().has(Term.TIMER)) {
-        return Duration.ofSeconds(op.terms().number(Term.TIMER).orElseThrow());
-      }
-    }
-    return Duration.ZERO;
   }
 }

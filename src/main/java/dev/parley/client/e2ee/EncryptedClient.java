@@ -14,7 +14,6 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -271,8 +270,7 @@ public final class EncryptedClient {
   public Future<Duration> groupTimer(Hash chat) {
     return groups
         .read(chat)
-        .compose(
-            group -> client.compute(() -> ChatTimer.ofGroup(group.history().ops(), group.state())));
+        .compose(group -> client.compute(() -> group.state().timer(group.history().ops())));
   }
 
   /** The signed ops from which {@link #groupState} follows, also those that do not count. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.chat.GroupUpdate.Action;
 import dev.parley.crypto.SigningKey;
@@ -20,9 +21,11 @@ import dev.parley.protocol.Term;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,18 @@ class ProfilePictureAttackTest {
     assertThat(await(bob.group(chat)).updates())
         .extracting(GroupUpdate::action)
         .endsWith(Action.PICTURE_SET, Action.RENAMED, Action.PICTURE_REMOVED);
+  }
+
+  @Test
+  void a_recreated_group_keeps_its_picture_and_its_timer() {
+    Hash chat = group();
+    await(alice.groups().setTimer(chat, Duration.ofHours(1)));
+    await(alice.groups().setPicture(chat, PICTURE));
+
+    Hash renewed = await(bob.groups().renew(chat, Set.of())).chat();
+
+    assertThat(await(alice.groups().picture(renewed))).contains(PICTURE);
+    assertThat(await(alice.timer(new Recipient.Group(renewed)))).hasHours(1);
   }
 
   @Test

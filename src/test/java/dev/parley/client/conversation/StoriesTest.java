@@ -139,9 +139,7 @@ class StoriesTest {
     Outcome outcome(long now) {
       return new Outcome(
           views(ChatView.of(messages, facts, now)),
-          story.isDialog()
-              ? ChatTimer.ofDialog(messages, now)
-              : ChatTimer.ofGroup(ops, facts.group()),
+          story.isDialog() ? ChatTimer.ofDialog(messages, now) : facts.group().timer(ops),
           erased.stream().distinct().sorted().toList());
     }
   }
