@@ -94,8 +94,9 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storageWithHistory());
   }
 
+  /** Connects with the history, so that a delete that arrives erases its message there. */
   BlockingClient openWithEvents() {
-    return BlockingClient.open(options(), storage());
+    return BlockingClient.open(options(), storageWithHistory());
   }
 
   /** Deletes what this device has kept of a chat, or of all chats if {@code with} is null. */

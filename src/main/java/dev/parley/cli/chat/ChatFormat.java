@@ -4,8 +4,8 @@ import dev.parley.cli.chat.screen.ContentText;
 import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
-import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
+import dev.parley.client.Mention;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
@@ -20,10 +20,12 @@ import dev.parley.client.history.Answer;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Printable;
 import dev.parley.shell.TimeText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -93,14 +95,18 @@ final class ChatFormat {
         continue;
       }
       add(lines, withIds ? MessageLookup.id(message) + ' ' : "", form, message, names);
-      if (message == lastOwn) {
-        ReadReceipt.of(peerRead, message.hlc())
+      if (message == lastOwn && peerRead != null) {
+        ReadReceipt.of(peerRead, message.hlc(), kept())
             .ifPresent(
                 read ->
                     lines.add(read.time() == null ? "Read" : "Read " + time(form, read.time())));
       }
     }
     return lines;
+  }
+
+  private Duration kept() {
+    return link.await(link.client().status().map(ReadReceipt::keptBy).otherwise(Limits.RETENTION));
   }
 
   /** When the user joined the group of these messages; 0 if that is not needed or not known. */
@@ -281,7 +287,24 @@ final class ChatFormat {
   private static Stream<Address> users(Conversation line) {
     return line.peer() != null
         ? Stream.of(line.peer())
-        : Stream.ofNullable(line.last()).map(Preview::author);
+        : Stream.ofNullable(line.last())
+            .flatMap(last -> Stream.concat(Stream.of(last.author()), mentioned(last.content())));
+  }
+
+  static Stream<Address> mentioned(Content content) {
+    return content instanceof Content.Text text
+        ? text.markup().mentions().stream().filter(one -> !one.isAll()).map(Mention::user)
+        : Stream.empty();
+  }
+
+  /** A result of a search: first the chat, as the recipient for a reply, then the message. */
+  String found(ChatMessage found, Map<Address, String> names) {
+    return String.format(
+        "%s %s %s> %s",
+        found.chat(),
+        date(found.time()),
+        found.own() ? "you" : found.author(),
+        Printable.of(summary(found.content(), names)));
   }
 
   private String inbox(Conversation line, Map<Address, String> names, boolean isMentioned) {
@@ -299,7 +322,7 @@ final class ChatFormat {
       // The name of a dialog's peer is the title.
       Map<Address, String> shown = line.peer() == null ? names : Map.of();
       text.append("  ").append(name(line.last().author(), shown)).append("> ");
-      String said = summary(line.last().content());
+      String said = summary(line.last().content(), names);
       String instead =
           line.last().type() == Content.Type.TEXT.number() ? "[encrypted]" : "[no text]";
       text.append(said.isEmpty() ? instead : Printable.of(said));
@@ -307,11 +330,11 @@ final class ChatFormat {
     return text.toString();
   }
 
-  private static String summary(Content last) {
+  private String summary(Content last, Map<Address, String> names) {
     return switch (last.type()) {
       case DELETE -> "[deleted]";
       case TIMER -> ContentText.of(last, "", null);
-      default -> last.summary();
+      default -> ContentText.summary(last, user -> name(user, names));
     };
   }
 

@@ -1,15 +1,25 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.CheckedSearch;
+import dev.parley.cli.chat.screen.SearchQuery;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Role;
 import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** {@code parley chat search}: searches what the user has read on this device. */
 final class SearchCommand extends Command implements Runnable {
@@ -17,14 +27,19 @@ final class SearchCommand extends Command implements Runnable {
   private final ChatCommand chat;
   private final Argument<List<String>> words = parameters("WORD", String.class).optional();
   private final Argument<String> from =
-      option("--from", "ADDRESS", String.class, "Only what this user wrote; `me` is you.");
+      option(
+          "--from",
+          "WHO",
+          String.class,
+          "Only what this user wrote: an address, the beginning of a name, or `me`.");
   private final Argument<Recipient> in =
       option("--in", ChatCommand.RECIPIENT, Recipient.class, "Only in this chat.");
   private final PageOptions paging = new PageOptions(this, "messages");
 
   SearchCommand(ChatCommand chat) {
     super(
-        "Search what you have read on this device in all chats, newest first. It needs no node.",
+        "Search what you have read on this device in all chats, newest first.",
+        "If the node answers, what was deleted since is erased first.",
         "A message must contain all words; case and accents don't count.",
         "With --from or --in, the words are optional.");
     this.chat = chat;
@@ -38,32 +53,70 @@ final class SearchCommand extends Command implements Runnable {
     if (words.get().isEmpty() && from.get() == null && in.get() == null) {
       throw wrongUsage("Missing required parameter: 'WORD'");
     }
-    ChatStorage storage = chat.storageWithHistory();
-    ChatPage page =
-        storage.search(String.join(" ", words.get()), in.get(), author(storage), paging.messages());
-    for (ChatMessage found : page.messages()) {
-      out().println(chat.json() ? Printable.json(ChatJson.message(found)) : line(found));
+    try (BlockingClient link = chat.openWithHistory()) {
+      CheckedSearch search = new CheckedSearch(link.chat());
+      ChatPage page =
+          link.await(
+              search.search(
+                  String.join(" ", words.get()), in.get(), author(link), paging.messages()));
+      if (search.outage() != null) {
+        err()
+            .println(
+                Printable.of(FailureText.of(search.outage()))
+                    + " Some results may have been deleted since.");
+      }
+      Map<Address, String> names =
+          chat.json() || search.outage() != null ? Map.of() : mentioned(link, page);
+      ChatFormat format = new ChatFormat(link);
+      for (ChatMessage found : page.messages()) {
+        out()
+            .println(
+                chat.json() ? Printable.json(ChatJson.message(found)) : format.found(found, names));
+      }
+      if (page.next() != null) {
+        err().println("There are earlier ones: --after " + page.next());
+      }
+      out().flush();
     }
-    if (page.next() != null) {
-      err().println("There are earlier ones: --after " + page.next());
-    }
-    out().flush();
   }
 
-  private Address author(ChatStorage storage) {
-    if (from.get() == null) {
+  private static Map<Address, String> mentioned(BlockingClient link, ChatPage page) {
+    List<Address> users =
+        page.messages().stream().flatMap(found -> ChatFormat.mentioned(found.content())).toList();
+    return users.isEmpty() ? Map.of() : link.await(link.chat().names(users).otherwise(Map.of()));
+  }
+
+  private Address author(BlockingClient link) {
+    String who = from.get();
+    if (who == null) {
       return null;
+    } else if (who.equals("me")) {
+      return link.chat().address();
+    } else if (who.isBlank() || who.startsWith("0x")) {
+      return Address.parse(who);
     }
-    return from.get().equals("me") ? storage.history().user() : Address.parse(from.get());
+    ChatStorage storage = chat.storage();
+    Map<Address, String> names =
+        link.names(
+            link
+                .await(link.chat().conversations(InboxFilter.ALL, 500, null))
+                .page()
+                .conversations()
+                .stream()
+                .flatMap(line -> writers(line, storage))
+                .distinct()
+                .toList());
+    return SearchQuery.only(who, names.keySet().stream(), names::get);
   }
 
-  /** Formats a result: first the chat, as the recipient for a reply, then the message. */
-  private static String line(ChatMessage found) {
-    return String.format(
-        "%s %s %s> %s",
-        found.chat(),
-        ChatFormat.date(found.time()),
-        found.own() ? "you" : found.author(),
-        Printable.of(found.content().summary()));
+  /** The peer of a dialog, those who are or were in a group, or the admins of a channel. */
+  private static Stream<Address> writers(Conversation line, ChatStorage storage) {
+    if (line.peer() != null) {
+      return Stream.of(line.peer());
+    }
+    return Stream.ofNullable(storage.groups().state(line.chat()))
+        .flatMap(group -> group.users().entrySet().stream())
+        .filter(user -> line.kind() != ChatKind.CHANNEL || user.getValue().role() == Role.ADMIN)
+        .map(Map.Entry::getKey);
   }
 }

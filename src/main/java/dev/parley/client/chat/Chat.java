@@ -187,9 +187,16 @@ public final class Chat {
     return entry.isLockedAndBefore(joined);
   }
 
-  /** Empty unless the peer of a dialog has read the message. */
-  public Optional<ReadReceipt> receipt(Entry entry) {
-    return ReadReceipt.of(peerRead, entry.hlc());
+  /** Whether a text is missing before a message, and no earlier message names the same one. */
+  public boolean isFirstAfterGap(Entry entry) {
+    Hash missing = entry.state().missing();
+    return missing != null
+        && entries.headSet(entry, false).stream()
+            .noneMatch(one -> missing.equals(one.state().missing()));
+  }
+
+  Optional<ReadReceipt> receipt(Entry entry, Duration kept) {
+    return ReadReceipt.of(peerRead, entry.hlc(), kept);
   }
 
   void update(Conversation line) {

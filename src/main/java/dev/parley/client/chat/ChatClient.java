@@ -65,6 +65,7 @@ public final class ChatClient {
     this.reader = new ChatReader(client, storage);
     this.writer = new ChatWriter(client, reader);
     this.cleaner = new LinkCleaner(client.plain());
+    reader.eraseExpired();
   }
 
   /** Creates a client. It connects with the first request. */

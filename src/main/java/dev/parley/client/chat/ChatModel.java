@@ -10,6 +10,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Collection;
@@ -100,6 +101,9 @@ public final class ChatModel {
   /** For each other node, the time up to which it is known to have the same messages. */
   List<Long> equalSince = List.of();
 
+  /** How long the node keeps messages. */
+  Duration kept = Limits.RETENTION;
+
   private final Executor thread;
   private final LiveFeed feed;
   private final Runnable blockedChanged;
@@ -180,6 +184,11 @@ public final class ChatModel {
   public int copies(Entry entry) {
     long ms = Hlc.physicalMs(entry.hlc());
     return 1 + (int) equalSince.stream().filter(since -> since > ms).count();
+  }
+
+  /** Empty unless the peer of a dialog has read the message. */
+  public Optional<ReadReceipt> receipt(Chat chat, Entry entry) {
+    return chat.receipt(entry, kept);
   }
 
   /** Opens a conversation, loads its newest messages, and marks it as read. */

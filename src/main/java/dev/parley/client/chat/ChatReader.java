@@ -22,6 +22,7 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -223,7 +224,28 @@ final class ChatReader {
             .filter(message -> !message.state().hasDisappeared())
             .toList();
     return new ChatPage(
-        messages, page.rejected(), page.next(), page.page().peerRead(), readPosition, isComplete);
+        withEachGapOnce(messages),
+        page.rejected(),
+        page.next(),
+        page.page().peerRead(),
+        readPosition,
+        isComplete);
+  }
+
+  /** Two devices of one user can name the same missing text. The oldest message reports it. */
+  private static List<ChatMessage> withEachGapOnce(List<ChatMessage> messages) {
+    Map<Hash, Hash> reporters = new HashMap<>();
+    messages.stream()
+        .filter(ChatMessage::missingBefore)
+        .sorted(Comparator.comparingLong(ChatMessage::hlc).thenComparing(ChatMessage::id))
+        .forEach(one -> reporters.putIfAbsent(one.state().missing(), one.id()));
+    return messages.stream()
+        .map(
+            one ->
+                one.missingBefore() && !one.id().equals(reporters.get(one.state().missing()))
+                    ? one.withoutGap()
+                    : one)
+        .toList();
   }
 
   private List<ChatMessage> view(
@@ -386,6 +408,19 @@ final class ChatReader {
     return history == null
         ? Future.succeededFuture()
         : messages(with, MessageFilter.latest(1), 2).<Void>mapEmpty().otherwiseEmpty();
+  }
+
+  /** Erases from the history what has disappeared. It needs no node, and reports no failure. */
+  void eraseExpired() {
+    if (history != null) {
+      client
+          .plain()
+          .compute(
+              () -> {
+                history.history().eraseExpired();
+                return null;
+              });
+    }
   }
 
   /** Erases from the history what is due. It never fails: the next call tries again. */

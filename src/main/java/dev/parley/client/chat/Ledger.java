@@ -3,6 +3,7 @@ package dev.parley.client.chat;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.ReadMessage;
@@ -76,7 +77,9 @@ final class Ledger {
     Content content = whole.content();
     if (content instanceof Content.Text text) {
       content =
-          text.withText(Quote.shorten(text.text())).withMarkup(Markup.NONE).withPrevious(null);
+          text.withText(Quote.shorten(Markdown.plain(text.text(), text.markup())))
+              .withMarkup(Markup.NONE)
+              .withPrevious(null);
     } else if (content instanceof Content.Unknown) {
       content = new Content.Unreadable();
     }

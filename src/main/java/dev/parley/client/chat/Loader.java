@@ -335,7 +335,10 @@ final class Loader {
     long nowMs = client.encrypted().plain().nowMs();
     model.use(
         client.encrypted().plain().signedStatus(),
-        status -> model.equalSince = equalSince(status, nowMs),
+        status -> {
+          model.equalSince = equalSince(status, nowMs);
+          model.kept = ReadReceipt.keptBy(status);
+        },
         failure -> {});
   }
 

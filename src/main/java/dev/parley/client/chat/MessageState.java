@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.client.Content;
 import dev.parley.client.conversation.Actions;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Gaps;
@@ -9,6 +10,7 @@ import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.history.ChangeIndex;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Membership;
 import java.time.Instant;
 import java.util.List;
@@ -145,6 +147,11 @@ public final class MessageState {
 
   boolean missingBefore() {
     return missingBefore;
+  }
+
+  /** The id of the text that is missing before this one, or null. */
+  Hash missing() {
+    return missingBefore ? ((Content.Text) view.content()).previous().id() : null;
   }
 
   static Instant timeOrNull(long unixMs) {

@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.protocol.Address;
@@ -14,7 +15,8 @@ import java.time.Instant;
  *
  * @param author null if this device does not have the message, cannot read it, or hides it, or if
  *     it was deleted or has disappeared
- * @param text its first 140 characters, not escaped; empty if the author is null
+ * @param text its first 140 characters, without Markdown and not escaped; empty if the author is
+ *     null
  * @param disappearsAt when the message disappears, and its quote with it; null for never
  */
 @Stable
@@ -41,7 +43,7 @@ public record Quote(Hash id, Address author, String text, Instant disappearsAt) 
         ? new Quote(
             message.id(),
             message.author(),
-            text.summary(),
+            Markdown.summary(text),
             MessageState.timeOrNull(view.disappearsAt()))
         : unknown(message.id());
   }

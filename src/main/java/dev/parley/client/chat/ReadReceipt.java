@@ -1,7 +1,9 @@
 package dev.parley.client.chat;
 
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -14,23 +16,33 @@ import java.util.Optional;
  */
 public record ReadReceipt(Instant time) {
 
-  /** How long nodes usually keep a message. */
-  private static final Duration KEPT = Duration.ofDays(30);
+  /**
+   * How long a node keeps messages, from its {@code GET /node}; the usual time if it does not say.
+   */
+  public static Duration keptBy(JsonObject status) {
+    long days =
+        status.getValue("message_days") instanceof Number said
+            ? said.longValue()
+            : Limits.RETENTION.toDays();
+    // 0 stands for no limit.
+    return Duration.ofDays(days <= 0 ? Integer.MAX_VALUE : Math.min(days, Integer.MAX_VALUE));
+  }
 
   /**
    * The receipt for the message at {@code hlc}; empty if it is unread. A position also passes the
    * messages that expired before the peer came, so it counts only for those that had not.
    *
    * @param peerRead null if unknown
+   * @param kept see {@link #keptBy}
    */
-  public static Optional<ReadReceipt> of(ReadPosition peerRead, long hlc) {
+  public static Optional<ReadReceipt> of(ReadPosition peerRead, long hlc, Duration kept) {
     if (peerRead == null || peerRead.position() < hlc) {
       return Optional.empty();
     }
     if (peerRead.position() == hlc) {
       return Optional.of(new ReadReceipt(ChatMessage.time(peerRead.ts())));
     }
-    boolean hadExpired = peerRead.ts() - Hlc.physicalMs(hlc) > KEPT.toMillis();
+    boolean hadExpired = peerRead.ts() - Hlc.physicalMs(hlc) > kept.toMillis();
     return hadExpired ? Optional.empty() : Optional.of(new ReadReceipt(null));
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.client.conversation;
 
+import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import java.util.List;
@@ -86,6 +87,13 @@ public final class Markdown {
       from = mention.end();
     }
     return result.append(text, from, text.length()).toString();
+  }
+
+  /** The {@link Content#summary} without markers. Mentions stay as typed. */
+  public static String summary(Content content) {
+    return content instanceof Content.Text text && !text.text().isEmpty()
+        ? plain(text.text(), text.markup())
+        : content.summary();
   }
 
   private static List<Block> asTyped(String text, List<Mention> mentions) {

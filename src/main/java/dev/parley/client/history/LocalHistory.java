@@ -370,6 +370,7 @@ public final class LocalHistory {
           deadlines.removeIf(chat::equals);
         });
     chats.remove(chat);
+    eraseExpiredIfPossible();
   }
 
   /** Deletes everything. */

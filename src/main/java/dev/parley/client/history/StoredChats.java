@@ -4,6 +4,7 @@ import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Recipient;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -99,7 +100,7 @@ final class StoredChats {
     if (noted != null && noted.last() != null && noted.last().hlc() >= message.hlc()) {
       return noted;
     }
-    Preview last = Preview.of(message).with(message.type(), shown.summary(), Bytes.EMPTY);
+    Preview last = Preview.of(message).with(message.type(), Markdown.summary(shown), Bytes.EMPTY);
     if (noted != null) {
       return noted.withLast(last);
     }
@@ -110,7 +111,7 @@ final class StoredChats {
 
   /** A preview without its control, which may be long and is never shown. */
   private static Preview summary(Preview last) {
-    return last.with(last.type(), last.content().summary(), Bytes.EMPTY);
+    return last.with(last.type(), Markdown.summary(last.content()), Bytes.EMPTY);
   }
 
   /** Encodes the conversations; returns {@code stored} itself if unchanged, to skip the write. */

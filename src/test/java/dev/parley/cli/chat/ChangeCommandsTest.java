@@ -1,15 +1,32 @@
 package dev.parley.cli.chat;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.KeyFiles;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.TestNode;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,10 +70,16 @@ class ChangeCommandsTest {
   }
 
   private Result as(String user, String... words) {
-    List<String> all = new ArrayList<>(List.of("chat", "--node", node.url().toString()));
+    return as(user, node.url().toString(), new StringWriter(), words);
+  }
+
+  private Result as(String user, String url, StringWriter out, String... words) {
+    List<String> all = new ArrayList<>(List.of("chat", "--node", url));
     all.addAll(List.of("--key", home.resolve(user).toString()));
     all.addAll(List.of(words));
-    return new Shell().environment("PARLEY_PASSPHRASE", "secret").run(all.toArray(String[]::new));
+    return new Shell()
+        .environment("PARLEY_PASSPHRASE", "secret")
+        .run(new BufferedReader(Reader.nullReader()), out, all.toArray(String[]::new));
   }
 
   private Result ok(String user, String... words) {
@@ -69,6 +92,10 @@ class ChangeCommandsTest {
   private String send(String user, String to, String text) {
     String receipt = ok(user, "send", to, text, "--committed", "--json").out();
     return new JsonObject(receipt).getString("id").substring(0, 6);
+  }
+
+  private Result searchWithoutNode(String user, String word) {
+    return as(user, "http://127.0.0.1:9", new StringWriter(), "search", word);
   }
 
   private JsonObject last(String user, String chat) {
@@ -149,5 +176,93 @@ class ChangeCommandsTest {
 
     assertThat(ok("bob", "read", alice, "--json").out()).contains("\\u009b2J\\u202e");
     assertThat(ok("bob", "inbox", "--json").out()).doesNotContain("\u009b", "\u202e");
+  }
+
+  @Test
+  void search_erases_what_was_deleted_since_if_the_node_answers() {
+    String id = send("alice", bob, "secret");
+    ok("bob", "read", alice);
+    ok("alice", "delete", bob, id);
+    send("alice", bob, "later");
+
+    Result offline = searchWithoutNode("bob", "secret");
+    assertThat(offline.out()).contains("secret");
+    assertThat(offline.err()).contains("may have been deleted").hasLineCount(1);
+
+    assertThat(ok("bob", "search", "secret").out()).isEmpty();
+    assertThat(searchWithoutNode("bob", "secret").out()).isEmpty();
+  }
+
+  @Test
+  void events_erase_what_is_deleted() throws InterruptedException {
+    String id = send("alice", bob, "secret");
+    ok("bob", "read", alice);
+    StringWriter out = new StringWriter();
+    Thread events = new Thread(() -> as("bob", node.url().toString(), out, "events"));
+    events.start();
+    try {
+      await().until(() -> out.toString().contains("\"ready\""));
+      ok("alice", "delete", bob, id);
+      await().until(() -> out.toString().contains("\"delete\""));
+    } finally {
+      events.interrupt();
+      events.join();
+    }
+
+    Result found = searchWithoutNode("bob", "secret");
+    assertThat(found.code()).isZero();
+    assertThat(found.out()).isEmpty();
+  }
+
+  @Test
+  void lists_and_quotes_show_no_markdown_and_an_author_is_found_by_name() {
+    ok("alice", "name", "Alice Liddell");
+    String group = ok("bob", "group", "create", "Rowing", alice).out().strip();
+    String id = send("alice", group, "**tea** for @" + bob);
+    assertThat(ok("bob", "inbox").out()).contains("> tea for @you");
+    ok("bob", "send", group, "tea!", "--reply", id, "--committed");
+
+    assertThat(ok("bob", "read", group).out()).contains("Liddell: tea for @");
+    assertThat(ok("bob", "search", "--from", "alice").out())
+        .endsWith("> tea for @you\n")
+        .hasLineCount(1);
+    assertThat(as("bob", "search", "--from", "carol").err()).contains("no name begins with carol");
+  }
+
+  @Test
+  void pictures_are_set_and_removed() throws IOException {
+    String file = home.resolve("me.png").toString();
+    ByteBuffer png = ByteBuffer.allocate(57).put("\u0089PNG\r\n\u001a\n".getBytes(ISO_8859_1));
+    png.putInt(13).put("IHDR".getBytes(ISO_8859_1)).putInt(16).putInt(16).put(new byte[9]);
+    png.putInt(0)
+        .put("IDAT".getBytes(ISO_8859_1))
+        .putInt(0)
+        .putInt(0)
+        .put("IEND".getBytes(ISO_8859_1));
+    Files.write(Path.of(file), png.array());
+    SigningKey key = SigningKey.random();
+    ChatClient reader =
+        ChatClient.of(
+            ParleyClient.blocking(ClientOptions.of(node.url(), key)), ChatStorage.inMemory());
+    String group = ok("alice", "group", "create", "Rowing").out().strip();
+    ok("alice", "group", "add", group, key.address().toString());
+    Supplier<List<Optional<byte[]>>> pictures =
+        () ->
+            List.of(
+                TestNode.await(reader.picture(Address.parse(alice))),
+                TestNode.await(reader.groups().picture(Hash.parse(group))));
+
+    ok("alice", "picture", file);
+    ok("alice", "group", "picture", group, file);
+    assertThat(pictures.get()).allSatisfy(one -> assertThat(one).contains(png.array()));
+
+    ok("alice", "picture", "--remove");
+    ok("alice", "group", "picture", group, "--remove");
+    assertThat(pictures.get()).allMatch(Optional::isEmpty);
+
+    assertThat(as("alice", "picture", home.resolve("alice").toString()).err())
+        .contains("web client");
+    assertThat(as("alice", "picture").code()).isEqualTo(2);
+    TestNode.await(reader.close());
   }
 }

@@ -195,6 +195,7 @@ class ChangesTest {
 
   @Test
   void a_forwarded_file_has_a_new_key_and_no_author() {
+    await(bob.chat.encrypted().setName("Robert"));
     Recipient crew = bob.createsGroup(alice);
     Markup markup = new Markup(true, List.of(new Mention(0, 4, bob.address)));
     Outgoing file =
@@ -211,6 +212,7 @@ class ChangesTest {
     Content.Text text = (Content.Text) copy.content();
     assertThat(original.mentionsUser()).isTrue();
     assertThat(text.forwarded()).isTrue();
+    assertThat(text.text()).isEqualTo("@Robert *look*");
     assertThat(text.markup()).isEqualTo(new Markup(true, List.of()));
     assertThat(text.file().key()).isNotEqualTo(original.file().orElseThrow().key());
     assertThat(await(alice.chat.download(copy))).containsExactly(1, 2, 3);
@@ -243,11 +245,14 @@ class ChangesTest {
     Content.Previous lost =
         new Content.Previous(Hash.of(new byte[Hash.LENGTH]), chatters.clock.millis());
     alice.sends(bob.dialog, Content.Text.of("four").withPrevious(lost));
+    alice.sends(bob.dialog, Content.Text.of("from another device").withPrevious(lost));
 
     List<ChatMessage> read = bob.reads(alice.dialog);
 
-    assertThat(((Content.Text) read.get(1).content()).previous().id()).isEqualTo(first);
-    assertThat(read).extracting(ChatMessage::missingBefore).containsExactly(true, false, false);
+    assertThat(((Content.Text) read.get(2).content()).previous().id()).isEqualTo(first);
+    assertThat(read)
+        .extracting(ChatMessage::missingBefore)
+        .containsExactly(false, true, false, false);
   }
 
   @Test

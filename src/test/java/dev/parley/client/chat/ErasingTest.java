@@ -4,9 +4,11 @@ import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
@@ -162,5 +164,19 @@ class ErasingTest {
     assertThat(bob.reads(crew))
         .extracting(ChatMessage::text, ChatMessage::deletedBy)
         .containsExactly(tuple("good words", null), tuple("", alice.address));
+  }
+
+  @Test
+  void what_has_disappeared_is_erased_when_a_client_opens_the_history() {
+    alice.sends(bob.dialog, Content.Text.of("secret").withTimer(Duration.ofMinutes(1)));
+    bob.reads(alice.dialog);
+    assertThat(bob.files()).contains("secret");
+    chatters.clock.advance(Duration.ofMinutes(2));
+
+    ClientOptions options =
+        ClientOptions.of(chatters.node.url(), bob.key).withClock(chatters.clock);
+    await(ChatClient.of(ParleyClient.blocking(options), bob.storage).close());
+
+    assertThat(bob.files()).doesNotContain("secret");
   }
 }

@@ -168,7 +168,10 @@ class LiveChangesTest {
         () -> {
           assertThat(chat.entries()).extracting(Entry::id).containsExactly(reply);
           assertThat(entry(reply).quote().isKnown()).isFalse();
-          assertThat(alice.files()).doesNotContain("soon gone");
         });
+    // The files cannot be read while one of them is being replaced.
+    Awaitility.await()
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(alice.files()).doesNotContain("soon gone"));
   }
 }

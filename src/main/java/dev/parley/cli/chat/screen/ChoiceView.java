@@ -1,8 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import dev.parley.client.Content;
 import dev.parley.client.chat.Entry;
-import dev.parley.client.conversation.Markdown;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -59,12 +57,6 @@ final class ChoiceView {
         + "  "
         + model.names.of(message.author())
         + ": "
-        + Cells.visible(words(message.content()));
-  }
-
-  private String words(Content content) {
-    return content instanceof Content.Text text && !text.text().isEmpty()
-        ? Markdown.plain(text.text(), text.markup(), one -> ContentText.of(one, model.names::of))
-        : content.summary();
+        + Cells.visible(ContentText.summary(message.content(), model.names::of));
   }
 }

@@ -54,6 +54,13 @@ public final class ContentText {
     return Markdown.withLabels(content.text(), content.markup(), mention -> of(mention, name));
   }
 
+  /** Content for a list: without Markdown, and with the reader's own names. It is not escaped. */
+  public static String summary(Content content, Function<Address, String> name) {
+    return content instanceof Content.Text text && !text.text().isEmpty()
+        ? Markdown.plain(text.text(), text.markup(), one -> of(one, name))
+        : content.summary();
+  }
+
   /** An emoji and its count, in brackets if the user has reacted with it. */
   public static String of(Reactions.Count count) {
     String label = count.emoji() + ' ' + count.count();

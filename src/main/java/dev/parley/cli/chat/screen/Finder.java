@@ -8,6 +8,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatModel;
 import dev.parley.client.chat.Entry;
 import java.util.List;
 import java.util.Locale;
@@ -26,6 +27,7 @@ final class Finder {
   private final ScreenModel model;
   private final ChatClient client;
 
+  private CheckedSearch checked;
   private boolean searching;
 
   Finder(ScreenModel model, ChatClient client) {
@@ -35,6 +37,7 @@ final class Finder {
 
   void ask(Mode mode) {
     model.mode = mode;
+    checked = new CheckedSearch(client);
     model.question.replace("");
     update();
     if (mode == Mode.JUMP) {
@@ -103,8 +106,11 @@ final class Finder {
       return;
     }
     searching = true;
+    MessageFilter filter = MessageFilter.latest(MAX_FOUND);
     model.core.use(
-        client.search(query.words(), query.chat(), query.author(), MessageFilter.latest(MAX_FOUND)),
+        model.core.connection() == ChatModel.Connection.LIVE
+            ? checked.search(query.words(), query.chat(), query.author(), filter)
+            : client.search(query.words(), query.chat(), query.author(), filter),
         page -> found(words, page.messages()),
         failure -> {
           searching = false;

@@ -190,7 +190,7 @@ final class HistoryView {
     if (above != null && chat.isFirstNew(entry)) {
       lines.add(rule("new", NEW));
     }
-    if (entry.missingBefore()) {
+    if (chat.isFirstAfterGap(entry)) {
       lines.add(aside("· " + ContentText.MISSING));
     }
     if (entry.content() instanceof Content.Text text && text.forwarded()) {
@@ -317,7 +317,9 @@ final class HistoryView {
   /** The delivery status of the user's last message. */
   private String state(Entry entry) {
     int copies = model.core.copies(entry);
-    return chat.receipt(entry)
+    return model
+        .core
+        .receipt(chat, entry)
         .map(read -> read.time() == null ? "Read" : "Read " + TIME.format(read.time().atZone(zone)))
         .orElse(copies == 1 ? "Sent" : "On " + copies + " nodes");
   }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param author null for everybody
  * @param chat null for all conversations
  */
-record SearchQuery(String words, Address author, Recipient chat) {
+public record SearchQuery(String words, Address author, Recipient chat) {
 
   private static final String FROM = "from:";
   private static final String IN = "in:";
@@ -69,7 +69,7 @@ record SearchQuery(String words, Address author, Recipient chat) {
   }
 
   /** The one with this name, or else the one whose name begins so. Null while nothing is typed. */
-  private static <T> T only(String typed, Stream<T> all, Function<T, String> name) {
+  public static <T> T only(String typed, Stream<T> all, Function<T, String> name) {
     if (typed.isEmpty()) {
       return null;
     }

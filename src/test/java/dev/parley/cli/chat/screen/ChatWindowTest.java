@@ -53,6 +53,7 @@ class ChatWindowTest {
   private final Vertx vertx = Vertx.vertx();
 
   private TestNode node;
+  private ChatClient aliceClient;
   private EncryptedClient bobClient;
   private TestWindow window;
 
@@ -60,7 +61,8 @@ class ChatWindowTest {
   void open() throws IOException {
     node = TestNode.start(data.resolve("node"));
     bobClient = client(bob).encrypted();
-    window = new TestWindow(client(alice), data);
+    aliceClient = client(alice);
+    window = new TestWindow(aliceClient, data);
     sees("Connected.");
   }
 
@@ -339,5 +341,63 @@ class ChatWindowTest {
     sees("choose a conversation first");
     type("\u0003/fly\r");
     sees("there is no /fly");
+  }
+
+  private Hash bobWrites(Content content) {
+    Recipient to = new Recipient.Peer(alice.address());
+    return done(bobClient.send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
+        .receipt()
+        .key();
+  }
+
+  @Test
+  void a_missing_text_that_two_devices_name_has_one_line() throws Exception {
+    Content.Previous lost =
+        new Content.Previous(Hash.of(new byte[Hash.LENGTH]), System.currentTimeMillis() - 1_000);
+    bobWrites(Content.Text.of("from the phone").withPrevious(lost));
+    bobWrites(Content.Text.of("from the laptop").withPrevious(lost));
+    sees("Message requests");
+    type("\u001ba");
+    sees(ContentText.MISSING);
+    bobSends("that is all");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(window.sees("that is all"))
+                    .containsOnlyOnce(ContentText.MISSING)
+                    .containsSubsequence(ContentText.MISSING, "from the phone"));
+  }
+
+  @Test
+  void a_quoted_message_is_fetched_and_search_does_not_find_what_was_deleted_since()
+      throws Exception {
+    window.close();
+    Hash first = bobWrites(Content.Text.of("the first one"));
+    Hash secret = bobWrites(Content.Text.of("the secret one"));
+    done(aliceClient.messages(new Recipient.Peer(bob.address()), MessageFilter.latest(1)));
+    bobWrites(new Content.Delete(List.of(secret)));
+    for (int i = 0; i < 110; i++) {
+      bobSends("filler");
+    }
+    bobWrites(new Content.Text("as I said", first, null));
+    window = new TestWindow(aliceClient, data);
+    sees("Message requests");
+    sees("Connected.");
+
+    type("\u0006secret");
+    await()
+        .until(
+            () -> done(aliceClient.search("secret", MessageFilter.latest(1))).messages().isEmpty());
+    sees("Nothing found for \"secret\"");
+    type("\u0003\u001ba");
+    sees("as I said");
+    type("\u0010g");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(window.sees("[deleted]"))
+                    .containsPattern("\\d:\\d\\d \\S+: the first one"));
   }
 }

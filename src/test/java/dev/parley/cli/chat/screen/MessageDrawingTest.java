@@ -55,6 +55,16 @@ class MessageDrawingTest {
   }
 
   @Test
+  void an_edit_begins_with_the_name_and_not_with_the_words_under_a_mention() {
+    Markup markup = new Markup(false, List.of(new Mention(0, 6, ada)));
+    stage.add(chat, drawn.model.self, null, Content.Text.of("@fraud hi").withMarkup(markup));
+
+    new MessageCommands(drawn.model).edit(chat, "");
+
+    assertThat(drawn.model.pane(chat).input.text()).isEqualTo("/edit @Ada hi");
+  }
+
+  @Test
   void edits_and_reactions_are_shown() {
     Entry entry = writes("fife");
     stage.changes(chat, ada, new Content.Edit(entry.id(), "five", Markup.NONE));

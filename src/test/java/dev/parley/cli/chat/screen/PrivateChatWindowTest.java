@@ -3,14 +3,23 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.client.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.Names;
+import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.node.Parley;
+import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +55,57 @@ class PrivateChatWindowTest {
         window.close();
       }
     }
+  }
+
+  @Test
+  void typing_reaches_the_status_line_of_somebody_at_another_node() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      ChatClient ada = person(network, network.first());
+      ChatClient ben = person(network, network.addNode("second"));
+      TestWindow atAda = new TestWindow(ada, directory);
+      TestWindow atBen = new TestWindow(ben, directory);
+      try {
+        writes(atAda, ada, ben, "tea?");
+        writes(atBen, ben, ada, "hello");
+        atAda.sees("hello");
+        atBen.sees("tea?");
+
+        Awaitility.await()
+            .untilAsserted(
+                () -> {
+                  atAda.type("m");
+                  assertThat(atBen.sees("tea?"))
+                      .contains(Names.shortened(ada.address().toString()) + " is typing…");
+                });
+      } finally {
+        atAda.close();
+        atBen.close();
+      }
+    } finally {
+      await(vertx.close());
+    }
+  }
+
+  /** It waits until the node knows that the person is in the network. */
+  private static ChatClient person(PrivateNetwork network, Parley node) {
+    ChatStorage storage = ChatStorage.inMemory();
+    OwnKeys.create(storage.keys(), new SecureRandom());
+    ChatClient chat = ChatClient.of(network.client(node, network.addPerson(Role.MEMBER)), storage);
+    Awaitility.await()
+        .ignoreExceptions()
+        .untilAsserted(() -> await(chat.encrypted().keys().check()));
+    return chat;
+  }
+
+  private static void writes(TestWindow window, ChatClient from, ChatClient to, String text)
+      throws IOException {
+    Awaitility.await()
+        .ignoreExceptions()
+        .untilAsserted(() -> await(from.send(new Recipient.Peer(to.address()), text)));
+    window.sees("Connected");
+    window.type("/to " + to.address() + "\r");
+    window.sees(text);
   }
 
   private static void findsColleagues(TestWindow window) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.LineDisciplineTerminal;
@@ -43,16 +44,20 @@ final class TestWindow {
     terminal.processInputBytes(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Waits for a text. Only what has changed is drawn, so all is drawn again each time. */
-  void sees(String text) {
+  /** Waits for a text, and returns the screen with it. */
+  String sees(String text) {
+    AtomicReference<String> seen = new AtomicReference<>();
     await()
         .untilAsserted(
             () -> {
+              // Only what has changed is drawn, so all is drawn again each time.
               type("\f");
               String all = screen.toString(StandardCharsets.UTF_8);
               String last = all.substring(Math.max(0, all.lastIndexOf("\u001b[2J")));
-              assertThat(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", "")).contains(text);
+              seen.set(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", ""));
+              assertThat(seen.get()).contains(text);
             });
+    return seen.get();
   }
 
   void close() throws Exception {
