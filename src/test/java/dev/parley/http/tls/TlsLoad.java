@@ -54,7 +54,7 @@ public final class TlsLoad {
   }
 
   public static void main(String[] arguments) throws Exception {
-    int sends = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 32_000;
+    int sends = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 16_000;
     TlsLoad load = new TlsLoad(TestTls.node(Files.createTempDirectory("load"), TestTls.options()));
     // The node's threads would keep the process alive.
     Thread.currentThread()
