@@ -180,7 +180,9 @@ public class JavaExamplesTest {
   @BeforeAll
   static void compile() throws IOException {
     List<String> arguments =
-        new ArrayList<>(List.of("-proc:none", "-cp", System.getProperty("java.class.path")));
+        new ArrayList<>(
+            List.of(
+                "-proc:none", "-encoding", "UTF-8", "-cp", System.getProperty("java.class.path")));
     for (Snippet snippet : snippets()) {
       Path file = directory.resolve(snippet.name() + ".java");
       arguments.add(Files.writeString(file, snippet.source()).toString());
