@@ -8,7 +8,7 @@ export const member = (group, name) => steps(details(group), pressInDetails(name
 
 export const pick = (...names) =>
   steps(
-    pressInDetails('Add'),
+    pressInDetails(/^Add$/),
     ...names.map(name => page => page.getByRole('dialog').getByRole('checkbox', { name }).check()),
   );
 

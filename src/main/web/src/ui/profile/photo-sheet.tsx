@@ -12,7 +12,7 @@ import type { PhotoOwner } from './photo-button';
 import { type Crop, openPhoto, shrink } from './square';
 
 const describe = (problem: Problem): string =>
-  problem.code === 'file_unreadable' ? t('photo.unreadable') : describeProblem(problem);
+  problem.code === 'file_unreadable' ? t('photo.unusable') : describeProblem(problem);
 
 /** Chooses, crops and removes the photo of the user or of a group. */
 export function PhotoSheet({ owner, onClose }: { owner: PhotoOwner; onClose: () => void }): JSX.Element {
