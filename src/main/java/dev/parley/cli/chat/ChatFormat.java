@@ -1,7 +1,6 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ContentText;
-import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MemberPage.Member;
@@ -16,6 +15,7 @@ import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.history.Answer;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
@@ -191,7 +191,7 @@ final class ChatFormat {
 
   private static String action(Content change) {
     if (change instanceof Content.Timer timer) {
-      return TimerText.change(timer.duration());
+      return ChatTimer.describeChange(timer.duration());
     } else if (change instanceof Content.Edit) {
       return "edited a message: " + change.text();
     } else if (change instanceof Content.Reaction) {

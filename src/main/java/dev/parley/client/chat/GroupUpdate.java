@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Stable;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
@@ -8,13 +9,11 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
-import java.time.temporal.ChronoUnit;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * A change to the people, the title, the picture or the timer of a group that has taken effect.
@@ -117,26 +116,15 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case MADE_MEMBER -> who + " made " + name.apply(op.target()) + " a member.";
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
       case LEFT -> who + " left the group.";
-      case TIMER_SET -> who + timerText(op.terms().number(Term.TIMER).orElse(0));
+      case TIMER_SET -> who + ' ' + ChatTimer.describeChange(timer()) + '.';
       case PICTURE_SET -> who + " changed the picture.";
       case PICTURE_REMOVED -> who + " removed the picture.";
       case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";
     };
   }
 
-  private static String timerText(long seconds) {
-    if (seconds == 0) {
-      return " turned off disappearing messages.";
-    }
-    ChronoUnit unit =
-        Stream.of(ChronoUnit.WEEKS, ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES)
-            .filter(one -> seconds % one.getDuration().toSeconds() == 0)
-            .findFirst()
-            .orElse(ChronoUnit.SECONDS);
-    long count = seconds / unit.getDuration().toSeconds();
-    String plural = unit.name().toLowerCase(Locale.ROOT);
-    String name = count == 1 ? plural.substring(0, plural.length() - 1) : plural;
-    return " set messages to disappear after " + count + ' ' + name + '.';
+  private Duration timer() {
+    return Duration.ofSeconds(op.terms().number(Term.TIMER).orElse(0));
   }
 
   private static String possessive(String name) {

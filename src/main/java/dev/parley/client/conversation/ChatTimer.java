@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.Content;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /** The timer that a client puts on the texts that it sends to a chat. Zero means none. */
@@ -10,6 +11,16 @@ public final class ChatTimer {
 
   /** A timer that is signed further ahead waits for its time, or nobody could replace it. */
   private static final long MAX_AHEAD_MS = 10 * 60_000;
+
+  private record Unit(String name, long seconds) {}
+
+  private static final List<Unit> UNITS =
+      List.of(
+          new Unit("week", 604_800),
+          new Unit("day", 86_400),
+          new Unit("hour", 3_600),
+          new Unit("minute", 60),
+          new Unit("second", 1));
 
   private ChatTimer() {}
 
@@ -24,5 +35,23 @@ public final class ChatTimer {
     return messages.stream()
         .filter(one -> one.content() instanceof Content.Timer && one.ts() <= now + MAX_AHEAD_MS)
         .max(Posted.BY_SIGNED_TIME);
+  }
+
+  /** Says "off", or the time in the largest unit that is exact, such as "90 minutes". */
+  public static String describe(Duration timer) {
+    long seconds = timer.toSeconds();
+    if (seconds == 0) {
+      return "off";
+    }
+    Unit unit = UNITS.stream().filter(one -> seconds % one.seconds() == 0).findFirst().get();
+    long count = seconds / unit.seconds();
+    return count + " " + unit.name() + (count == 1 ? "" : "s");
+  }
+
+  /** Says what somebody who has set this timer has done, without the subject. */
+  public static String describeChange(Duration timer) {
+    return timer.isZero()
+        ? "turned off disappearing messages"
+        : "set messages to disappear after " + describe(timer);
   }
 }

@@ -5,6 +5,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Mention;
 import dev.parley.client.chat.Quote;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.protocol.Address;
@@ -34,7 +35,7 @@ public final class ContentText {
               ? "[asked for the keys of earlier messages]"
               : "[asks for the keys of earlier messages: " + give + "]";
       case MOVED -> content.text();
-      case TIMER -> "[" + TimerText.change(((Content.Timer) content).duration()) + "]";
+      case TIMER -> "[" + ChatTimer.describeChange(((Content.Timer) content).duration()) + "]";
       case UNKNOWN -> {
         Draft fields = ((Content.Unknown) content).fields();
         yield after(

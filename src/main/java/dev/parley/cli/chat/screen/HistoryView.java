@@ -6,6 +6,7 @@ import dev.parley.client.Markup;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.GroupUpdate;
+import dev.parley.client.conversation.ChatTimer;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -207,7 +208,7 @@ final class HistoryView {
               "· "
                   + model.names.of(entry.author())
                   + ' '
-                  + TimerText.change(timer.duration())
+                  + ChatTimer.describeChange(timer.duration())
                   + '.'));
     } else {
       addText(entry, lines);

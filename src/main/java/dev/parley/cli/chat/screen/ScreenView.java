@@ -5,6 +5,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Names;
+import dev.parley.client.conversation.ChatTimer;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;
@@ -190,7 +191,7 @@ final class ScreenView {
           .ifPresent(yes -> parts.add(yes ? "end-to-end encrypted" : "not encrypted"));
     }
     if (!chat.timer().isZero()) {
-      parts.add("timer " + TimerText.of(chat.timer()));
+      parts.add("timer " + ChatTimer.describe(chat.timer()));
     }
     if (model.isMuted(chat)) {
       parts.add("muted");
