@@ -7,8 +7,6 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
-import dev.parley.client.conversation.ChatFacts;
-import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
@@ -85,9 +83,7 @@ final class ListPreviews {
     Posted text =
         new Posted(
             last.id(), last.author(), last.ts(), last.hlc(), isText, true, last.content(), 0, null);
-    ChatFacts facts = ChatFacts.ofGroup(last.author(), null, user -> false);
-    return MessageView.of(text, List.of(), facts, reader.nowMs()).state()
-        == MessageView.State.DISAPPEARED;
+    return text.hasDisappeared(reader.nowMs());
   }
 
   /** A chat that can't be read hides no other line. */

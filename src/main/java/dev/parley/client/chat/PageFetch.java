@@ -5,8 +5,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.MessagePage.Rejected;
 import dev.parley.client.Recipient;
-import dev.parley.client.conversation.ChatFacts;
-import dev.parley.client.conversation.MessageView;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
@@ -117,7 +115,6 @@ final class PageFetch {
     newest = Math.max(newest, stamps(page).getMax());
     peerRead = page.page().peerRead();
     next = page.next();
-    ChatFacts facts = ChatFacts.ofGroup(client.plain().address(), null, user -> false);
     for (int i = 0; i < all.size(); i++) {
       Kept kept = all.get(i);
       ReadMessage read = page.messages().get(i);
@@ -127,8 +124,7 @@ final class PageFetch {
         next = lastCursor().toString();
       } else {
         messages.add(read);
-        MessageView view = MessageView.of(kept.posted(), List.of(), facts, nowMs);
-        if (!read.isSilent() && view.state() != MessageView.State.DISAPPEARED) {
+        if (!read.isSilent() && !kept.posted().hasDisappeared(nowMs)) {
           counted.add(read.record());
         }
       }

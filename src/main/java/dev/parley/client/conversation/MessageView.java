@@ -56,8 +56,8 @@ public record MessageView(
       return new MessageView(State.SHOWN, message.content(), null, 0, Reactions.NONE, false, 0, 0);
     }
     Posted.Erased erased = message.erased();
-    long disappearsAt = disappearsAt(message);
-    if (erased != null && erased.hasDisappeared() || disappearsAt != 0 && disappearsAt <= now) {
+    long disappearsAt = message.disappearsAt();
+    if (message.hasDisappeared(now)) {
       return gone(State.DISAPPEARED, null, disappearsAt, 0);
     }
     List<Posted> deletes = deletes(message.id(), message.author(), changes, facts);
@@ -105,15 +105,6 @@ public record MessageView(
             delete ->
                 delete.author().equals(author) || facts.isAdminSince(delete.author(), delete.hlc()))
         .toList();
-  }
-
-  private static long disappearsAt(Posted message) {
-    if (message.erased() != null) {
-      return message.erased().disappearsAt();
-    }
-    return message.content() instanceof Content.Text text && !text.timer().isZero()
-        ? message.ts() + text.timer().toMillis()
-        : 0;
   }
 
   private static MessageView gone(State state, Address admin, long disappearsAt, long eraseAt) {

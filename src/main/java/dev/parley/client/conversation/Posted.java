@@ -56,6 +56,22 @@ public record Posted(
         null);
   }
 
+  /** When the timer of this text runs out; 0 for never. */
+  long disappearsAt() {
+    if (erased != null) {
+      return erased.disappearsAt();
+    }
+    return content instanceof Content.Text text && !text.timer().isZero()
+        ? ts + text.timer().toMillis()
+        : 0;
+  }
+
+  /** Whether this is a text whose timer has run out. No change of it can alter that. */
+  public boolean hasDisappeared(long now) {
+    long at = disappearsAt();
+    return isText && (erased != null && erased.hasDisappeared() || at != 0 && at <= now);
+  }
+
   /** The same message without its content. */
   public Posted erase(Erased rest) {
     return new Posted(

@@ -186,7 +186,7 @@ public final class LocalHistory {
   }
 
   private boolean hasDisappeared(Kept kept) {
-    return view(kept, List.of(), null).state() == MessageView.State.DISAPPEARED;
+    return kept.posted().hasDisappeared(clock.getAsLong());
   }
 
   private MessageView view(Kept kept, List<Posted> changes, GroupState group) {
