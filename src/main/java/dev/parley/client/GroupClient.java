@@ -210,9 +210,11 @@ public final class GroupClient {
 
   /** The picture; empty if there is none that is safe to decode. */
   public Future<Optional<byte[]>> picture(Hash chat) {
-    return ops(chat)
-        .map(ops -> GroupState.of(ops).titleOp(ops))
-        .map(titled -> titled.flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE))));
+    return ops(chat).map(ops -> pictureOf(ops, GroupState.of(ops)));
+  }
+
+  private static Optional<byte[]> pictureOf(List<MemberOp> ops, GroupState state) {
+    return state.titleOp(ops).flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)));
   }
 
   /**
@@ -335,9 +337,7 @@ public final class GroupClient {
 
   private static Terms pictureAndTimer(List<MemberOp> ops, GroupState state) {
     Terms terms =
-        state
-            .titleOp(ops)
-            .flatMap(op -> ProfilePicture.read(op.terms().bytes(Term.PICTURE)))
+        pictureOf(ops, state)
             .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
             .orElse(Terms.NONE);
     Duration timer = state.timer(ops);
