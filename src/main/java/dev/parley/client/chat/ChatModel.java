@@ -263,7 +263,7 @@ public final class ChatModel {
             chat, new Content.Edit(entry.id(), text, markup), entry.state().lastOwnChange());
   }
 
-  /** Deletes 1 to 256 messages for everybody. */
+  /** Deletes 1 to 16 messages for everybody. */
   public boolean delete(Chat chat, Collection<Entry> entries) {
     return entries.stream().allMatch(entry -> entry.actions().delete())
         && outbox.change(chat, new Content.Delete(entries.stream().map(Entry::id).toList()), 0);
