@@ -1,7 +1,7 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../model';
 import { isDeleted, isShown, isUnread } from '../chat-state';
-import { contentIn, DELETE, isChange, MAX_TARGETS, targetsOf, TEXT, TIMER } from '../content';
+import { contentIn, DELETE, isChange, targetsOf, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
 import { latestTimer } from '../conversation/chat-timer';
 import { erasedOf, type MessageView } from '../conversation/message-view';
@@ -16,6 +16,8 @@ import { changeOf, dueOf, firstReceived, idOf, mergeChanges, previewOf, remainsO
 const DAY = 86_400_000;
 /** How many mentions and timers the document of a chat keeps. */
 const KEPT = 16;
+/** How many targets of changes are read and written at the same time. */
+const BATCH = 256;
 
 interface Saved {
   readonly before: Message | undefined;
@@ -57,10 +59,10 @@ export class Update {
     for (const message of others.values()) {
       if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
     }
-    // One delete names many targets. Their rows are independent, so no request waits for the answer to another.
+    // The rows of the targets are independent, so no request waits for the answer to another.
     const all = [...changes];
-    for (let at = 0; at < all.length; at += MAX_TARGETS)
-      await Promise.all(all.slice(at, at + MAX_TARGETS).map(([target, news]) => this.addChanges(target, news)));
+    for (let at = 0; at < all.length; at += BATCH)
+      await Promise.all(all.slice(at, at + BATCH).map(([target, news]) => this.addChanges(target, news)));
   }
 
   /** Removes the undecrypted version of a message that has no row of its own. */
