@@ -94,8 +94,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     const own = device.requests.filter(url => url.startsWith('/identity/')).length;
     assert.equal(calls('isSignedBy'), 2 * dialogs + prefetched * messages + own);
     assert.equal(calls('agree'), dialogs + prefetched * messages);
-    // A prefetched chat stores the id of the user's last text, and then how far its history is complete.
-    assert.ok(updates <= 2 * prefetched + 3, `${updates} updates`);
+    assert.ok(updates <= prefetched + 3, `${updates} updates`);
   });
 
   test('is not fetched again after a reload: events bring what is new', async context => {

@@ -121,10 +121,9 @@ export class History {
     const page = await this.session.api.get<MessagesPage>(
       `${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`,
     );
-    const added = await this.take(id, page.messages);
-    await this.session.store.tables.chat.change(id, old => {
+    const added = await this.take(id, page.messages, old => {
       // A deletion or its undo has changed which messages are kept.
-      if (!old || old.deleted?.time !== chat.deleted?.time) return old;
+      if (old.deleted?.time !== chat.deleted?.time) return old;
       const { deleted } = old;
       const restIsDeleted = deleted && page.messages.some(({ hlc }) => compareHlc(hlc, deleted.upTo) <= 0);
       return { ...old, complete: { era, from: restIsDeleted ? null : (page.next ?? null) } };
@@ -185,8 +184,8 @@ export class History {
     );
   }
 
-  /** Verifies and stores messages. Returns the new ones. */
-  async take(id: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
+  /** Verifies and stores messages, together with a change of their chat's document. Returns the new ones. */
+  async take(id: ChatId, wires: readonly WireMessage[], edit?: (old: Chat) => Chat): Promise<Message[]> {
     const own = new Map<string, string>();
     const { outgoing } = this.session.store.tables;
     for (const local of outgoing.ids.peek()) {
@@ -198,6 +197,7 @@ export class History {
     const added = await this.messages.add(
       id,
       messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),
+      edit,
     );
     // If a key has come meanwhile, these messages were not stored yet when it was tried.
     if (keys !== this.keysFor(id)) await this.openChatAgain(id);

@@ -47,9 +47,14 @@ export class Messages {
   /**
    * Stores verified messages of a chat that has a document, unless the user has deleted them. Returns those that are
    * new, without reactions, edits and deletes.
+   * @param edit a change of the chat's document that is written in the same transaction
    */
-  async add(chat: ChatId, messages: readonly Message[]): Promise<Message[]> {
-    const written = messages.length > 0 ? await this.update(chat, update => update.add(messages)) : undefined;
+  async add(chat: ChatId, messages: readonly Message[], edit?: (old: Chat) => Chat): Promise<Message[]> {
+    if (messages.length === 0 && !edit) return [];
+    const written = await this.update(chat, async update => {
+      await update.add(messages);
+      if (edit) update.chat = edit(update.chat);
+    });
     return [...(written?.added ?? [])];
   }
 
