@@ -3,7 +3,6 @@ import { type Content, Refusal } from '../model';
 import { MAX_PROFILE_BYTES, profilePictureIn } from '../picture';
 import { base64, equal } from './bytes';
 import type { Op } from './group';
-import { compareHlc } from './records';
 import { readTerms, Term } from './terms';
 
 /** A `data:` URL; undefined if there is no picture, or it must not be given to a decoder. */
@@ -21,9 +20,11 @@ export function requireFitting(bytes: Uint8Array | undefined): void {
 
 export const pictureOfOp = ({ terms }: Op): Uint8Array => readTerms(terms).get(Term.picture) ?? new Uint8Array();
 
-/** The lines for those of a group's counting ops that change its picture and keep its title, by their ids. */
-export function pictureChanges(ops: readonly Op[]): Map<string, Content> {
-  const titles = ops.filter(({ op }) => op === 'create' || op === 'set_title').sort((a, b) => compareHlc(a.hlc, b.hlc));
+/**
+ * The lines for the ops that change a group's picture and keep its title, by their ids.
+ * @param titles the ops that count and have a title, oldest first
+ */
+export function pictureChanges(titles: readonly Op[]): Map<string, Content> {
   const pictures = titles.map(pictureOfOp);
   const lines = new Map<string, Content>();
   titles.forEach(({ op_id, title }, i) => {

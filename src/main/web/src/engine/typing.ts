@@ -3,7 +3,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Time } from '../model';
 import { Cache } from './cache';
 import type { People } from './people';
-import { signalContent } from './records';
+import { pathOf, signalContent } from './records';
 import type { Session } from './session';
 import { computedFor } from './signals';
 import { checkSignal, type WireSignal } from './wire';
@@ -58,12 +58,12 @@ export class Typing {
   /** Tells the others that the user is typing, unless that was a moment ago. A signal that fails is not repeated. */
   send(id: ChatId): void {
     const { api, store, self } = this.session;
-    const { accepted, kind, peer } = store.tables.chat.at(id).peek() ?? {};
-    if (!this.isOn || !accepted || kind === 'channel' || peer === self) return;
+    const chat = store.tables.chat.at(id).peek();
+    if (!this.isOn || !chat?.accepted || chat.kind === 'channel' || chat.peer === self) return;
     if (Math.abs(Date.now() - this.sentAt) < PAUSE_MS) return;
     this.sentAt = Date.now();
     api
-      .prepare('POST', `${peer ? `/dialogs/${peer}` : `/groups/${id}`}/signal`, {}, 'signal', signalContent(id, peer))
+      .prepare('POST', `${pathOf(chat)}/signal`, {}, 'signal', signalContent(id, chat.peer))
       .then(write => api.write(write))
       .catch(() => undefined);
   }

@@ -4,6 +4,7 @@ import { base64, hex, random, uint, unhex } from '../bytes';
 import { MOVED } from '../chat-state';
 import { type GroupState, MAX_HEADS, membershipsOf, membersOf, type Op } from '../group';
 import { GroupWriter } from '../group-writer';
+import { newOutgoing } from '../messages/outgoing';
 import { clean } from '../names';
 import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
@@ -136,17 +137,9 @@ export class GroupActions implements Groups {
       timer: state.timer ? uint(state.timer, 4) : undefined,
     });
     const next = await this.found(state.create.kind, state.title, members, terms);
-    const id = hex(random(32));
     const text = `This group goes on as ${next}`;
-    await this.present.session.store.tables.outgoing.change(id, () => ({
-      id,
-      chat,
-      type: MOVED,
-      text,
-      control: base64(unhex(next)),
-      plain: false,
-      time: Date.now(),
-    }));
+    const moved = newOutgoing(chat, { type: MOVED, text, control: base64(unhex(next)) });
+    await this.present.session.store.tables.outgoing.change(moved.id, () => moved);
     return next;
   }
 }

@@ -60,9 +60,7 @@ export class GroupView {
     return [...new Set([...members, ...latest])];
   });
 
-  private readonly pictureLines = computed(() =>
-    pictureChanges(this.ops.value.filter(({ op_id }) => this.state.value?.counting.has(op_id))),
-  );
+  private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
 
   /** Who let the user in, whoever has changed the user's role since. */
   readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
