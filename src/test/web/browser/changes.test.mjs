@@ -36,6 +36,12 @@ async function choose(page, text, item) {
   await page.locator('dialog[open] button', { hasText: item }).first().click();
 }
 
+/** A sheet stays open until its action is stored. */
+async function confirm(page, button) {
+  await press(page, button);
+  await page.locator('dialog[open]').waitFor({ state: 'detached' });
+}
+
 async function edit(page, text, to) {
   await choose(page, text, 'Edit');
   await page.waitForFunction(text => document.getElementById('composer').value.includes(text), text);
@@ -45,13 +51,13 @@ async function edit(page, text, to) {
 
 async function remove(page, text) {
   await choose(page, text, 'Delete…');
-  await press(page, 'Delete for everyone');
+  await confirm(page, 'Delete for everyone');
 }
 
 async function forward(page, text, to) {
   await choose(page, text, 'Forward');
   for (const name of to) await page.getByRole('checkbox', { name }).check();
-  await press(page, /^Forward/);
+  await confirm(page, /^Forward/);
 }
 
 async function mention(page, name, text) {
@@ -71,7 +77,7 @@ async function setTimer(page, name) {
     await page.getByRole('button', { name: 'Chat details' }).last().click();
   await press(page, /^Disappearing messages/);
   await page.getByRole('radio', { name }).check();
-  await press(page, 'Save');
+  await confirm(page, 'Save');
 }
 
 test('browsers and a terminal react, edit, delete, mention, format, forward and let messages disappear', async t => {
@@ -97,8 +103,7 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     .getByRole('dialog')
     .getByLabel(/invite link/)
     .fill(tom.address);
-  await press(ada, /^Add 1/);
-  await ada.getByRole('dialog').waitFor({ state: 'detached' });
+  await confirm(ada, /^Add 1/);
   const crew = await ada.evaluate(() => history.state.route.chat);
   await openChat(ken, 'Crew');
 

@@ -42,6 +42,8 @@ export async function copyInviteLink(page) {
 }
 
 export async function write(page, text) {
+  // `fill` does not wait for a dialog to close, and the page behind one takes no text.
+  await page.locator('dialog:modal').first().waitFor({ state: 'detached' });
   await page.getByRole('textbox', { name: 'Message', exact: true }).fill(text);
   await press(page, 'Send');
 }
