@@ -4,6 +4,10 @@ import { randomUUID } from 'node:crypto';
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import { openParley } from 'engine/index';
+import { Database } from 'engine/store/database';
+import type { DocumentType } from 'engine/store/documents';
+import { RowCipher } from 'engine/store/row-cipher';
+import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 
 const [first = ''] = (process.env['PARLEY_NODES'] ?? '').split(',');
@@ -104,12 +108,9 @@ export async function closeTabs(one: Parley): Promise<void> {
 }
 
 /** Changes the stored documents of a type while no tab is open. */
-export async function editDocuments(one: Parley, type: string, edit: (value: object) => object | undefined) {
-  const db = await openDB(databaseOf(one));
-  for (const row of await db.getAllFromIndex('documents', 'type', type)) {
-    const value = edit(row.data[1]);
-    await (value ? db.put('documents', { ...row, data: [row.data[0], value] }) : db.delete('documents', row.number));
-  }
+export async function editDocuments(one: Parley, type: DocumentType, edit: (value: object) => object | undefined) {
+  const db = await Database.open(databaseOf(one), () => undefined);
+  await db.change(type, new Map((await db.all(type)).map(({ id, value }) => [id, () => edit(value) as never])));
   db.close();
 }
 
@@ -133,10 +134,23 @@ export async function closeAll(): Promise<void> {
   await Promise.all(all.map(parley => parley.account.remove()));
 }
 
-/** Everything in a browser's database, as text. */
-export async function storedIn(one: Parley): Promise<string> {
-  const db = await openDB(databaseOf(one));
-  const stores = await Promise.all([...db.objectStoreNames].map(store => db.getAll(store)));
+/** What somebody with a copy of a database without a passphrase has: its rows, and the keys for them. */
+export async function copyOf(name: string) {
+  const db = await openDB(name);
+  const tx = db.transaction([...db.objectStoreNames]);
+  const [file, ...stores] = await Promise.all([
+    tx.objectStore('keyFile').get('current'),
+    ...['documents', 'messages', 'changes', 'files'].map(store => tx.objectStore(store).getAll()),
+  ]);
   db.close();
-  return JSON.stringify(stores, (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString() : value));
+  return { rows: stores.flat(), cipher: new RowCipher(openVault, new Uint8Array(await file.arrayBuffer())) };
+}
+
+/** Everything in a browser's database, decrypted, as text. */
+export async function storedIn(one: Parley): Promise<string> {
+  const { rows, cipher } = await copyOf(databaseOf(one));
+  const plain = rows.map(row => (row.slot === undefined ? row : { ...row, data: cipher.openBytes(row) }));
+  return plain
+    .map(({ data, tag }) => `${tag} ${data instanceof Uint8Array ? Buffer.from(data) : JSON.stringify(data)}`)
+    .join('\n');
 }

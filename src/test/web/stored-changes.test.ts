@@ -3,6 +3,7 @@ import 'fake-indexeddb/auto';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openDB } from 'idb';
 import { Tabs } from 'engine/browser/tabs';
 import { base64 } from 'engine/bytes';
@@ -19,6 +20,8 @@ import { Database, LAST, orderOf } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
+import { newOutgoing } from 'engine/messages/outgoing';
+import { copyOf } from './people';
 
 const DAY = 86_400_000;
 const CHAT = 'c'.repeat(64);
@@ -49,7 +52,7 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   const number = store.tables.chat.numberOf(CHAT)!;
   const rows = () => db.messagesBefore(number, LAST, 100);
   const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), Date.now()));
-  return { db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
+  return { name, store, db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
 }
 
 test('10 000 reactions to one message take the room of one, and harm no other message', async context => {
@@ -160,4 +163,89 @@ test('the database of an earlier version keeps its messages, and the changes and
     ['kept', ''],
   );
   assert.equal(await db.hasOldMessages(), false);
+  assert.ok((await copyOf(name)).rows.every(({ data }) => data instanceof Uint8Array));
+});
+
+/** What the keys of now open of rows that a browser has left behind in its files. */
+async function readableOf(name: string, leftovers: Awaited<ReturnType<typeof copyOf>>): Promise<string> {
+  const { cipher } = await copyOf(name);
+  const texts = leftovers.rows.map(row => {
+    try {
+      return Buffer.from(cipher.openBytes(row)).toString();
+    } catch {
+      return '';
+    }
+  });
+  return texts.join();
+}
+
+async function renewal(name: string): Promise<void> {
+  const db = await openDB(name);
+  while ((await db.get('keyState', 'current')).stale.length > 0) await sleep(20);
+  db.close();
+}
+
+test('no old version of a deleted text, its edits, its preview or its file can be decrypted', async context => {
+  const { name, db, store, messages } = await device(context);
+  const file = { key: '1'.repeat(64), hash: '2'.repeat(64), name: 'a.txt', size: 11, width: 0, height: 0, since: 1 };
+  const text = message(BEN, { type: TEXT, text: 'secret text', file });
+  const [absent, late] = [message(BEN, { type: TEXT, text: 'never' }), message(BEN, { type: TEXT, text: 'late' })];
+  const unsent = newOutgoing(CHAT, { text: 'secret unsent' });
+  await messages.add(CHAT, [text], chat => ({ ...chat, last: messages.previewOf(CHAT, text) }));
+  await db.addFile(file.hash, Buffer.from('secret file'));
+  await messages.add(
+    CHAT,
+    [text, absent, late].map(({ id }) => message(BEN, { type: EDIT, target: id, text: 'secret edit' })),
+  );
+  await store.tables.outgoing.change(unsent.id, () => unsent);
+  const leftovers = await copyOf(name);
+  assert.equal((await readableOf(name, leftovers)).match(/secret/g)!.length, 7);
+
+  await messages.add(CHAT, [late, message(BEN, { type: DELETE, targets: [text.id, absent.id, late.id] })]);
+  await store.tables.outgoing.change(unsent.id, () => undefined);
+  await renewal(name);
+
+  assert.doesNotMatch(await readableOf(name, leftovers), /secret/);
+  assert.doesNotMatch(await readableOf(name, await copyOf(name)), /secret/);
+});
+
+test('keys are renewed at the next start if the page was closed first, and other tabs follow', async context => {
+  const { name, db, number, messages } = await device(context);
+  const texts = Array.from({ length: 1_500 }, (_, i) => message(BEN, { type: TEXT, text: i % 2 ? 'kept' : 'secret' }));
+  await messages.add(CHAT, texts);
+  const [reader, writer] = [await device(context, { name }), await device(context, { name })];
+  const leftovers = await copyOf(name);
+  const deletes = texts
+    .filter(({ text }) => text === 'secret')
+    .map(({ id }) => message(BEN, { type: DELETE, targets: [id] }));
+  await messages.add(CHAT, deletes);
+  db.close();
+  assert.match(await readableOf(name, leftovers), /secret/);
+
+  const next = await device(context, { name });
+  await renewal(name);
+  await writer.messages.add(
+    CHAT,
+    texts.slice(0, 200).map(() => message(BEN, { type: TEXT, text: 'kept' })),
+  );
+
+  assert.doesNotMatch(await readableOf(name, leftovers), /secret/);
+  for (const tab of [reader, next])
+    assert.equal((await tab.db.messagesAfter(number, '')).filter(({ text }) => text === 'kept').length, 950);
+});
+
+test('the settings stay, and the chats start empty, if the browser has lost the file with the keys', async context => {
+  const { name, store, messages } = await device(context);
+  await messages.add(CHAT, [message(BEN, { type: TEXT, text: 'lost' })]);
+  await store.tables.settings.change('settings', () => ({ theme: 'night' }));
+  const reads = context.mock.method(Blob.prototype, 'arrayBuffer');
+  const missing = () => Promise.reject(new DOMException('gone', 'NotFoundError'));
+
+  reads.mock.mockImplementationOnce(missing);
+  assert.equal((await (await device(context, { name })).rows()).length, 1, 'one failure is no loss');
+  reads.mock.mockImplementation(missing);
+  const next = await device(context, { name });
+
+  assert.deepEqual(await next.rows(), []);
+  assert.deepEqual(next.store.tables.settings.get('settings'), { theme: 'night' });
 });

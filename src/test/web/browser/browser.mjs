@@ -4,7 +4,14 @@ import { chromium } from 'playwright-core';
 // No page uses WebGL, and to emulate a GPU takes CPU time.
 const args = ['--disable-gpu', '--disable-software-rasterizer'];
 
-export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args });
+const options = { executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args };
+
+export const launch = () => chromium.launch(options);
+
+/** Stands in for a browser in `open`. The profile is kept in a directory, as a user's is. */
+export const onDisk = directory => ({
+  newContext: more => chromium.launchPersistentContext(directory, { ...options, ...more }),
+});
 
 export const DESKTOP = { width: 1280, height: 800 };
 export const PHONE = { width: 360, height: 740 };

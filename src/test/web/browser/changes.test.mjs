@@ -7,7 +7,20 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { browser, command, createGroup, elsewhere, failures, node } from './two-nodes.mjs';
-import { chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
+import {
+  chatRow,
+  choose,
+  confirm,
+  copyInviteLink,
+  openPage,
+  openRequest,
+  press,
+  remove,
+  row,
+  sees,
+  start,
+  write,
+} from './user.mjs';
 
 /** A user of the first node in a terminal. `run` returns the JSON lines of a `parley chat` command. */
 async function terminalUser(name, directory) {
@@ -23,35 +36,17 @@ async function terminalUser(name, directory) {
   return { address, run };
 }
 
-/** A message by its own words, not by those that it quotes. */
-const row = (page, text) => page.locator('.message', { has: page.locator('.words', { hasText: text }) });
 const reaction = (page, text, name) => row(page, text).getByRole('button', { name, exact: true }).waitFor();
 const isSent = (page, text) =>
   row(page, text)
     .getByRole('img', { name: /^(Sent|Read)/ })
     .waitFor();
 
-async function choose(page, text, item) {
-  await row(page, text).press('Shift+F10');
-  await page.locator('dialog[open] button', { hasText: item }).first().click();
-}
-
-/** A sheet stays open until its action is stored. */
-async function confirm(page, button) {
-  await press(page, button);
-  await page.locator('dialog[open]').waitFor({ state: 'detached' });
-}
-
 async function edit(page, text, to) {
   await choose(page, text, 'Edit');
   await page.waitForFunction(text => document.getElementById('composer').value.includes(text), text);
   await page.locator('#composer').fill(to);
   await page.keyboard.press('Enter');
-}
-
-async function remove(page, text) {
-  await choose(page, text, 'Delete…');
-  await confirm(page, 'Delete for everyone');
 }
 
 async function forward(page, text, to) {

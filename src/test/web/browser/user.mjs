@@ -56,3 +56,22 @@ export async function openRequest(page, text) {
   await press(page, /^Message requests/);
   await chatRow(page, text).click();
 }
+
+/** A message by its own words, not by those that it quotes. */
+export const row = (page, text) => page.locator('.message', { has: page.locator('.words', { hasText: text }) });
+
+export async function choose(page, text, item) {
+  await row(page, text).press('Shift+F10');
+  await page.locator('dialog[open] button', { hasText: item }).first().click();
+}
+
+/** A sheet stays open until its action is stored. */
+export async function confirm(page, button) {
+  await press(page, button);
+  await page.locator('dialog[open]').waitFor({ state: 'detached' });
+}
+
+export async function remove(page, text) {
+  await choose(page, text, 'Delete…');
+  await confirm(page, 'Delete for everyone');
+}

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 import { launch } from './browser.mjs';
-import { connected, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
+import { connected, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
 
 const node = process.env.PARLEY_NODE;
 
@@ -44,7 +44,7 @@ async function upgradable() {
   };
 }
 
-test('a click on a notification opens its conversation', async () => {
+test('a click on a notification opens its conversation, and a delete closes it', { timeout: 300_000 }, async () => {
   const ada = await openPage(browser, node, { permissions: ['notifications'] });
   await start(ada, 'Ada');
   const invitation = await copyInviteLink(ada);
@@ -79,6 +79,12 @@ test('a click on a notification opens its conversation', async () => {
   });
   assert.deepEqual(told, { title: 'Ken', body: 'New message' });
   await sees(ada, 'Thank you.');
+
+  await Promise.all([ada.waitForEvent('console', message => message.text() === 'shown'), write(ken, 'Wrong chat')]);
+  const count = () => worker.evaluate(async () => (await self.registration.getNotifications()).length);
+  assert.equal(await count(), 1);
+  await remove(ken, 'Wrong chat');
+  while ((await count()) > 0) await ada.waitForTimeout(100);
 });
 
 /** Gives the worker of a page pushes, and resolves to the titles of the notifications that there are afterwards. */

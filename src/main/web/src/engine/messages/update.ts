@@ -1,7 +1,7 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../model';
 import { isDeleted, isShown, isUnread } from '../chat-state';
-import { contentIn, DELETE, isChange, targetsOf, TEXT, TIMER } from '../content';
+import { contentIn, DELETE, EDIT, isChange, targetsOf, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
 import { latestTimer } from '../conversation/chat-timer';
 import { erasedOf, type MessageView } from '../conversation/message-view';
@@ -83,7 +83,9 @@ export class Update {
     const waiting = hasWaiting ? await this.rows.waiting(message.id) : [];
     if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
-    this.added.add(await this.save(known, { ...message, ...(changes.length > 0 && { changes }) }));
+    const saved = await this.save(known, { ...message, ...(changes.length > 0 && { changes }) });
+    if (saved.erased && waiting.some(({ type }) => type === EDIT)) this.rows.shred(id);
+    this.added.add(saved);
     return true;
   }
 
@@ -95,9 +97,17 @@ export class Update {
     if (changes !== known) await (message ? this.save(message, { ...message, changes }) : this.wait(target, changes));
   }
 
-  /** Keeps the changes of a message that is not here: deletes for ever, the others while it can still arrive. */
+  /**
+   * Keeps the changes of a message that is not here: deletes for ever, the others while it can still arrive. An edit by
+   * somebody who has also deleted the message can never be shown, so it goes at once.
+   */
   private wait(target: MessageId, all: readonly Change[]): Promise<void> {
-    const changes = all.filter(({ type, receivedAt }) => type === DELETE || receivedAt + this.keptMs > this.now);
+    const deleters = new Set(all.filter(({ type }) => type === DELETE).map(({ author }) => author));
+    const isVoid = ({ type, author }: Change): boolean => type === EDIT && deleters.has(author);
+    const isExpired = ({ type, receivedAt }: Change): boolean =>
+      type !== DELETE && receivedAt + this.keptMs <= this.now;
+    const changes = all.filter(one => !isVoid(one) && !isExpired(one));
+    if (all.some(isVoid)) this.rows.shred(target);
     const due = firstReceived(changes.filter(({ type }) => type !== DELETE)) + this.keptMs;
     return this.rows.putWaiting({ target, changes }, due === Infinity ? undefined : due);
   }
@@ -130,6 +140,10 @@ export class Update {
     const after = erased ? remainsOf(next, erased) : next;
     const due = dueOf(after, view, this.now, retryAt);
     await this.rows.put(after, due);
+    if (erased && !before?.erased) {
+      if (before) this.rows.shred(after.id);
+      this.rows.shredCopies(this.chat.id);
+    }
     const file = erased && fileOf(next);
     if (file) await this.rows.deleteUnusedFile(file);
     this.saved.push({ before, after, view, due });

@@ -1,22 +1,21 @@
 /** The database of this browser: documents, and the messages of each chat in their order. */
-import { sha256 } from '@noble/hashes/sha2.js';
 import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
-import { hex } from '../bytes';
-import type { Change, Documents, DocumentType, Message, Outgoing } from './documents';
-import { deleteUnusedFile, isFileUsed, rowOf, Rows, type Waiting, waitingTag } from './rows';
+import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
+import type { RowCipher, Sealed } from './row-cipher';
 import {
-  LAST,
-  orderOf,
-  type Schema,
-  type StoredDocument,
-  STORES,
-  tagOf,
-  upgrade,
-  VERSION,
-  type WriteTransaction,
-} from './schema';
-import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
+  deleteUnusedFile,
+  documentRow,
+  fileRow,
+  isFileUsed,
+  Rows,
+  shredCopies,
+  type Waiting,
+  waitingTag,
+} from './rows';
+import { LAST, orderOf, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
+import { LOCK, Transactions } from './transactions';
+import type { Lock, Vault } from './vault';
 
 export { LAST, orderAfter, orderOf } from './schema';
 
@@ -29,10 +28,6 @@ export interface Found<T extends DocumentType> {
 /** Maps the stored value of a document to the new one; the same object changes nothing, undefined deletes. */
 export type Edit<T extends DocumentType> = (old: Documents[T] | undefined) => Documents[T] | undefined;
 
-/** Another tab has changed or removed the encryption of the database. */
-export class VaultChanged extends Error {}
-
-const LOCK = 'lock';
 const PAGE = 500;
 /** Above this number, the oldest files are deleted. */
 const MAX_FILES = 300;
@@ -40,10 +35,19 @@ const MAX_FILES = 300;
 /** Sorts after the messages that are kept aside, too. */
 const VERY_LAST = LAST + LAST;
 
-export class Database {
-  private vault: Vault = openVault;
+function found<T extends DocumentType>(cipher: RowCipher, row: StoredDocument): Found<T> {
+  const [id, value] = cipher.open<[string, Documents[T]]>(row);
+  return { number: row.number!, id, value };
+}
 
-  private constructor(private readonly db: IDBPDatabase<Schema>) {}
+const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => rows.map(row => cipher.open(row));
+
+export class Database {
+  private readonly transactions: Transactions;
+
+  private constructor(private readonly db: IDBPDatabase<Schema>) {
+    this.transactions = new Transactions(db);
+  }
 
   /** @param closed is called when another tab deletes the database */
   static async open(name: string, closed: () => void): Promise<Database> {
@@ -60,6 +64,7 @@ export class Database {
   }
 
   close(): void {
+    this.transactions.close();
     this.db.close();
   }
 
@@ -69,97 +74,80 @@ export class Database {
   }
 
   use(vault: Vault): void {
-    this.vault = vault;
+    this.transactions.use(vault);
   }
 
-  private tag(type: DocumentType | 'message' | 'file', id: string): string {
-    return tagOf(this.vault, type, id);
-  }
-
-  /** Decodes a document. Its id is stored inside it, because the tag may be a hash. */
-  private found<T extends DocumentType>(stored: StoredDocument): Found<T> {
-    const [id, value] = this.vault.open(stored.data) as [string, Documents[T]];
-    return { number: stored.number!, id, value };
+  /** Re-encrypts everything for another vault. */
+  seal(vault: Vault, lock: Lock | undefined): Promise<void> {
+    return this.transactions.changeVault(vault, lock);
   }
 
   /** All documents of a type, in the order in which they were created. */
-  async all<T extends DocumentType>(type: T): Promise<Found<T>[]> {
-    return (await this.db.getAllFromIndex('documents', 'type', type)).map(stored => this.found<T>(stored));
+  all<T extends DocumentType>(type: T): Promise<Found<T>[]> {
+    return this.transactions.read(async cipher =>
+      (await this.db.getAllFromIndex('documents', 'type', type)).map(row => found<T>(cipher, row)),
+    );
   }
 
-  async get<T extends DocumentType>(type: T, id: string): Promise<Found<T> | undefined> {
-    const stored = await this.db.getFromIndex('documents', 'tag', this.tag(type, id));
-    return stored && this.found<T>(stored);
+  get<T extends DocumentType>(type: T, id: string): Promise<Found<T> | undefined> {
+    return this.transactions.read(async cipher => {
+      const row = await this.db.getFromIndex('documents', 'tag', cipher.tag(type, id));
+      return row && found<T>(cipher, row);
+    });
   }
 
   /** Changes documents in one transaction, so concurrent tabs cannot interfere. Returns what is stored then, by id. */
-  async change<T extends DocumentType>(
+  change<T extends DocumentType>(
     type: T,
     edits: ReadonlyMap<string, Edit<T>>,
   ): Promise<Map<string, Found<T> | undefined>> {
-    return this.write(async tx => {
+    return this.transactions.write(async write => {
       const results = new Map<string, Found<T> | undefined>();
-      for (const [id, edit] of edits) results.set(id, await this.changeOne(tx, type, id, edit));
+      for (const [id, edit] of edits) results.set(id, await changeDocument(write, type, id, edit));
       return results;
     });
   }
 
-  private async changeOne<T extends DocumentType>(
-    tx: WriteTransaction,
-    type: T,
-    id: string,
-    edit: Edit<T>,
-  ): Promise<Found<T> | undefined> {
-    const documents = tx.objectStore('documents');
-    const tag = this.tag(type, id);
-    const stored = await documents.index('tag').get(tag);
-    const old = stored && this.found<T>(stored);
-    const value = edit(old?.value);
-    if (value === old?.value) return old;
-    if (value === undefined) {
-      await documents.delete(old!.number);
-      const file = type === 'outgoing' && (old!.value as Outgoing).file;
-      if (file) await deleteUnusedFile(tx, this.vault, file.hash);
-      return undefined;
-    }
-    const document = { type, tag, data: this.vault.seal([id, value]) };
-    const number = await documents.put(old ? { ...document, number: old.number } : document);
-    return { number, id, value };
-  }
-
   /** Reads and writes the messages of a chat, and its document, in one transaction. */
   withRows<T>(chat: number, work: (rows: Rows) => Promise<T>): Promise<T> {
-    return this.write(tx => work(new Rows(tx, this.vault, chat)));
+    return this.transactions.write(write => work(new Rows(write, chat)));
   }
 
   /** The messages of a chat that could not be decrypted yet, oldest first. */
-  async closedMessages(chat: number): Promise<Message[]> {
-    return (await this.db.getAllFromIndex('messages', 'closed', chat))
-      .map(({ data }) => this.vault.open(data) as Message)
-      .sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  closedMessages(chat: number): Promise<Message[]> {
+    return this.transactions.read(async cipher => {
+      const rows = await this.db.getAllFromIndex('messages', 'closed', chat);
+      return messagesIn(cipher, rows).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+    });
   }
 
   /** The changes of a message that this device does not have. */
-  async waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
-    const stored = await this.db.get('changes', waitingTag(this.vault, chat, target));
-    return stored ? (this.vault.open(stored.data) as Waiting).changes : [];
+  waitingChanges(chat: number, target: MessageId): Promise<readonly Change[]> {
+    return this.transactions.read(async cipher => {
+      const row = await this.db.get('changes', waitingTag(cipher, chat, target));
+      return row ? cipher.open<Waiting>(row).changes : [];
+    });
   }
 
   /** The ids of some messages that may have to be erased by now, or whose waiting changes expire, by chat. */
-  async due(now: Time): Promise<Map<number, MessageId[]>> {
-    const found = new Map<number, MessageId[]>();
-    for (const store of ['messages', 'changes'] as const) {
-      for (const { chat, data } of await this.db.getAllFromIndex(store, 'due', IDBKeyRange.upperBound(now), PAGE)) {
-        const value = this.vault.open(data) as Message | Waiting;
-        found.set(chat, [...(found.get(chat) ?? []), 'id' in value ? value.id : value.target]);
+  due(now: Time): Promise<Map<number, MessageId[]>> {
+    return this.transactions.read(async cipher => {
+      const ids = new Map<number, MessageId[]>();
+      for (const store of ['messages', 'changes'] as const) {
+        for (const row of await this.db.getAllFromIndex(store, 'due', IDBKeyRange.upperBound(now), PAGE)) {
+          const value = cipher.open<Message | Waiting>(row);
+          ids.set(row.chat, [...(ids.get(row.chat) ?? []), 'id' in value ? value.id : value.target]);
+        }
       }
-    }
-    return found;
+      return ids;
+    });
   }
 
   /** When the next message may have to be erased. */
-  async nextDue(): Promise<Time | undefined> {
-    return (await this.db.transaction('messages').store.index('due').openKeyCursor())?.key;
+  nextDue(): Promise<Time | undefined> {
+    return this.transactions.read(
+      async () => (await this.db.transaction('messages').store.index('due').openKeyCursor())?.key,
+    );
   }
 
   /** Whether an earlier version has stored the messages, without applying their changes. */
@@ -168,49 +156,54 @@ export class Database {
   }
 
   async markUpgraded(): Promise<void> {
-    await this.write(tx => tx.objectStore('upgrades').delete('messages'));
+    await this.transactions.write(({ tx }) => tx.objectStore('upgrades').delete('messages'));
   }
 
   /** A message of a chat. That of another chat is not found, since a reply can name any id. */
-  async message(chat: number, id: string): Promise<Message | undefined> {
-    const stored = await this.db.getFromIndex('messages', 'tag', this.tag('message', id));
-    return stored?.chat === chat ? (this.vault.open(stored.data) as Message) : undefined;
+  message(chat: number, id: string): Promise<Message | undefined> {
+    return this.transactions.read(async cipher => {
+      const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
+      return row?.chat === chat ? cipher.open<Message>(row) : undefined;
+    });
   }
 
   /** A file by its SHA-256 in hex. */
-  async file(hash: string): Promise<Uint8Array | undefined> {
-    const stored = await this.db.getFromIndex('files', 'tag', this.tag('file', hash));
-    return stored && this.vault.openBytes(stored.data);
+  file(hash: string): Promise<Uint8Array | undefined> {
+    return this.transactions.read(async cipher => {
+      const row = await this.db.getFromIndex('files', 'tag', cipher.tag('file', hash));
+      return row && cipher.openBytes(row);
+    });
   }
 
   /** @param ifUsed stores it only if a message has it: the message may have been erased during the download */
-  async addFile(hash: string, bytes: Uint8Array, ifUsed = false): Promise<void> {
-    const file = { tag: this.tag('file', hash), data: this.vault.sealBytes(bytes) };
-    await this.write(async tx => {
-      const files = tx.objectStore('files');
-      if (await files.index('tag').getKey(file.tag)) return;
-      if (ifUsed && !(await isFileUsed(tx, this.vault, hash))) return;
-      await files.add(file);
+  addFile(hash: string, bytes: Uint8Array, ifUsed = false): Promise<void> {
+    return this.transactions.write(async write => {
+      const files = write.tx.objectStore('files');
+      if (await files.index('tag').getKey(write.cipher.tag('file', hash))) return;
+      if (ifUsed && !(await isFileUsed(write, hash))) return;
+      await files.add(fileRow(write.cipher, hash, bytes));
       if ((await files.count()) > MAX_FILES) await files.delete((await files.openKeyCursor())!.key);
     });
   }
 
   /** Up to `limit` messages of a chat before a position, oldest first. */
-  async messagesBefore(chat: number, before: string, limit: number): Promise<Message[]> {
-    const messages: Message[] = [];
-    const range = IDBKeyRange.bound([chat, ''], [chat, before], false, true);
-    let cursor = await this.db.transaction('messages').store.openCursor(range, 'prev');
-    while (cursor && messages.length < limit) {
-      messages.push(this.vault.open(cursor.value.data) as Message);
-      cursor = await cursor.continue();
-    }
-    return messages.reverse();
+  messagesBefore(chat: number, before: string, limit: number): Promise<Message[]> {
+    return this.transactions.read(async cipher => {
+      const rows: Sealed[] = [];
+      const range = IDBKeyRange.bound([chat, ''], [chat, before], false, true);
+      let cursor = await this.db.transaction('messages').store.openCursor(range, 'prev');
+      while (cursor && rows.length < limit) {
+        rows.push(cursor.value);
+        cursor = await cursor.continue();
+      }
+      return messagesIn(cipher, rows.reverse());
+    });
   }
 
   /** The messages of a chat after a position, oldest first; at most `limit` if that is given. */
-  async messagesAfter(chat: number, after: string, limit?: number): Promise<Message[]> {
+  messagesAfter(chat: number, after: string, limit?: number): Promise<Message[]> {
     const range = IDBKeyRange.bound([chat, after], [chat, LAST], true);
-    return (await this.db.getAll('messages', range, limit)).map(({ data }) => this.vault.open(data) as Message);
+    return this.transactions.read(async cipher => messagesIn(cipher, await this.db.getAll('messages', range, limit)));
   }
 
   /** All messages of a chat, in pages from the newest to the oldest. */
@@ -227,69 +220,45 @@ export class Database {
   /** All that is stored of a chat in pages, also the messages that are never shown. */
   async *allPages(chat: number): AsyncGenerator<Message[]> {
     for (let after = ''; ;) {
-      const rows = await this.db.getAll('messages', IDBKeyRange.bound([chat, after], [chat, VERY_LAST], true), PAGE);
-      if (rows.length === 0) return;
-      yield rows.map(({ data }) => this.vault.open(data) as Message);
-      after = rows.at(-1)!.order;
+      const range = IDBKeyRange.bound([chat, after], [chat, VERY_LAST], true);
+      const { page, last } = await this.transactions.read(async cipher => {
+        const rows = await this.db.getAll('messages', range, PAGE);
+        return { page: messagesIn(cipher, rows), last: rows.at(-1)?.order };
+      });
+      if (last === undefined) return;
+      yield page;
+      after = last;
     }
   }
+}
 
-  /** Re-encrypts everything for another vault. */
-  async seal(vault: Vault, lock: Lock | undefined): Promise<void> {
-    const old = this.vault;
-    await this.write(async tx => {
-      for (let cursor = await tx.objectStore('documents').openCursor(); cursor; cursor = await cursor.continue()) {
-        const [id, value] = old.open(cursor.value.data) as [string, unknown];
-        await cursor.update({
-          ...cursor.value,
-          tag: tagOf(vault, cursor.value.type, id),
-          data: vault.seal([id, value]),
-        });
-      }
-      for (let cursor = await tx.objectStore('messages').openCursor(); cursor; cursor = await cursor.continue()) {
-        const message = old.open(cursor.value.data) as Message;
-        const { chat, order, due } = cursor.value;
-        await cursor.update({ ...rowOf(vault, chat, message, due), order });
-      }
-      const changes = await tx.objectStore('changes').getAll();
-      await tx.objectStore('changes').clear();
-      for (const stored of changes) {
-        const waiting = old.open(stored.data) as Waiting;
-        const tag = waitingTag(vault, stored.chat, waiting.target);
-        await tx.objectStore('changes').put({ ...stored, tag, data: vault.seal(waiting) });
-      }
-      for (let cursor = await tx.objectStore('files').openCursor(); cursor; cursor = await cursor.continue()) {
-        const bytes = old.openBytes(cursor.value.data);
-        await cursor.update({
-          ...cursor.value,
-          tag: tagOf(vault, 'file', hex(sha256(bytes))),
-          data: vault.sealBytes(bytes),
-        });
-      }
-      await (lock ? tx.objectStore('lock').put(lock, LOCK) : tx.objectStore('lock').delete(LOCK));
-    });
-    this.vault = vault;
+async function changeDocument<T extends DocumentType>(
+  write: Write,
+  type: T,
+  id: string,
+  edit: Edit<T>,
+): Promise<Found<T> | undefined> {
+  const { tx, cipher } = write;
+  const documents = tx.objectStore('documents');
+  const stored = await documents.index('tag').get(cipher.tag(type, id));
+  const old = stored && found<T>(cipher, stored);
+  const value = edit(old?.value);
+  if (value === old?.value) return old;
+  if (value === undefined) {
+    await documents.delete(old!.number);
+    if (type === 'outgoing') await cleanUpAfter(write, old!.value as Outgoing);
+    return undefined;
   }
+  // The state that an undo would restore has the preview and the draft of a deleted chat.
+  if (type === 'chat' && (old?.value as Chat | undefined)?.deleting && !(value as Chat).deleting)
+    shredCopies(write, id);
+  const row = documentRow(cipher, type, id, value);
+  const number = await documents.put(old ? { ...row, number: old.number } : row);
+  return { number, id, value };
+}
 
-  /**
-   * Runs a write transaction. It fails if another tab has replaced the vault, since the old one might write plaintext.
-   */
-  private async write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<T> {
-    const tx = this.db.transaction(STORES, 'readwrite');
-    try {
-      const lock = await tx.objectStore('lock').get(LOCK);
-      if ((lock?.generation ?? OPEN_GENERATION) !== this.vault.generation) throw new VaultChanged();
-      const result = await work(tx);
-      await tx.done;
-      return result;
-    } catch (e) {
-      tx.done.catch(() => undefined);
-      try {
-        tx.abort();
-      } catch {
-        // The transaction has already ended.
-      }
-      throw e;
-    }
-  }
+/** A message that was sent lives on in its chat. Any other is erased now. */
+async function cleanUpAfter(write: Write, { chat, file, signed, problem }: Outgoing): Promise<void> {
+  if (!signed || problem) shredCopies(write, chat);
+  if (file) await deleteUnusedFile(write, file.hash);
 }

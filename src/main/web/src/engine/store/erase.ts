@@ -14,13 +14,18 @@ export async function erase(store: Store, chat: Chat): Promise<void> {
     await db.withRows(number, async rows => {
       for (const message of page.filter(one => isDeleted(chat, one))) {
         if (await rows.get(message.id)) await rows.delete(message.id);
+        rows.shred(message.id);
         const file = fileOf(message);
         if (file) await rows.deleteUnusedFile(file);
       }
     });
   await db.withRows(number, async rows => {
-    for (const { target, changes } of await rows.allWaiting())
-      await rows.putWaiting({ target, changes: changes.filter(({ content }) => content.type === DELETE) });
+    for (const { target, changes } of await rows.allWaiting()) {
+      const deletes = changes.filter(({ content }) => content.type === DELETE);
+      if (deletes.length === changes.length) continue;
+      await rows.putWaiting({ target, changes: deletes });
+      rows.shred(target);
+    }
   });
   await tables.chat.change(
     chat.id,

@@ -1,10 +1,19 @@
 /** Reads and writes the messages of one chat, within one transaction. */
-import type { MessageId, Time } from '../../model';
-import { unbase64 } from '../bytes';
+import { sha256 } from '@noble/hashes/sha2.js';
+import type { ChatId, MessageId, Time } from '../../model';
+import { hex, unbase64 } from '../bytes';
 import { decodeFileItem, TEXT } from '../content';
-import type { Change, Chat, Message, Outgoing } from './documents';
-import { LAST, orderOf, type StoredMessage, tagOf, type WriteTransaction } from './schema';
-import type { Vault } from './vault';
+import type { Change, Chat, DocumentType, Message, Outgoing } from './documents';
+import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
+import {
+  LAST,
+  orderOf,
+  type StoredChanges,
+  type StoredDocument,
+  type StoredMessage,
+  type Write,
+  type WriteTransaction,
+} from './schema';
 
 /** How far back to look for a message to show in the list. */
 const LOOK_BACK = 1_000;
@@ -23,38 +32,83 @@ export const fileOf = ({ type, control, closed }: Message): string | undefined =
 export const isAside = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
 
-export function rowOf(vault: Vault, chat: number, message: Message, due: Time | undefined): StoredMessage {
+function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
   const file = fileOf(message);
   return {
     chat,
     order: (isAside(message) ? LAST : '') + orderOf(message),
     ...(message.closed && { closed: chat }),
     ...(due !== undefined && { due }),
-    ...(file && { file: tagOf(vault, 'file', file) }),
-    tag: tagOf(vault, 'message', message.id),
-    data: vault.seal(message),
+    ...(file && { file: cipher.tag('file', file) }),
+    tag: cipher.tag('message', message.id),
+    ...cipher.seal(cipher.slotOf(message.id), message),
   };
 }
 
-/** Whether a stored message or one in the outbox, of any chat, has this file. */
-export async function isFileUsed(tx: WriteTransaction, vault: Vault, hash: string): Promise<boolean> {
-  if (
-    await tx
-      .objectStore('messages')
-      .index('file')
-      .getKey(tagOf(vault, 'file', hash))
-  )
-    return true;
-  const outbox = await tx.objectStore('documents').index('type').getAll('outgoing');
-  return outbox.some(({ data }) => (vault.open(data) as [string, Outgoing])[1].file?.hash === hash);
+export const waitingTag = (cipher: RowCipher, chat: number, target: MessageId): string =>
+  cipher.tag('changes', `${chat} ${target}`);
+
+/** Changes have the slot of their target, so that they are erased with it. */
+const waitingRow = (cipher: RowCipher, chat: number, waiting: Waiting, due: Time | undefined): StoredChanges => ({
+  chat,
+  ...(due !== undefined && { due }),
+  tag: waitingTag(cipher, chat, waiting.target),
+  ...cipher.seal(cipher.slotOf(waiting.target), waiting),
+});
+
+/** The id is stored inside, because the tag may be a hash. Only chats and the outbox hold texts of messages. */
+export function documentRow(cipher: RowCipher, type: DocumentType, id: string, value: unknown): StoredDocument {
+  const slot = type === 'chat' ? cipher.slotOf(id) : type === 'outgoing' ? OUTBOX_SLOT : undefined;
+  const sealed = slot === undefined ? { data: cipher.vault.seal([id, value]) } : cipher.seal(slot, [id, value]);
+  return { type, tag: cipher.tag(type, id), ...sealed };
 }
 
-export async function deleteUnusedFile(tx: WriteTransaction, vault: Vault, hash: string): Promise<void> {
-  const number = await tx
-    .objectStore('files')
-    .index('tag')
-    .getKey(tagOf(vault, 'file', hash));
-  if (number !== undefined && !(await isFileUsed(tx, vault, hash))) await tx.objectStore('files').delete(number);
+export const fileRow = (cipher: RowCipher, hash: string, bytes: Uint8Array) => ({
+  tag: cipher.tag('file', hash),
+  ...cipher.sealBytes(cipher.slotOf(hash), bytes),
+});
+
+/** Writes every row again with another cipher, and returns that. */
+export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: RowCipher): Promise<RowCipher> {
+  for await (const cursor of tx.objectStore('documents')) {
+    const { number, type } = cursor.value;
+    await cursor.update({
+      number: number!,
+      ...documentRow(cipher, type, ...old.open<[string, unknown]>(cursor.value)),
+    });
+  }
+  for await (const cursor of tx.objectStore('messages')) {
+    const { chat, order, due } = cursor.value;
+    await cursor.update({ ...messageRow(cipher, chat, old.open(cursor.value), due), order });
+  }
+  const changes = await tx.objectStore('changes').getAll();
+  await tx.objectStore('changes').clear();
+  for (const row of changes) await tx.objectStore('changes').put(waitingRow(cipher, row.chat, old.open(row), row.due));
+  for await (const cursor of tx.objectStore('files')) {
+    const bytes = old.openBytes(cursor.value);
+    await cursor.update({ ...cursor.value, ...fileRow(cipher, hex(sha256(bytes)), bytes) });
+  }
+  return cipher;
+}
+
+/** Whether a stored message or one in the outbox, of any chat, has this file. */
+export async function isFileUsed({ tx, cipher }: Write, hash: string): Promise<boolean> {
+  if (await tx.objectStore('messages').index('file').getKey(cipher.tag('file', hash))) return true;
+  const outbox = await tx.objectStore('documents').index('type').getAll('outgoing');
+  return outbox.some(row => cipher.open<[string, Outgoing]>(row)[1].file?.hash === hash);
+}
+
+export async function deleteUnusedFile(write: Write, hash: string): Promise<void> {
+  if (await isFileUsed(write, hash)) return;
+  const { tx, cipher, stale } = write;
+  const number = await tx.objectStore('files').index('tag').getKey(cipher.tag('file', hash));
+  if (number !== undefined) await tx.objectStore('files').delete(number);
+  stale.add(cipher.slotOf(hash));
+}
+
+/** Makes the earlier versions of the outbox, and of a chat's draft and preview, unreadable. */
+export function shredCopies({ cipher, stale }: Write, chat: ChatId): void {
+  stale.add(OUTBOX_SLOT).add(cipher.slotOf(chat));
 }
 
 export class Rows {
@@ -62,10 +116,17 @@ export class Rows {
   private readonly places = new Map<MessageId, string>();
 
   constructor(
-    private readonly tx: WriteTransaction,
-    private readonly vault: Vault,
+    private readonly write: Write,
     private readonly number: number,
   ) {}
+
+  private get tx() {
+    return this.write.tx;
+  }
+
+  private get cipher() {
+    return this.write.cipher;
+  }
 
   private get messages() {
     return this.tx.objectStore('messages');
@@ -73,20 +134,21 @@ export class Rows {
 
   async chat(): Promise<Chat> {
     const stored = await this.tx.objectStore('documents').get(this.number);
-    return (this.vault.open(stored!.data) as [string, Chat])[1];
+    return this.cipher.open<[string, Chat]>(stored!)[1];
   }
 
   async putChat(chat: Chat): Promise<void> {
-    const [tag, data] = [tagOf(this.vault, 'chat', chat.id), this.vault.seal([chat.id, chat])];
-    await this.tx.objectStore('documents').put({ number: this.number, type: 'chat', tag, data });
+    await this.tx
+      .objectStore('documents')
+      .put({ number: this.number, ...documentRow(this.cipher, 'chat', chat.id, chat) });
   }
 
   /** A message of this chat. That of another chat is not found, since a change can name any id. */
   async get(id: MessageId): Promise<Message | undefined> {
-    const stored = await this.messages.index('tag').get(tagOf(this.vault, 'message', id));
+    const stored = await this.messages.index('tag').get(this.cipher.tag('message', id));
     if (stored?.chat !== this.number) return undefined;
     this.places.set(id, stored.order);
-    return this.vault.open(stored.data) as Message;
+    return this.cipher.open<Message>(stored);
   }
 
   async hasUndecrypted(): Promise<boolean> {
@@ -97,7 +159,7 @@ export class Rows {
   async newest(fits: (message: Message) => boolean): Promise<Message | undefined> {
     let cursor = await this.messages.openCursor(IDBKeyRange.bound([this.number, ''], [this.number, LAST]), 'prev');
     for (let read = 0; cursor && read < LOOK_BACK; read++, cursor = await cursor.continue()) {
-      const message = this.vault.open(cursor.value.data) as Message;
+      const message = this.cipher.open<Message>(cursor.value);
       if (fits(message)) return message;
     }
     return undefined;
@@ -105,7 +167,7 @@ export class Rows {
 
   /** Stores a message. If it has an earlier version, `get` must have read that. */
   async put(message: Message, due: Time | undefined): Promise<void> {
-    const row = rowOf(this.vault, this.number, message, due);
+    const row = messageRow(this.cipher, this.number, message, due);
     const old = this.places.get(message.id);
     if (old !== undefined && old !== row.order) await this.messages.delete([this.number, old]);
     this.places.set(message.id, row.order);
@@ -119,7 +181,17 @@ export class Rows {
   }
 
   deleteUnusedFile(hash: string): Promise<void> {
-    return deleteUnusedFile(this.tx, this.vault, hash);
+    return deleteUnusedFile(this.write, hash);
+  }
+
+  /** Makes the earlier versions of a message, and of the changes that waited for it, unreadable. */
+  shred(id: MessageId): void {
+    this.write.stale.add(this.cipher.slotOf(id));
+  }
+
+  /** See {@link shredCopies}. */
+  shredCopies(chat: ChatId): void {
+    shredCopies(this.write, chat);
   }
 
   async hasWaiting(): Promise<boolean> {
@@ -127,22 +199,19 @@ export class Rows {
   }
 
   async waiting(target: MessageId): Promise<readonly Change[]> {
-    const stored = await this.tx.objectStore('changes').get(waitingTag(this.vault, this.number, target));
-    return stored ? (this.vault.open(stored.data) as Waiting).changes : [];
+    const stored = await this.tx.objectStore('changes').get(waitingTag(this.cipher, this.number, target));
+    return stored ? this.cipher.open<Waiting>(stored).changes : [];
   }
 
   async allWaiting(): Promise<Waiting[]> {
     const all = await this.tx.objectStore('changes').index('chat').getAll(this.number);
-    return all.map(({ data }) => this.vault.open(data) as Waiting);
+    return all.map(row => this.cipher.open<Waiting>(row));
   }
 
   async putWaiting(waiting: Waiting, due?: Time): Promise<void> {
-    const [store, tag] = [this.tx.objectStore('changes'), waitingTag(this.vault, this.number, waiting.target)];
+    const store = this.tx.objectStore('changes');
     await (waiting.changes.length === 0
-      ? store.delete(tag)
-      : store.put({ chat: this.number, ...(due !== undefined && { due }), tag, data: this.vault.seal(waiting) }));
+      ? store.delete(waitingTag(this.cipher, this.number, waiting.target))
+      : store.put(waitingRow(this.cipher, this.number, waiting, due)));
   }
 }
-
-export const waitingTag = (vault: Vault, chat: number, target: MessageId): string =>
-  tagOf(vault, 'changes', `${chat} ${target}`);

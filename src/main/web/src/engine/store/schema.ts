@@ -2,16 +2,16 @@
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import type { Time } from '../../model';
 import type { DocumentType, Message } from './documents';
-import type { Lock, Vault } from './vault';
+import type { RowCipher, Sealed } from './row-cipher';
+import type { Lock } from './vault';
 
-export interface StoredDocument {
+export interface StoredDocument extends Sealed {
   readonly number?: number;
   readonly type: DocumentType;
   readonly tag: string;
-  readonly data: unknown;
 }
 
-export interface StoredMessage {
+export interface StoredMessage extends Sealed {
   /** The number of the chat's document. */
   readonly chat: number;
   readonly order: string;
@@ -22,42 +22,58 @@ export interface StoredMessage {
   /** The tag of its file. */
   readonly file?: string;
   readonly tag: string;
-  readonly data: unknown;
 }
 
 /** The changes of a message that this device does not have. */
-export interface StoredChanges {
+export interface StoredChanges extends Sealed {
   readonly chat: number;
   /** When the first of them expires. */
   readonly due?: Time;
   readonly tag: string;
-  readonly data: unknown;
 }
 
-interface StoredFile {
+interface StoredFile extends Sealed {
   readonly number?: number;
   readonly tag: string;
-  readonly data: Uint8Array;
+}
+
+interface KeyState {
+  /** Changes with the keys, so that a tab notices when it must read them again. */
+  readonly version: string;
+  /** The slots that need a new key, because something in them was erased. */
+  readonly stale: readonly number[];
 }
 
 export interface Schema extends DBSchema {
-  documents: { key: number; value: StoredDocument; indexes: { type: string; tag: string } };
+  documents: { key: number; value: StoredDocument; indexes: { type: string; tag: string; slot: number } };
   messages: {
     key: [number, string];
     value: StoredMessage;
-    indexes: { tag: string; closed: number; due: Time; file: string };
+    indexes: { tag: string; closed: number; due: Time; file: string; slot: number };
   };
-  changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time } };
-  files: { key: number; value: StoredFile; indexes: { tag: string } };
+  changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time; slot: number } };
+  files: { key: number; value: StoredFile; indexes: { tag: string; slot: number } };
+  /** The keys of the rows. A browser keeps a Blob in a file of its own, and deletes that file with the Blob. */
+  keyFile: { key: typeof CURRENT; value: Blob | Uint8Array };
+  keyState: { key: typeof CURRENT; value: KeyState };
   lock: { key: string; value: Lock };
   /** The steps of an upgrade that need the vault, until they are done. */
   upgrades: { key: 'messages'; value: true };
 }
 
-export const VERSION = 3;
-export const STORES = ['documents', 'messages', 'changes', 'files', 'lock', 'upgrades'] as const;
+export const VERSION = 4;
+export const CURRENT = 'current';
+export const SEALED_STORES = ['documents', 'messages', 'changes', 'files'] as const;
+export const STORES = [...SEALED_STORES, 'keyFile', 'keyState', 'lock', 'upgrades'] as const;
 
 export type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
+
+export interface Write {
+  readonly tx: WriteTransaction;
+  readonly cipher: RowCipher;
+  /** The transaction adds the slots in which it erases something. */
+  readonly stale: Set<number>;
+}
 
 export function upgrade(
   db: IDBPDatabase<Schema>,
@@ -78,17 +94,19 @@ export function upgrade(
     db.createObjectStore('files', { keyPath: 'number', autoIncrement: true }).createIndex('tag', 'tag', {
       unique: true,
     });
-  tx.objectStore('messages').createIndex('due', 'due');
-  tx.objectStore('messages').createIndex('file', 'file');
-  const changes = db.createObjectStore('changes', { keyPath: 'tag' });
-  changes.createIndex('chat', 'chat');
-  changes.createIndex('due', 'due');
-  const upgrades = db.createObjectStore('upgrades');
-  if (from > 0) void upgrades.put(true, 'messages');
+  if (from < 3) {
+    tx.objectStore('messages').createIndex('due', 'due');
+    tx.objectStore('messages').createIndex('file', 'file');
+    const changes = db.createObjectStore('changes', { keyPath: 'tag' });
+    changes.createIndex('chat', 'chat');
+    changes.createIndex('due', 'due');
+    const upgrades = db.createObjectStore('upgrades');
+    if (from > 0) void upgrades.put(true, 'messages');
+  }
+  for (const name of SEALED_STORES) tx.objectStore(name).createIndex('slot', 'slot');
+  db.createObjectStore('keyFile');
+  db.createObjectStore('keyState');
 }
-
-export const tagOf = (vault: Vault, type: DocumentType | 'message' | 'changes' | 'file', id: string): string =>
-  vault.tag(`${type} ${id}`);
 
 /** Sorts messages as the node does. */
 export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string =>

@@ -39,13 +39,17 @@ export interface Lock {
 
 export const newVaultKey = (): Uint8Array => random(32);
 
+export function encrypt(key: Uint8Array, bytes: Uint8Array): Uint8Array {
+  const nonce = random(NONCE_BYTES);
+  return concat(nonce, chacha20poly1305(key, nonce).encrypt(bytes));
+}
+
+export const decrypt = (key: Uint8Array, stored: Uint8Array): Uint8Array =>
+  chacha20poly1305(key, stored.subarray(0, NONCE_BYTES)).decrypt(stored.subarray(NONCE_BYTES));
+
 export function lockedVault(key: Uint8Array): Vault {
-  const sealBytes = (bytes: Uint8Array): Uint8Array => {
-    const nonce = random(NONCE_BYTES);
-    return concat(nonce, chacha20poly1305(key, nonce).encrypt(bytes));
-  };
-  const openBytes = (stored: Uint8Array): Uint8Array =>
-    chacha20poly1305(key, stored.subarray(0, NONCE_BYTES)).decrypt(stored.subarray(NONCE_BYTES));
+  const sealBytes = (bytes: Uint8Array): Uint8Array => encrypt(key, bytes);
+  const openBytes = (stored: Uint8Array): Uint8Array => decrypt(key, stored);
   return {
     generation: hex(blake3(concat(utf8('generation'), key))).slice(0, 32),
     seal: value => sealBytes(utf8(JSON.stringify(value))),

@@ -169,6 +169,14 @@ class BrowserIT {
   }
 
   @Test
+  void deleted_messages_leave_the_files_of_the_browser() throws Exception {
+    chromium = Programs.chromium();
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
+      run("erasure", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
+    }
+  }
+
+  @Test
   void the_page_works_below_a_path_prefix() throws Exception {
     try (TestNode node = TestNode.start(directory.resolve("data"))) {
       run("prefix", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));

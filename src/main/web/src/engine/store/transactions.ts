@@ -1,0 +1,230 @@
+/** Runs transactions with the current keys of the rows, and renews the keys of what was erased. */
+import type { IDBPDatabase } from 'idb';
+import { hex, random } from '../bytes';
+import { RowCipher, WrongRowKey } from './row-cipher';
+import { resealAll } from './rows';
+import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
+import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
+
+/** Another tab has changed or removed the encryption of the database. */
+class VaultChanged extends Error {}
+
+/** Another tab has renewed the keys. Nothing was written. */
+class KeysChanged extends Error {}
+
+export const LOCK = 'lock';
+/** Erasures within this time share one renewal. */
+const RENEW_AFTER_MS = 1_000;
+/** A renewal takes no further slot after this many rows, so that other writes can run in between. */
+const RENEWED_ROWS = 500;
+/** How often the file with the keys must be missing before it counts as lost. */
+const KEY_READS = 3;
+
+/** The keys that this tab has read. `version` is undefined if the database has none yet. */
+interface Keys {
+  readonly cipher: RowCipher;
+  readonly version: string | undefined;
+}
+
+export class Transactions {
+  private vault: Vault = openVault;
+  private keys: Keys | undefined;
+  /** Transactions start in the order of the calls, even if one has to read the keys first. */
+  private queue: Promise<unknown> = Promise.resolve();
+  private renewal: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly db: IDBPDatabase<Schema>) {}
+
+  use(vault: Vault): void {
+    this.vault = vault;
+    this.keys = undefined;
+  }
+
+  close(): void {
+    clearTimeout(this.renewal);
+  }
+
+  /** Runs `work` again if another tab has renewed the keys. */
+  async read<T>(work: (cipher: RowCipher) => Promise<T>): Promise<T> {
+    for (let keys = await this.enqueue(async keys => keys); ;) {
+      try {
+        return await work(keys.cipher);
+      } catch (e) {
+        if (!(e instanceof WrongRowKey)) throw e;
+        if (this.keys === keys) this.keys = undefined;
+        const { version } = keys;
+        keys = await this.enqueue(async keys => keys);
+        if (keys.version === version) throw e;
+      }
+    }
+  }
+
+  write<T>(work: (write: Write) => Promise<T>): Promise<T> {
+    return this.enqueue(keys => this.transact(keys, work));
+  }
+
+  /** Encrypts everything again for another vault. */
+  changeVault(vault: Vault, lock: Lock | undefined): Promise<void> {
+    return this.enqueue(async keys => {
+      await this.replaceKeys(keys, async ({ tx, cipher }) => {
+        await (lock ? tx.objectStore('lock').put(lock, LOCK) : tx.objectStore('lock').delete(LOCK));
+        return { cipher: await resealAll(tx, cipher, new RowCipher(vault)), stale: [] };
+      });
+      this.vault = vault;
+    });
+  }
+
+  /** Gives new keys to all slots in which something was erased. */
+  async renewKeys(): Promise<void> {
+    const hasStale = async () => (await this.db.get('keyState', CURRENT))?.stale.length;
+    while (await this.read(hasStale)) await this.enqueue(keys => this.replaceKeys(keys, renewSomeSlots));
+  }
+
+  private renewSoon(): void {
+    this.renewal ??= setTimeout(() => {
+      this.renewal = undefined;
+      // After a failure the slots stay stale, until the next erasure or the next start.
+      this.renewKeys().catch(() => undefined);
+    }, RENEW_AFTER_MS);
+  }
+
+  private enqueue<T>(step: (keys: Keys) => Promise<T>): Promise<T> {
+    const result = this.queue.then(async () => {
+      for (;;) {
+        try {
+          return await step((this.keys ??= await this.loadKeys()));
+        } catch (e) {
+          if (!(e instanceof KeysChanged)) throw e;
+          this.keys = undefined;
+        }
+      }
+    });
+    this.queue = result.catch(() => undefined);
+    return result;
+  }
+
+  private async loadKeys(): Promise<Keys> {
+    for (let read = 1; ; read++) {
+      const tx = this.db.transaction(['lock', 'keyState', 'keyFile']);
+      const [lock, state, file] = await Promise.all([
+        tx.objectStore('lock').get(LOCK),
+        tx.objectStore('keyState').get(CURRENT),
+        tx.objectStore('keyFile').get(CURRENT),
+      ]);
+      this.checkVault(lock);
+      const bytes = file && (await bytesOf(file));
+      if (state && bytes) {
+        if (state.stale.length > 0) this.renewSoon();
+        return { cipher: new RowCipher(this.vault, this.vault.openBytes(bytes)), version: state.version };
+      }
+      if (state && read < KEY_READS) continue;
+      return this.replaceKeys(
+        { cipher: new RowCipher(this.vault), version: state?.version },
+        async ({ tx, cipher }) => {
+          await (state ? dropUnreadableRows(tx) : resealAll(tx, cipher, cipher));
+          return { cipher, stale: [] };
+        },
+      );
+    }
+  }
+
+  /** Stores the keys that `work` returns, in the same transaction as its rows. */
+  private async replaceKeys(
+    old: Keys,
+    work: (write: Write) => Promise<{ cipher: RowCipher; stale: readonly number[] }>,
+  ): Promise<Keys> {
+    const version = hex(random(16));
+    const attempt = (asFile: boolean) =>
+      this.transact(
+        old,
+        async write => {
+          const { cipher, stale } = await work(write);
+          const bytes = cipher.vault.sealBytes(cipher.keys);
+          await write.tx.objectStore('keyFile').put(asFile ? new Blob([bytes as BlobPart]) : bytes, CURRENT);
+          await write.tx.objectStore('keyState').put({ version, stale }, CURRENT);
+          return { cipher, version };
+        },
+        // The rows are useless without the keys, so both must survive a power failure.
+        { durability: 'strict' },
+      );
+    // Safari stores no Blob in a private window. It writes nothing to the disk there.
+    const keys = await attempt(true).catch(e => {
+      if (e?.name !== 'UnknownError') throw e;
+      return attempt(false);
+    });
+    this.keys = keys;
+    return keys;
+  }
+
+  /** Fails if another tab has replaced the vault, since the old one might write plaintext. */
+  private checkVault(lock: Lock | undefined): void {
+    if ((lock?.generation ?? OPEN_GENERATION) !== this.vault.generation) throw new VaultChanged();
+  }
+
+  private async transact<T>(
+    { cipher, version }: Keys,
+    work: (write: Write) => Promise<T>,
+    options?: IDBTransactionOptions,
+  ): Promise<T> {
+    const tx = this.db.transaction(STORES, 'readwrite', options);
+    try {
+      const [lock, state] = await Promise.all([
+        tx.objectStore('lock').get(LOCK),
+        tx.objectStore('keyState').get(CURRENT),
+      ]);
+      this.checkVault(lock);
+      if (state?.version !== version) throw new KeysChanged();
+      const stale = new Set<number>();
+      const result = await work({ tx, cipher, stale });
+      if (stale.size > 0)
+        await tx.objectStore('keyState').put({ ...state!, stale: [...new Set([...state!.stale, ...stale])] }, CURRENT);
+      await tx.done;
+      if (stale.size > 0) this.renewSoon();
+      return result;
+    } catch (e) {
+      tx.done.catch(() => undefined);
+      try {
+        tx.abort();
+      } catch {
+        // The transaction has already ended.
+      }
+      throw e;
+    }
+  }
+}
+
+/** Undefined if the browser does not find the Blob's file. */
+async function bytesOf(file: Blob | Uint8Array): Promise<Uint8Array | undefined> {
+  if (file instanceof Uint8Array) return file;
+  try {
+    return new Uint8Array(await file.arrayBuffer());
+  } catch (e) {
+    if ((e as Error).name === 'NotFoundError') return undefined;
+    throw e;
+  }
+}
+
+/** Renews the slots that have been stale the longest. Returns the new keys, and the slots that are still stale. */
+async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCipher; stale: readonly number[] }> {
+  const stale = [...(await tx.objectStore('keyState').get(CURRENT))!.stale];
+  let renewed = cipher;
+  for (let count = 0; stale.length > 0 && count < RENEWED_ROWS;) {
+    const slot = stale.shift()!;
+    renewed = renewed.withNewKey(slot);
+    for (const store of SEALED_STORES.map(name => tx.objectStore(name))) {
+      const rows = await store.index('slot').getAll(slot);
+      const resealed = rows.map(row => ({ ...row, ...renewed.sealBytes(slot, cipher.openBytes(row)) }));
+      await Promise.all(resealed.map(row => store.put(row)));
+      count += 1 + rows.length;
+    }
+  }
+  return { cipher: renewed, stale };
+}
+
+/** The keys are lost. The account does not depend on them, and fetches again what the nodes still have. */
+async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
+  for (const name of ['messages', 'changes', 'files'] as const) await tx.objectStore(name).clear();
+  const documents = tx.objectStore('documents');
+  for (const type of ['chat', 'outgoing', 'node'])
+    for (const number of await documents.index('type').getAllKeys(type)) await documents.delete(number);
+}

@@ -1,0 +1,75 @@
+// What is left of a deleted message in the files of a browser's profile. The node is at PARLEY_NODE.
+import assert from 'node:assert/strict';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { launch, onDisk } from './browser.mjs';
+import { chatRow, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
+
+const node = process.env.PARLEY_NODE;
+
+/** The files of a profile that contain these bytes. */
+const filesWith = (profile, bytes) =>
+  readdirSync(profile, { recursive: true }).filter(name => {
+    const path = join(profile, name);
+    return statSync(path, { throwIfNoEntry: false })?.isFile() && readFileSync(path).includes(bytes);
+  });
+
+/** The keys of the rows, each in hex, and whether one of them is about to be replaced. */
+async function keysOf(page) {
+  const { bytes, isStale } = await page.evaluate(async () => {
+    const result = request => new Promise(resolve => (request.onsuccess = () => resolve(request.result)));
+    const [{ name }] = await indexedDB.databases();
+    const db = await result(indexedDB.open(name));
+    const tx = db.transaction(['keyFile', 'keyState']);
+    const [file, state] = await Promise.all(
+      ['keyFile', 'keyState'].map(store => result(tx.objectStore(store).get('current'))),
+    );
+    db.close();
+    return { bytes: [...new Uint8Array(await file.arrayBuffer())], isStale: state.stale.length > 0 };
+  });
+  return { keys: Buffer.from(bytes).toString('hex').match(/.{64}/g), isStale };
+}
+
+test('neither the words of a deleted message nor the keys of its old rows stay in the profile', async t => {
+  const profile = mkdtempSync(join(tmpdir(), 'parley-'));
+  const browser = await launch();
+  let ada = await openPage(onDisk(profile), node);
+  t.after(async () => {
+    await Promise.all([browser.close(), ada.context().close()]);
+    rmSync(profile, { recursive: true, maxRetries: 10 });
+  });
+  await start(ada, 'Ada');
+  const ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`);
+  await start(ken, 'Ken');
+  await write(ken, 'This stays');
+  await openRequest(ada, 'This stays');
+  await press(ada, 'Accept');
+  await write(ada, 'Zeppelinhangar');
+  await sees(ken, 'Zeppelinhangar');
+  await write(ken, 'Marmaladejar');
+  await sees(ada, 'Marmaladejar');
+  const before = await keysOf(ada);
+
+  await Promise.all([remove(ada, 'Zeppelinhangar'), remove(ken, 'Marmaladejar')]);
+  await ken.locator('.message', { hasText: 'deleted' }).nth(1).waitFor();
+  await write(ken, 'Sorry');
+  await sees(ada, 'Sorry');
+  let after;
+  while ((after = await keysOf(ada)).isStale) await sleep(100);
+  await ada.context().close();
+  ada = await openPage(onDisk(profile), node);
+  await chatRow(ada, 'Sorry').click();
+  await sees(ada, 'This stays');
+  await ada.context().close();
+
+  const replaced = before.keys.filter((key, slot) => key !== after.keys[slot]);
+  assert.ok(replaced.length >= 2);
+  assert.notDeepEqual(filesWith(profile, Buffer.from(after.keys[0], 'hex')), [], 'the search finds a present key');
+  for (const key of replaced) assert.deepEqual(filesWith(profile, Buffer.from(key, 'hex')), []);
+  for (const encoding of ['latin1', 'utf16le'])
+    for (const words of ['Zeppelinhangar', 'Marmaladejar'])
+      assert.deepEqual(filesWith(profile, Buffer.from(words, encoding)), [], words);
+});
