@@ -97,6 +97,11 @@ public sealed interface Content {
     return List.of();
   }
 
+  /** How to show its {@link #text}. */
+  default Markup markup() {
+    return Markup.NONE;
+  }
+
   /** A short description for a list of conversations; may be empty. */
   default String summary() {
     return text();

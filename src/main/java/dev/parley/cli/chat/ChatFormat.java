@@ -183,17 +183,18 @@ final class ChatFormat {
 
   /** Describes a reaction, an edit, a delete or a new timer. */
   String change(ChatMessage change) {
-    return name(change.author(), link.names(List.of(change.author())))
+    Map<Address, String> names = link.names(change.users());
+    return name(change.author(), names)
         + ' '
-        + Printable.of(action(change.content()))
+        + Printable.of(action(change.content(), user -> name(user, names)))
         + EncryptionFormat.remark(change.read());
   }
 
-  private static String action(Content change) {
+  private static String action(Content change, Function<Address, String> name) {
     if (change instanceof Content.Timer timer) {
       return ChatTimer.describeChange(timer.duration());
     } else if (change instanceof Content.Edit) {
-      return "edited a message: " + change.text();
+      return "edited a message: " + ContentText.withNames(change, name);
     } else if (change instanceof Content.Reaction) {
       return change.text().isEmpty() ? "took a reaction back" : "reacted with " + change.text();
     }
@@ -292,9 +293,7 @@ final class ChatFormat {
   }
 
   static Stream<Address> mentioned(Content content) {
-    return content instanceof Content.Text text
-        ? text.markup().mentions().stream().filter(one -> !one.isAll()).map(Mention::user)
-        : Stream.empty();
+    return content.markup().mentions().stream().filter(one -> !one.isAll()).map(Mention::user);
   }
 
   /** A result of a search: first the chat, as the recipient for a reply, then the message. */

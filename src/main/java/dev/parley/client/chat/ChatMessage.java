@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A verified and decrypted message. Its texts are not escaped.
@@ -86,12 +87,12 @@ public record ChatMessage(
     if (state.view().admin() != null) {
       users.add(state.view().admin());
     }
-    if (content instanceof Content.Text text) {
-      text.markup().mentions().stream()
-          .filter(one -> !one.isAll())
-          .map(Mention::user)
-          .forEach(users::add);
-    }
+    Stream.concat(
+            content.markup().mentions().stream(),
+            quote == null ? Stream.empty() : quote.mentions().stream())
+        .filter(one -> !one.isAll())
+        .map(Mention::user)
+        .forEach(users::add);
     return List.copyOf(users);
   }
 

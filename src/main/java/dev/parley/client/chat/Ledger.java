@@ -1,9 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.Content;
-import dev.parley.client.Markup;
 import dev.parley.client.conversation.ChatFacts;
-import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.ReadMessage;
@@ -30,8 +28,11 @@ final class Ledger {
   /** About what the beginning of a text takes in memory. */
   private static final int TEXT_BYTES = 600;
 
+  private static final int MENTION_BYTES = 100;
+
   private final ChangeIndex changes = new ChangeIndex();
   private final Map<Hash, Posted> texts = new HashMap<>();
+  private long textBytes;
 
   /** Null if there is none. */
   private Period complete;
@@ -61,6 +62,7 @@ final class Ledger {
     }
     if (bytes() > MAX_BYTES) {
       texts.clear();
+      textBytes = 0;
       changes.shrinkTo(MAX_BYTES / 2);
       reset();
     }
@@ -69,17 +71,20 @@ final class Ledger {
   synchronized void addText(Posted text) {
     Posted old = texts.get(text.id());
     if (old == null || text.erased() != null || old.content() instanceof Content.Unreadable) {
-      texts.put(text.id(), shortened(text));
+      Posted beginning = shortened(text);
+      texts.put(text.id(), beginning);
+      textBytes += bytes(beginning) - (old == null ? 0 : bytes(old));
     }
+  }
+
+  private static int bytes(Posted text) {
+    return TEXT_BYTES + text.content().markup().mentions().size() * MENTION_BYTES;
   }
 
   private static Posted shortened(Posted whole) {
     Content content = whole.content();
     if (content instanceof Content.Text text) {
-      content =
-          text.withText(Quote.shorten(Markdown.plain(text.text(), text.markup())))
-              .withMarkup(Markup.NONE)
-              .withPrevious(null);
+      content = Quote.beginning(text).withPrevious(null);
     } else if (content instanceof Content.Unknown) {
       content = new Content.Unreadable();
     }
@@ -101,7 +106,7 @@ final class Ledger {
   }
 
   synchronized long bytes() {
-    return changes.bytes() + (long) texts.size() * TEXT_BYTES;
+    return changes.bytes() + textBytes;
   }
 
   /** The beginning of a text; null if it was not seen. */

@@ -3,6 +3,7 @@ package dev.parley.client.conversation;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -66,7 +67,7 @@ public final class Markdown {
     return !parse(text, List.of()).equals(asTyped(text, List.of()));
   }
 
-  /** The text without markers, for previews, quotes and search. Mentions stay as typed. */
+  /** The text without markers. Mentions stay as typed. */
   public static String plain(String text, Markup markup) {
     return markup.markdown() ? join(parse(text, markup.mentions()), Run::text) : text;
   }
@@ -89,11 +90,50 @@ public final class Markdown {
     return result.append(text, from, text.length()).toString();
   }
 
-  /** The {@link Content#summary} without markers. Mentions stay as typed. */
+  /** The {@link Content#summary} without markers, and with the address in each mention. */
   public static String summary(Content content) {
     return content instanceof Content.Text text && !text.text().isEmpty()
-        ? plain(text.text(), text.markup())
+        ? withAddresses(text).text()
         : content.summary();
+  }
+
+  /** The same text without markers. Its mentions cover the same words, at their new places. */
+  public static Content.Text withoutMarkers(Content.Text content) {
+    return flatten(content, Run::text);
+  }
+
+  /** The same text without markers, and with the beginning of the address in each mention. */
+  public static Content.Text withAddresses(Content.Text content) {
+    return flatten(content, run -> run.mention() == null ? run.text() : address(run.mention()));
+  }
+
+  private static String address(Mention mention) {
+    return mention.isAll() ? "@all" : '@' + mention.user().toString().substring(0, 8) + '…';
+  }
+
+  private static Content.Text flatten(Content.Text content, Function<Run, String> textOf) {
+    if (content.markup().equals(Markup.NONE)) {
+      return content;
+    }
+    StringBuilder text = new StringBuilder();
+    List<Mention> mentions = new ArrayList<>();
+    String separator = "";
+    for (Block block : blocksOf(content.text(), content.markup())) {
+      text.append(separator).append(bullet(block));
+      separator = "\n";
+      for (Run run : block.runs()) {
+        int start = text.length();
+        text.append(textOf.apply(run));
+        if (run.mention() != null) {
+          mentions.add(new Mention(start, text.length(), run.mention().user()));
+        }
+      }
+    }
+    return content.withText(text.toString()).withMarkup(new Markup(false, mentions));
+  }
+
+  private static String bullet(Block block) {
+    return block.kind() == Kind.ITEM ? block.label() + " " : "";
   }
 
   private static List<Block> asTyped(String text, List<Mention> mentions) {
@@ -104,8 +144,7 @@ public final class Markdown {
     return blocks.stream()
         .map(
             block ->
-                (block.kind() == Kind.ITEM ? block.label() + " " : "")
-                    + block.runs().stream().map(textOf).collect(Collectors.joining()))
+                bullet(block) + block.runs().stream().map(textOf).collect(Collectors.joining()))
         .collect(Collectors.joining("\n"));
   }
 }

@@ -82,6 +82,10 @@ public final class Kept {
     return read.message().type() == Content.Type.DELETE.number();
   }
 
+  boolean hasMentions() {
+    return !posted().content().markup().mentions().isEmpty();
+  }
+
   /** Null unless its content is erased. */
   Posted.Erased erased() {
     return erased;

@@ -2,11 +2,13 @@ package dev.parley.client.history;
 
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedFile;
@@ -189,8 +191,8 @@ public final class LocalHistory {
     return kept.posted().hasDisappeared(clock.getAsLong());
   }
 
-  private MessageView view(Kept kept, List<Posted> changes, GroupState group) {
-    return MessageView.of(kept.posted(), changes, facts(group), clock.getAsLong());
+  private MessageView view(Kept kept, List<Posted> changes, ChatFacts facts) {
+    return MessageView.of(kept.posted(), changes, facts, clock.getAsLong());
   }
 
   /**
@@ -210,7 +212,8 @@ public final class LocalHistory {
   }
 
   /**
-   * Searches all chats. An edited message is found by its latest words.
+   * Searches all chats. An edited message is found by its latest words. The words that a sender put
+   * under a mention are not searched.
    *
    * @param words a message must contain all of them, ignoring case and accents
    */
@@ -272,16 +275,27 @@ public final class LocalHistory {
     hits.forEach(hit -> ids.addAll(hit.isChange() ? hit.targets() : List.of(hit.id())));
     List<Kept> messages = hits.stream().anyMatch(Kept::isChange) ? file.messages(chat) : hits;
     ChangeIndex changes = file.changes(chat, ids);
-    GroupState group = changes.all().stream().anyMatch(Kept::isDelete) ? groups.apply(chat) : null;
+    boolean needsMembers =
+        Stream.concat(hits.stream(), changes.all().stream())
+            .anyMatch(kept -> kept.isDelete() || kept.hasMentions());
+    ChatFacts facts =
+        chat(hits.get(0).read().message()) instanceof Recipient.Peer peer
+            ? ChatFacts.ofDialog(self, peer.address(), user -> false)
+            : facts(needsMembers ? groups.apply(chat) : null);
     return messages.stream()
         .filter(kept -> ids.contains(kept.id()))
         .filter(
             kept -> {
-              MessageView view = view(kept, changes.posted(kept.id()), group);
-              boolean isUnchanged = changes.of(kept.id()).isEmpty();
+              MessageView view = view(kept, changes.posted(kept.id()), facts);
+              boolean isAsIndexed = changes.of(kept.id()).isEmpty() && !kept.hasMentions();
               return view.state() == MessageView.State.SHOWN
-                  && (isUnchanged || wanted.areIn(SearchWords.fold(view.content().searchText())));
+                  && (isAsIndexed || wanted.areIn(SearchWords.fold(visibleWords(view.content()))));
             });
+  }
+
+  /** The index also has the words under mentions: which mentions count is not known in advance. */
+  private static String visibleWords(Content content) {
+    return Markdown.withLabels(content.searchText(), content.markup(), mention -> " ");
   }
 
   private Recipient chat(Message message) {
@@ -347,16 +361,32 @@ public final class LocalHistory {
     ChangeIndex changes = new ChangeIndex();
     stored.stream().filter(Kept::isChange).forEach(changes::add);
     for (Kept kept : stored) {
-      MessageView view = view(kept, changes.posted(kept.id()), null);
+      MessageView view = view(kept, changes.posted(kept.id()), facts(null));
       if (!kept.isChange()
           && view.state() == MessageView.State.SHOWN
           && changes.of(kept.id()).stream().noneMatch(Kept::isDelete)) {
         Message message = kept.read().message();
+        Content shown = withAllMentions(kept, changes, view);
         all.compute(
-            kept.chat(),
-            (id, noted) -> StoredChats.with(noted, chat(message), message, view.content()));
+            kept.chat(), (id, noted) -> StoredChats.with(noted, chat(message), message, shown));
       }
     }
+  }
+
+  /** The members are not known here either, so every mention counts. */
+  private static Content withAllMentions(Kept kept, ChangeIndex changes, MessageView view) {
+    if (!(view.content() instanceof Content.Text text)) {
+      return view.content();
+    }
+    Posted source =
+        changes.posted(kept.id()).stream()
+            .filter(change -> change.content() instanceof Content.Edit)
+            .filter(edit -> edit.author().equals(kept.posted().author()))
+            .filter(
+                edit -> edit.ts() == view.editedAt() && edit.content().text().equals(text.text()))
+            .findFirst()
+            .orElse(kept.posted());
+    return text.withMarkup(source.content().markup());
   }
 
   /** Deletes what is stored of a chat. */

@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
+import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.conversation.ChatTimer;
@@ -51,7 +52,7 @@ public final class ContentText {
   }
 
   /** The words of a text, with the reader's own names in its mentions. They are not escaped. */
-  public static String withNames(Content.Text content, Function<Address, String> name) {
+  public static String withNames(Content content, Function<Address, String> name) {
     return Markdown.withLabels(content.text(), content.markup(), mention -> of(mention, name));
   }
 
@@ -89,8 +90,12 @@ public final class ContentText {
 
   /** Describes the message that a reply answers. The result is not escaped. */
   public static String of(Quote quote, Function<Address, String> name) {
-    return quote.isKnown()
-        ? name.apply(quote.author()) + ": " + quote.text()
-        : "an earlier message";
+    if (!quote.isKnown()) {
+      return "an earlier message";
+    }
+    Markup markup = new Markup(false, quote.mentions());
+    return name.apply(quote.author())
+        + ": "
+        + Markdown.withLabels(quote.text(), markup, one -> of(one, name));
   }
 }
