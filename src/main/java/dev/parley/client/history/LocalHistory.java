@@ -4,6 +4,7 @@ import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
@@ -30,6 +31,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -338,7 +340,35 @@ public final class LocalHistory {
 
   /** Stores conversations from a page of the inbox. */
   public void addConversations(Collection<Conversation> conversations) {
-    files.change(() -> chats.add(conversations));
+    files.change(() -> chats.add(withoutDeletedPreviews(conversations)));
+  }
+
+  /** A list can be older than a delete that the device has: it was slow, or its node is behind. */
+  private List<Conversation> withoutDeletedPreviews(Collection<Conversation> listed) {
+    Map<Hash, Conversation> stored = chats.read();
+    Map<Partition, Set<Hash>> unchecked = new HashMap<>();
+    int now = Partition.periodOf(clock.getAsLong());
+    for (Conversation line : listed) {
+      Conversation old = stored.get(line.chat());
+      Preview last = line.last();
+      if (last != null
+          && (old == null || old.last() == null || !old.last().id().equals(last.id()))) {
+        // A delete is beside its target or, without one, in the period of its own stamp.
+        int shard = files.shard(line.chat());
+        for (Partition part : List.of(Partition.of(last.hlc(), shard), new Partition(now, shard))) {
+          unchecked.computeIfAbsent(part, absent -> new HashSet<>()).add(last.id());
+        }
+      }
+    }
+    Set<Hash> deleted = new HashSet<>();
+    unchecked.forEach((part, ids) -> deleted.addAll(files.file(part).targetsOfDeletes(ids)));
+    return listed.stream()
+        .map(
+            line ->
+                line.last() != null && deleted.contains(line.last().id())
+                    ? line.withLast(null)
+                    : line)
+        .toList();
   }
 
   /**

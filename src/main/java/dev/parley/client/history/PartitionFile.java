@@ -61,6 +61,16 @@ final class PartitionFile {
             (!summary.isChange() || summary.refersTo(prefixes)) && summary.chat().equals(chat));
   }
 
+  /** Those of the messages that a delete names, whoever wrote it. */
+  List<Hash> targetsOfDeletes(Set<Hash> ids) {
+    Set<Long> prefixes = prefixes(ids);
+    return read(summary -> summary.refersTo(prefixes)).stream()
+        .filter(Kept::isDelete)
+        .flatMap(delete -> delete.targets().stream())
+        .filter(ids::contains)
+        .toList();
+  }
+
   private static Set<Long> prefixes(Set<Hash> ids) {
     Set<Long> prefixes = new HashSet<>();
     ids.forEach(id -> prefixes.add(MessageBatch.prefix(id)));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
+import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -103,6 +104,22 @@ class ErasingTest {
 
     for (int index : new int[] {1, 0, 2, 1, 2}) {
       bob.storage.history().add(List.of(all.get(index)));
+      assertThat(bob.files()).doesNotContain("secret");
+    }
+  }
+
+  @Test
+  void a_list_that_arrives_after_a_delete_does_not_bring_the_preview_back() {
+    Hash id = alice.says(bob.dialog, "secret words");
+    List<Conversation> outdated = bob.inbox();
+    await(alice.chat.delete(bob.dialog, List.of(id)));
+    List<ReadMessage> all =
+        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
+
+    // First the device has only the delete, then also its target.
+    for (ReadMessage read : all) {
+      bob.storage.history().add(List.of(read));
+      bob.storage.history().addConversations(outdated);
       assertThat(bob.files()).doesNotContain("secret");
     }
   }
