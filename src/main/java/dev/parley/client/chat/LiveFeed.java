@@ -137,6 +137,7 @@ final class LiveFeed {
     model.typists.arrived(arrived);
     chat.encrypted = !(arrived.protection() instanceof Protection.None);
     loader.learnNames(arrived.users());
+    loader.learnMissingName(arrived.author());
     if (!isKnown) {
       chat.accepted = arrived.own();
       loader.refresh();

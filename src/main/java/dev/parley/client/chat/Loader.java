@@ -311,6 +311,13 @@ final class Loader {
     learnNames(List.of(user));
   }
 
+  /** Asks again for a name that was missing. Nodes announce new names only in dialogs. */
+  void learnMissingName(Address user) {
+    if (model.names.isMissing(user)) {
+      learnNameAgain(user);
+    }
+  }
+
   /** Asks for names that are not known yet, a few at a time. */
   void learnNames(Collection<Address> users) {
     List<Address> unknown =

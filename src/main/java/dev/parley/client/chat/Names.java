@@ -39,6 +39,11 @@ public final class Names {
     return known.containsKey(user);
   }
 
+  /** Whether a user was asked for, and had no name that may be shown. */
+  boolean isMissing(Address user) {
+    return "".equals(known.get(user));
+  }
+
   /** The name that a user has chosen, without additions; empty if none may be shown. */
   String chosen(Address user) {
     return isBlocked.test(user) ? "" : known.getOrDefault(user, "");

@@ -35,6 +35,7 @@ record Contact(
   private static final long FRESH_MS = Duration.ofDays(1).toMillis();
   private static final long FRESH_KEY_MS = Duration.ofMinutes(1).toMillis();
   private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
+  private static final long FRESH_WITHOUT_NAME_MS = Duration.ofSeconds(10).toMillis();
 
   /** How far an identity may be in the future, since clocks differ. */
   private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
@@ -73,9 +74,13 @@ record Contact(
     return hasKey && Math.abs(nowMs - checkedMs) < FRESH_KEY_MS;
   }
 
-  /** Whether the cached name is still fresh. Names are cached longer, as they change less often. */
+  /**
+   * Whether the cached name is still fresh. Names are cached longer, as they change less often. A
+   * missing one is not: a new user's message can reach a node before the identity does.
+   */
   boolean hasFreshName(long nowMs) {
-    return Math.abs(nowMs - checkedMs) < FRESH_NAME_MS;
+    boolean hasName = IdentityBlob.parse(blob).flatMap(IdentityBlob::name).isPresent();
+    return Math.abs(nowMs - checkedMs) < (hasName ? FRESH_NAME_MS : FRESH_WITHOUT_NAME_MS);
   }
 
   /** Whether the cached identity is newer than this one, and not from a clock that was wrong. */

@@ -7,6 +7,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Identity;
 import io.vertx.core.Future;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,7 @@ final class Contacts {
 
   /**
    * The names of the users who have one. Each call makes at most one request, for the names that
-   * are unknown or older than a week; the next call fetches more.
+   * are missing or older than a week; the next call fetches more.
    */
   Future<Map<Address, String>> names(Collection<Address> users) {
     return client
@@ -87,6 +88,7 @@ final class Contacts {
                       .filter(user -> !user.equals(client.address()))
                       .filter(user -> !state.contact(user).hasFreshName(client.nowMs()))
                       .distinct()
+                      .sorted(Comparator.comparingLong(user -> state.contact(user).checkedMs()))
                       .limit(ParleyClient.IDENTITIES_PER_REQUEST)
                       .toList();
               return old.isEmpty() ? Future.succeededFuture(state) : fetch(old).otherwise(state);

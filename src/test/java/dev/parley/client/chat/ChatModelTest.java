@@ -11,6 +11,7 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,20 @@ class ChatModelTest {
 
     await(alice.chat.groups().remove(crew, mallory.address));
     eventually(() -> assertThat(requests()).containsExactly(mallory.dialog));
+  }
+
+  @Test
+  void a_name_that_was_missing_is_asked_for_again_when_its_user_writes() {
+    Recipient crew = alice.createsGroup(mallory);
+    start();
+    mallory.says(crew, "hello");
+    eventually(() -> assertThat(model.names.isAsked(mallory.address)).isTrue());
+
+    await(mallory.chat.encrypted().setName("Mallory"));
+    chatters.clock.advance(Duration.ofSeconds(11));
+    mallory.says(crew, "it is me");
+
+    eventually(() -> assertThat(model.names.of(mallory.address)).isEqualTo("Mallory"));
   }
 
   @Test
