@@ -29,6 +29,8 @@ public final class DirectConversation {
     List<String> words = new ArrayList<>(List.of("listen", "127.0.0.1:0"));
     words.addAll(List.of(options));
     Running running = new Running(words);
+    Awaitility.await().until(() -> running.ended.isDone() || !running.lines().isEmpty());
+    assertThat(running.ended.getNow(null)).as("the command has ended").isNull();
     running.sees(LISTENING);
     return running;
   }
