@@ -51,6 +51,8 @@ test('neither the words of a deleted message nor the keys of its old rows stay i
   await sees(ken, 'Zeppelinhangar');
   await write(ken, 'Marmaladejar');
   await sees(ada, 'Marmaladejar');
+  // Only a browser with a window writes the files from which it restores tabs. They skip such a field.
+  assert.equal(await ada.locator('#composer').getAttribute('autocomplete'), 'off');
   const before = await keysOf(ada);
 
   await Promise.all([remove(ada, 'Zeppelinhangar'), remove(ken, 'Marmaladejar')]);

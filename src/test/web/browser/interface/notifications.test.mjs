@@ -15,6 +15,18 @@ test('new messages are announced to screen readers, but the history is not', asy
   });
 });
 
+test('deleting a chat closes its notification', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => {
+      const getNotifications = async ({ tag }) => [{ close: () => (window.closedTag = tag) }];
+      navigator.serviceWorker.getRegistration = async () => ({ getNotifications });
+    });
+    await page.locator('.chat-row', { hasText: 'Ada' }).first().click({ button: 'right' });
+    await page.locator('dialog[open] button', { hasText: 'Delete chat' }).click();
+
+    await page.waitForFunction(() => window.closedTag);
+  }));
+
 const offer = page => page.getByRole('dialog', { name: 'Know when someone writes' });
 
 test('notifications are offered after the first message, and can be turned on there', () =>

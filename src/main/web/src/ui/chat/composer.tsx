@@ -146,6 +146,8 @@ function Form({ chat, onSend }: Props): JSX.Element {
         <div class="growing-field" data-text={text.slice(0, COPIED_LENGTH)}>
           <textarea
             id="composer"
+            // Else the browser saves what is typed in its files, to restore the tab.
+            autocomplete="off"
             dir={text ? 'auto' : undefined}
             aria-label={t('composer')}
             aria-describedby={answered || edited ? 'reply-bar' : undefined}

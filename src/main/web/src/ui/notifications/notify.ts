@@ -39,11 +39,12 @@ export function notify(parley: Parley, { chat, message }: Arrival): void {
   void show(titleOf(chat), chat.peer ? text : `${author}: ${text}`, chat.id, id);
 }
 
-/** Closes a chat's notification if it is about one of these messages. */
-export async function closeNotification(chat: ChatId, messages: readonly MessageId[]): Promise<void> {
+/** Closes a chat's notification if it is about one of these messages; without them, in any case. */
+export async function closeNotification(chat: ChatId, messages?: readonly MessageId[]): Promise<void> {
+  const isOutdated = (one: Notification | undefined): boolean => messages?.includes(one?.data) ?? true;
   const worker = await navigator.serviceWorker?.getRegistration();
   // Safari has no notifications outside the home screen.
   const byWorker = (await worker?.getNotifications?.({ tag: chat })) ?? [];
-  for (const one of [...byWorker, shown.get(chat)]) if (one && messages.includes(one.data)) one.close();
-  if (messages.includes(shown.get(chat)?.data)) shown.delete(chat);
+  for (const one of [...byWorker, shown.get(chat)]) if (isOutdated(one)) one?.close();
+  if (isOutdated(shown.get(chat))) shown.delete(chat);
 }

@@ -2,6 +2,7 @@
 import type { Conversation, Parley, Time } from '../../model';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { showToast } from '../components/toast';
+import { closeNotification } from '../notifications/notify';
 import { startOver, route } from './route';
 import { t } from './texts';
 import { clock, date, isSameDay } from './time';
@@ -71,6 +72,7 @@ export const deleteAction = ({ chats }: Parley, chat: Conversation): MenuItem =>
   danger: true,
   select: () => {
     leave(chat);
+    void closeNotification(chat.id);
     const deletion = chats.delete(chat.id);
     showToast(t(chat.role ? 'chat.deletedGroup' : 'chat.deleted'), {
       undo: () => deletion.undo(),
