@@ -10,6 +10,7 @@ import dev.parley.protocol.NodeId;
  * @param writer takes {@link Submission}s, answers {@link Outcomes}
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
+ * @param filesChanged where the writer publishes {@link FilesChanged}
  * @param roster where the writer publishes the {@link Roster}
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
@@ -30,6 +31,7 @@ public record Addresses(
     String writer,
     String reader,
     String committed,
+    String filesChanged,
     String roster,
     String events,
     String arrivals,
@@ -52,6 +54,7 @@ public record Addresses(
         base + "writer",
         base + "reader",
         base + "committed",
+        base + "files-changed",
         base + "roster",
         base + "events",
         base + "arrivals",

@@ -12,5 +12,8 @@ public final class OptionalAnswer {
   /** A user's identity, null if none was published. */
   public record Profile(Identity identity) {}
 
+  /** A file, null if it is not live or the reader may not read it. */
+  public record File(LiveFile file) {}
+
   private OptionalAnswer() {}
 }

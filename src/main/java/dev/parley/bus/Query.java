@@ -2,6 +2,7 @@ package dev.parley.bus;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
 import java.util.List;
@@ -22,6 +23,8 @@ public sealed interface Query
         Query.UnusedGroups,
         Query.KindOf,
         Query.IdentityOf,
+        Query.FileOf,
+        Query.LiveFiles,
         Query.Stats,
         Query.Condition,
         RosterQuery,
@@ -113,6 +116,20 @@ public sealed interface Query
 
   /** A user's identity, answered by {@link OptionalAnswer.Profile}. */
   record IdentityOf(Address user) implements Query {}
+
+  /**
+   * A live file, answered by {@link OptionalAnswer.File}.
+   *
+   * @param reader who asks: its author, or a user who may read its chat; null for the node itself
+   */
+  record FileOf(FileRef ref, Address reader) implements Query {}
+
+  /**
+   * All live files, answered by {@link LiveFile.Page}.
+   *
+   * @param after the {@link LiveFile.Page#next} of an earlier page, null for the first
+   */
+  record LiveFiles(FileRef after, int limit) implements Query {}
 
   /** Statistics of the store, answered by {@link StoreStats}. */
   record Stats() implements Query {}

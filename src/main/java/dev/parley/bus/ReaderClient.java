@@ -99,6 +99,15 @@ public final class ReaderClient {
     return this.<OptionalAnswer.Profile>ask(query).map(OptionalAnswer.Profile::identity);
   }
 
+  /** A live file, null if there is none that the reader may read. */
+  public Future<LiveFile> fileOf(Query.FileOf query) {
+    return this.<OptionalAnswer.File>ask(query).map(OptionalAnswer.File::file);
+  }
+
+  public Future<LiveFile.Page> liveFiles(Query.LiveFiles query) {
+    return ask(query);
+  }
+
   /** A record by its id or key, null if the store does not have it. */
   public Future<SignedRecord> record(Domain domain, Hash key) {
     return records(domain, List.of(key)).map(found -> found.isEmpty() ? null : found.get(0));

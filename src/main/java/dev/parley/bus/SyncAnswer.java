@@ -1,7 +1,7 @@
 package dev.parley.bus;
 
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.RangeDigest;
+import dev.parley.protocol.sync.RangeDigest;
 import java.util.List;
 
 /**

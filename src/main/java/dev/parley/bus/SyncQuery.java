@@ -3,7 +3,7 @@ package dev.parley.bus;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import java.util.List;
 
 /**

@@ -10,7 +10,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;

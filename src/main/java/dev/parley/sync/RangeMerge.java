@@ -3,7 +3,7 @@ package dev.parley.sync;
 import dev.parley.bus.PeerDifferences.DayCounts;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.ComparedNode.HashedCopy;
 import dev.parley.sync.Comparison.Copy;
 import dev.parley.sync.Comparison.Difference;

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import java.util.Iterator;
 import java.util.List;

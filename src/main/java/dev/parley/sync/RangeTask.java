@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import java.util.List;
 
 /**

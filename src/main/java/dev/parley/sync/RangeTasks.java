@@ -1,6 +1,6 @@
 package dev.parley.sync;
 
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.RangeTask.Action;
 import java.util.ArrayList;
 import java.util.Comparator;

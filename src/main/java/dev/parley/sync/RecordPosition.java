@@ -3,11 +3,11 @@ package dev.parley.sync;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Range;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.RangeDigest;
+import dev.parley.protocol.sync.RangeDigest;
 import java.util.Arrays;
 import java.util.List;
 

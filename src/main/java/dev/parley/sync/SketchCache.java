@@ -1,7 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.sketch.Sketch;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package dev.parley.sync;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.sketch.Peeler;
 import dev.parley.sync.sketch.Sketch;
 import dev.parley.sync.sketch.SketchSize;

@@ -1,7 +1,7 @@
 package dev.parley.sync;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 
 /**
  * The time that a session compares.

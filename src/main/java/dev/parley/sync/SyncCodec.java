@@ -4,7 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.sketch.Symbols;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.replica.Replica;
 import dev.parley.replica.WorkerPool;
 import io.vertx.core.Future;

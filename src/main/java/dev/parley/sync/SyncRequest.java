@@ -4,7 +4,7 @@ import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import java.util.List;
 import java.util.Random;
 

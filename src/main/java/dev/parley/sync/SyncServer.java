@@ -7,7 +7,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.replica.Replica;
 import dev.parley.replica.WorkerPool;
 import dev.parley.sync.sketch.Sketch;

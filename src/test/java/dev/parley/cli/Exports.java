@@ -6,7 +6,7 @@ import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.store.InlineStore;
 import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;

@@ -2,6 +2,7 @@ package dev.parley.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Random;

@@ -1,5 +1,7 @@
 package dev.parley.protocol;
 
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.peers.TestPeers;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.replica.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

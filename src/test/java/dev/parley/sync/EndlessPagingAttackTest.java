@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.sync.sketch.Symbols;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;

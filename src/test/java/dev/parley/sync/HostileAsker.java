@@ -11,7 +11,7 @@ import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.Stream;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -3,7 +3,7 @@ package dev.parley.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import dev.parley.sync.sketch.Sketch;
 import java.util.List;
 import org.junit.jupiter.api.Test;

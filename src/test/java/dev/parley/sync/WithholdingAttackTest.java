@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.RangeDigest;
+import dev.parley.protocol.sync.RangeDigest;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.parley.store.rows;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Range;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 

@@ -1,7 +1,7 @@
 package dev.parley.store.rows;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
+import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.store.db.Database;
 import java.util.EnumMap;
 import java.util.Map;

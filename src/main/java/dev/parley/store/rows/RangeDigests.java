@@ -1,8 +1,8 @@
 package dev.parley.store.rows;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Range;
-import dev.parley.protocol.RangeDigest;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import java.math.BigInteger;

@@ -2,8 +2,8 @@ package dev.parley.store.rows;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package dev.parley.store.rows;
 
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Range;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
 import dev.parley.store.db.Database;
 import java.math.BigInteger;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.parley.store.rows;
 
-import dev.parley.protocol.Fingerprint;
+import dev.parley.protocol.sync.Fingerprint;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

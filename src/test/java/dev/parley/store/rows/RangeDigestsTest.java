@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Fingerprint;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.Range;
-import dev.parley.protocol.RangeDigest;
 import dev.parley.protocol.ReferenceDigest;
+import dev.parley.protocol.sync.Fingerprint;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.store.Records;
 import dev.parley.store.TestStore;
 import java.math.BigInteger;

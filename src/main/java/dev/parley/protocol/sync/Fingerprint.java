@@ -1,4 +1,9 @@
-package dev.parley.protocol;
+package dev.parley.protocol.sync;
+
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.RecordCodec;
+import dev.parley.protocol.SignedRecord;
 
 /** Fingerprints of records, by which nodes find differences. */
 public final class Fingerprint {

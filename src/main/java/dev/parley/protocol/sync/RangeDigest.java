@@ -1,5 +1,7 @@
-package dev.parley.protocol;
+package dev.parley.protocol.sync;
 
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
 import java.util.List;
 
 /**

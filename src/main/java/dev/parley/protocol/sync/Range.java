@@ -1,5 +1,6 @@
-package dev.parley.protocol;
+package dev.parley.protocol.sync;
 
+import dev.parley.protocol.Hash;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
