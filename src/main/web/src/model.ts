@@ -55,6 +55,7 @@ export interface Parley {
 
   readonly account: Account;
   readonly chats: Chats;
+  readonly files: Files;
   readonly people: People;
   readonly groups: Groups;
   readonly joining: Joining;
@@ -143,6 +144,8 @@ export type Problem =
   /** `limit` is in bytes. */
   | { readonly code: 'file_too_large' | 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
+  /** A file cannot be loaded or kept, for the reasons that `FileState` has. */
+  | { readonly code: 'file_gone' | 'file_damaged' | 'file_no_space' }
   /**
    * In order: the browser forbids notifications, its push service failed, the node does not know that service, or the
    * node's limit is reached.
@@ -331,11 +334,19 @@ export interface Chat {
   showQuoted(message: MessageId, signal: AbortSignal, progress: (reached?: Time) => void): Promise<QuoteOutcome>;
   /** Moves the window to the first unread message that mentions the user, and returns it. */
   showMention(): Promise<MessageId | undefined>;
-  /** Loads the file of a message, or retries after a failure. */
-  file(message: MessageId): ReadonlySignal<FileState>;
+  /** A file of a message. It is the same object each time, and fetches nothing by itself. */
+  file(message: MessageId, index: number): ChatFile;
   /**
-   * The messages on this device that have a photo, oldest first, also outside the window: at most 1000 on each side of
-   * `around`. It loads no files.
+   * A page of the messages on this device that have a file of a kind, newest first. `media` are pictures and videos,
+   * `files` documents and sounds with a name. It loads no files.
+   */
+  attachments(
+    kind: 'media' | 'files' | 'voice',
+    before?: MessageId,
+  ): Promise<{ readonly messages: readonly Message[]; readonly more: boolean }>;
+  /**
+   * The messages on this device that have a picture or a video, oldest first, also outside the window: at most 1000
+   * on each side of `around`. It loads no files.
    */
   photos(around: MessageId): Promise<readonly Message[]>;
 
@@ -399,7 +410,8 @@ export interface Draft {
   readonly text: string;
   readonly markdown?: boolean;
   readonly mentions?: readonly DraftMention[];
-  readonly file?: NewFile;
+  /** At most 32. */
+  readonly files?: readonly NewFile[];
   readonly replyTo?: MessageId;
   /** The user agreed to send it without encryption. */
   readonly plain?: boolean;
@@ -418,26 +430,66 @@ export interface Attachment {
   readonly name: string;
   /** In bytes. */
   readonly size: number;
-  /** The size of a picture as its author states it; 0 for other files. */
+  /** Of a picture or a video; 0 for other files. Like the following fields, it is only the author's claim. */
   readonly width: number;
   readonly height: number;
+  /** The duration of a video or a sound, 1 if it is unknown; 0 for other files. */
+  readonly milliseconds: number;
+  /** At most 32 bytes in base64: a ThumbHash, or the levels of a sound. May be empty. */
+  readonly preview: string;
 }
 
 export interface NewFile extends Omit<Attachment, 'size'> {
-  readonly bytes: Uint8Array;
+  readonly blob: Blob;
+}
+
+/**
+ * What a file is by its bytes. A file of the kind `other` must only be saved: if opened, it would run with this page's
+ * origin.
+ */
+export interface Format {
+  readonly kind: 'picture' | 'playable' | 'other';
+  /** A MIME type. */
+  readonly type: string;
+  /** Of a picture. */
+  readonly width?: number;
+  readonly height?: number;
 }
 
 export type FileState =
-  | { readonly state: 'loading' }
-  /** The node has some of its parts. */
-  | { readonly state: 'arriving'; readonly parts: number; readonly of: number }
-  /**
-   * `picture` is set if the file can be shown. Other files must only be saved: if opened, they would run with this
-   * page's origin.
-   */
-  | { readonly state: 'here'; readonly file: Blob; readonly picture?: Pick<Attachment, 'width' | 'height'> }
-  /** `gone`: the nodes no longer keep it. */
-  | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' };
+  /** It is not loaded. `stored`: all of it is on this device, so loading needs no connection. */
+  | { readonly state: 'absent'; readonly stored: boolean }
+  /** In bytes. `arriving`: the node does not have the next piece yet. */
+  | { readonly state: 'loading' | 'arriving'; readonly done: number; readonly of: number }
+  | { readonly state: 'here'; readonly file: Blob; readonly format: Format }
+  /** `gone`: the nodes no longer keep it. `no_space`: the browser's storage is full. */
+  | { readonly state: 'failed'; readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' };
+
+/** One file of a message. */
+export interface ChatFile {
+  readonly state: ReadonlySignal<FileState>;
+  /** Loads the whole file, without the pieces that the device has. It also retries after a failure. */
+  load(): void;
+  /** Stops loading. The state is `absent` again. */
+  cancel(): void;
+  /** Fetches only the first piece. Show a picture only by the format in `state`, which has seen all of it. */
+  format(): Promise<Format>;
+  /** The bytes from `from` to before `to`, or to the end. Fetches only their pieces. Rejects with a `Refusal`. */
+  read(from: number, to: number): Promise<Uint8Array>;
+}
+
+/** The files on this device. */
+export interface Files {
+  /** The size in bytes of the largest file that can be sent. */
+  readonly largest: ReadonlySignal<number>;
+  /** The bytes that files take, without those that are not sent yet. The largest chat comes first. */
+  usage(): Promise<{
+    readonly total: number;
+    readonly chats: readonly { readonly chat: ChatId; readonly bytes: number }[];
+  }>;
+  /** Deletes the files of a chat, or of all chats. They can be loaded again while the nodes keep them. */
+  clear(chat?: ChatId): Promise<void>;
+}
 
 export interface Message {
   readonly id: MessageId;
@@ -485,7 +537,7 @@ export type Content =
       readonly type: 'text';
       readonly text: string;
       readonly replyTo?: Quote;
-      readonly file?: Attachment;
+      readonly files?: readonly Attachment[];
       readonly markdown?: true;
       readonly mentions?: readonly Mention[];
       readonly forwarded?: true;
@@ -543,8 +595,8 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 export type Delivery =
   /** In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer. */
   | { readonly state: 'waiting'; readonly offline: boolean }
-  /** This many parts of its file have been sent. */
-  | { readonly state: 'sending'; readonly parts: number; readonly of: number }
+  /** This many bytes of its files have been sent. */
+  | { readonly state: 'sending'; readonly done: number; readonly of: number }
   | { readonly state: 'sent' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
   /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
@@ -616,6 +668,8 @@ export interface Settings {
   readonly skinTone: number;
   /** Whether the page has said who can read the server's copy of a deleted message. */
   readonly serverCopyExplained: boolean;
+  /** How many bytes of files the device keeps. Within that, it fetches pictures and voice messages by itself. */
+  readonly fileBudget: number;
 }
 
 /** Creates, imports, exports and locks the user's keys. */

@@ -19,7 +19,7 @@ export const ROWERS = [jonas, priya, tom, lena, sofia, omar, elise, piotr, hanna
 const file = (name: string, size: number, width = 0, height = 0, text = ''): Content => ({
   type: 'text',
   text,
-  file: { name, size, width, height },
+  files: [{ name, size, width, height, milliseconds: 0, preview: '' }],
 });
 
 const reacted = (...all: [emoji: string, count: number, own?: boolean][]): Partial<Message> => ({

@@ -189,18 +189,24 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
         message(noor, now - 2 * DAY, {
           type: 'text',
           text: 'The pier this morning',
-          file: { name: 'pier.jpg', size: 213_004, width: 1600, height: 900 },
+          files: [{ name: 'pier.jpg', size: 213_004, width: 1600, height: 900, milliseconds: 0, preview: '' }],
         }),
         message(noor, now - 2 * DAY, {
           type: 'text',
           text: '',
-          file: { name: 'tide table December.pdf', size: 1_240_000, width: 0, height: 0 },
+          files: [
+            { name: 'tide table December.pdf', size: 1_240_000, width: 0, height: 0, milliseconds: 0, preview: '' },
+          ],
         }),
         message(
           mara,
           now - 2 * DAY,
-          { type: 'text', text: 'Thanks!', file: { name: '', size: 99_000, width: 600, height: 900 } },
-          { delivery: { state: 'sending', parts: 3, of: 7 } },
+          {
+            type: 'text',
+            text: 'Thanks!',
+            files: [{ name: '', size: 99_000, width: 600, height: 900, milliseconds: 0, preview: '' }],
+          },
+          { delivery: { state: 'sending', done: 3, of: 7 } },
         ),
         message(noor, now - DAY, { type: 'keys', change: 'asked' }),
       ]),

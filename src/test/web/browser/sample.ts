@@ -2,13 +2,11 @@ import { computed, type Signal, signal } from '@preact/signals';
 import {
   type Account,
   type Arrival,
-  type Attachment,
   type Chat,
   type Chats,
   type Connection,
   type Content,
   type Conversation,
-  type FileState,
   type Found,
   type Me,
   type Member,
@@ -45,7 +43,7 @@ import {
   scene,
   unnamed,
 } from './people';
-import { paintPhoto } from './scenery';
+import { filesIn, SampleFiles } from './sample-files';
 import { pictureUrl } from '../../../main/web/src/engine/profile-picture';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
@@ -69,6 +67,7 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   readonly me: Signal<Me | undefined>;
   readonly connection: Signal<Connection>;
   readonly problems: Signal<readonly Problem[]>;
+  readonly files: SampleFiles;
   /** What the page has called, oldest first. */
   readonly calls: string[];
   /** The state of the latest code for a new device. */
@@ -87,14 +86,6 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   /** Adds so many dialogs. The last one has so many messages, the others have one. */
   crowd(dialogs: number, messages: number): void;
 }
-
-/** A photo of the size that was announced, or another file. */
-const view = (file: Attachment | undefined): Signal<FileState> =>
-  signal<FileState>(
-    file?.width
-      ? { state: 'here', file: paintPhoto(file), picture: file }
-      : { state: 'here', file: new Blob(['...'], { type: 'application/octet-stream' }) },
-  );
 
 const mentionsMara = ({ content, own }: Message): boolean =>
   !own && content.type === 'text' && (content.mentions ?? []).some(({ me }) => me);
@@ -141,6 +132,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     recentEmoji: [],
     skinTone: 0,
     serverCopyExplained: false,
+    fileBudget: 500_000_000,
   });
   const listeners = new Set<(arrival: Arrival) => void>();
   const outdatedListeners = new Set<Parameters<Parley['onOutdated']>[0]>();
@@ -155,8 +147,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     }
   >();
   const calls: string[] = [];
-  const files = new Map<string, Signal<FileState>>();
   const called = (name: string, ...values: unknown[]): void => void calls.push([name, ...values].join(' '));
+  const files = new SampleFiles(() => scenes, called);
 
   const isBlocked = (address?: string): boolean => blocked.value.some(person => person.address === address);
   const joined = computed(() => [...conversations.value, ...archived.value]);
@@ -304,31 +296,29 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         if (first) await chat.show(first.id);
         return first?.id;
       },
-      file: which => {
-        called('file', which);
-        const { content } = scenes.get(id)!.messages.find(one => one.id === which)!;
-        if (!files.has(which)) files.set(which, view(content.type === 'text' ? content.file : undefined));
-        return files.get(which)!;
-      },
-      photos: async () =>
-        scenes.get(id)!.messages.filter(({ content }) => content.type === 'text' && content.file?.width),
-      send: async ({ text: words, replyTo, file, ...markup }) => {
-        if (file?.name === 'refused.txt') throw new Refusal({ code: 'refused', detail: 'no room' });
+      file: (which, index) => files.of(which, index),
+      attachments: async (kind, before) => files.attachments(id, kind, before),
+      photos: async () => scenes.get(id)!.messages.filter(one => filesIn(one).some(({ width }) => width > 0)),
+      send: async ({ text: words, replyTo, files: chosen = [], ...markup }) => {
+        if (chosen.some(({ name }) => name === 'refused.txt'))
+          throw new Refusal({ code: 'refused', detail: 'no room' });
+        const attached = chosen.map(({ blob, ...file }) => ({ ...file, size: blob.size }));
         called(
           'send',
           words,
           ...(replyTo ? [replyTo] : []),
-          ...(file ? [file.name, file.bytes.length, file.width, file.height] : []),
+          ...attached.flatMap(({ name, size, width, height }) => [name, size, width, height]),
         );
         const content: Content = {
           type: 'text',
           text: words,
           ...markupOf(markup, PEOPLE),
-          ...(file && { file: { ...file, size: file.bytes.length } }),
+          ...(attached.length > 0 && { files: attached }),
         };
         const next = message(mara, Date.now(), content, {
           delivery: connection.value.state === 'offline' ? { state: 'waiting', offline: true } : { state: 'sent' },
         });
+        chosen.forEach(({ blob }, index) => files.put(next.id, index, attached[index]!).give(blob));
         append(id, next, 0);
         return next.id;
       },
@@ -562,6 +552,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     problems: signal<readonly Problem[]>([]),
     account,
     chats,
+    files,
     people,
     groups,
     ...sampleNetwork({ called, begin }),

@@ -100,7 +100,7 @@ export const PART_BYTES = 56 * 1024;
 export const MAX_FILE = 2 * 1024 * 1024;
 
 /** A file as a message describes it. */
-export interface FileItem extends Attachment {
+export interface FileItem extends Omit<Attachment, 'milliseconds' | 'preview'> {
   /** In hex, like the hash. */
   readonly key: string;
   /** SHA-256 of the whole file. */
@@ -321,7 +321,9 @@ export const encodeFileItem = ({ key, hash, size, since, width, height, name }: 
 /** The description of a message's file, without its key and hash. */
 export function attachmentIn(control: string): Attachment | undefined {
   const file = decodeFileItem(unbase64(control));
-  return file && { name: file.name, size: file.size, width: file.width, height: file.height };
+  return (
+    file && { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' }
+  );
 }
 
 /** The file attached to a message; undefined if there is none, or its item is invalid. */

@@ -1,6 +1,7 @@
 /** Sends and fetches files. This module is loaded lazily. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { type FileState, type NewFile, Refusal, type Time } from '../model';
+import { formatOf } from '../file-format';
 import { pictureIn } from '../picture';
 import { ApiError, Unreachable } from './node/api';
 import { base64, hex, random, unhex } from './bytes';
@@ -23,7 +24,8 @@ const LATE_MS = 10 * MINUTE;
 const MAX_WAIT_MS = 30_000;
 
 /** Stores a file on this device, and creates its key. */
-export async function keepFile({ store }: Session, { name, bytes, width, height }: NewFile): Promise<OutgoingFile> {
+export async function keepFile({ store }: Session, { name, blob, width, height }: NewFile): Promise<OutgoingFile> {
+  const bytes = new Uint8Array(await blob.arrayBuffer());
   const hash = hex(sha256(bytes));
   await store.db.addFile(hash, bytes);
   return { key: hex(random(32)), hash, size: bytes.length, since: 0, width, height, name: fileName(name), sent: 0 };
@@ -99,7 +101,7 @@ async function fetchParts({ api }: Session, { chat, author, ts, file }: Source):
 function loadedState(bytes: Uint8Array): FileState {
   const picture = pictureIn(bytes);
   const file = new Blob([bytes as Uint8Array<ArrayBuffer>], { type: picture?.type ?? 'application/octet-stream' });
-  return { state: 'here', file, ...(picture && { picture }) };
+  return { state: 'here', file, format: formatOf(bytes) };
 }
 
 /** Runs downloads one at a time, in LIFO order: the file requested last is the one on the screen. */
@@ -142,7 +144,7 @@ export async function loadFile(
         return show(loadedState(bytes));
       }
       if (Date.now() - source.ts > LATE_MS) return show({ state: 'failed', reason: 'gone' });
-      show({ state: 'arriving', parts, of: partsOf(source.file) });
+      show({ state: 'arriving', done: parts, of: partsOf(source.file) });
     } catch (e) {
       if (!(e instanceof Unreachable || e instanceof ApiError || e instanceof Refusal)) throw e;
       return show({ state: 'failed', reason: 'offline' });

@@ -26,6 +26,7 @@ const DEFAULTS: Settings = {
   recentEmoji: [],
   skinTone: 0,
   serverCopyExplained: false,
+  fileBudget: 500_000_000,
 };
 
 /**
@@ -78,6 +79,11 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     update: installWorker(computed(() => status.value.state === 'live')),
     account,
     chats: new ChatActions(user),
+    files: {
+      largest: computed(() => 2 * 1024 * 1024),
+      usage: async () => ({ total: 0, chats: [] }),
+      clear: async () => undefined,
+    },
     people: new PeopleActions(user, base),
     groups: {
       create: async (...args) => (await groups()).create(...args),

@@ -61,7 +61,7 @@ test('a document shows its name as plain text and its progress, and is saved onc
     await save.click();
     await message.getByText(/This file has expired. Ask .Ada Ferreira. to send it again./).waitFor();
 
-    await setState(page, { state: 'arriving', parts: 1, of: 2 });
+    await setState(page, { state: 'arriving', done: 1, of: 2 });
     await message.getByText(/700 kB. of .1.4 MB/).waitFor();
     await save.dblclick();
     const download = page.waitForEvent('download');
@@ -69,7 +69,7 @@ test('a document shows its name as plain text and its progress, and is saved onc
       const { createObjectURL } = URL;
       let count = 0;
       URL.createObjectURL = file => (count++, createObjectURL(file));
-      window.state.value = { state: 'here', file: new Blob(['<script>']) };
+      window.state.value = { state: 'here', file: new Blob(['<script>']), format: { kind: 'other' } };
       await new Promise(requestAnimationFrame);
       return count;
     });
@@ -96,12 +96,18 @@ test('a photo keeps its place while it loads, whatever size it claims, and only 
         `${before}`,
       );
       await page.evaluate(() => {
-        window.state.value = { state: 'here', file: new Blob(['GIF89a']), picture: { width: 500, height: 500 } };
+        window.state.value = {
+          state: 'here',
+          file: new Blob(['GIF89a']),
+          format: { kind: 'picture', width: 500, height: 500 },
+        };
       });
       await message.getByText('This photo can’t be shown.').waitFor();
       assert.deepEqual(await size(), before);
     }
-    await page.evaluate(() => (window.state.value = { state: 'here', file: new Blob(['<svg/>']) }));
+    await page.evaluate(
+      () => (window.state.value = { state: 'here', file: new Blob(['<svg/>']), format: { kind: 'other' } }),
+    );
     await message.getByRole('button', { name: 'Save' }).waitFor();
     assert.equal(await message.locator('.photo, img').count(), 0);
   });
@@ -111,7 +117,11 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
   await visit('', {}, async page => {
     const ids = await page.evaluate(() => {
       const { parley, people } = window;
-      const content = { type: 'text', text: '', file: { name: 'a.jpg', size: 9000, width: 160, height: 120 } };
+      const content = {
+        type: 'text',
+        text: '',
+        files: [{ name: 'a.jpg', size: 9000, width: 160, height: 120, milliseconds: 0, preview: '' }],
+      };
       const chat = people.chatWith(people.unnamed);
       const ids = [1, 2].map(() => parley.arrive(people.unnamed, chat, content));
       window.go({ at: 'chat', chat });

@@ -129,7 +129,11 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
     await page.evaluate(() => {
       const { parley, people } = window;
       const chat = people.chatWith(people.ada);
-      const photo = name => ({ type: 'text', text: '', file: { name, size: 9000, width: 32, height: 24 } });
+      const photo = name => ({
+        type: 'text',
+        text: '',
+        files: [{ name, size: 9000, width: 32, height: 24, milliseconds: 0, preview: '' }],
+      });
       for (let i = 1; i < 20; i++) parley.arrive(people.ada, chat, photo(`old ${i}`));
       for (let i = 0; i < 100; i++) parley.arrive(people.ada, chat, 'text');
       parley.arrive(people.ada, chat, photo('newest'));

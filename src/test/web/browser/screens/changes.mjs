@@ -14,7 +14,7 @@ const everyKind = page =>
     write(ken, { type: 'deleted' });
     write(ada, { type: 'deleted', admin: long });
     await open.setTimer(28 * 86_400);
-    write(ada, { type: 'text', text: '', file, forwarded: true }, { ...timed, edited: Date.now() });
+    write(ada, { type: 'text', text: '', files: [file], forwarded: true }, { ...timed, edited: Date.now() });
     write(mara, 'Count me in', { ...timed, edited: Date.now(), reactions: reactions(['👍', '😂']) });
     write(ken, 'We won', { ...timed, reactions: reactions([...'🎉🚣🥇🍾👏💪🔥😀😮🙏']) });
     write(mara, { type: 'deleted' });

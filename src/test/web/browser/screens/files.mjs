@@ -5,10 +5,14 @@ export const receive = (page, file, state, text = '') =>
   page.evaluate(
     ({ file, state, text }) => {
       const { parley, people } = window;
-      const content = { type: 'text', text, file: { name: '', size: 1_400_000, width: 0, height: 0, ...file } };
+      const content = {
+        type: 'text',
+        text,
+        files: [{ name: '', size: 1_400_000, width: 0, height: 0, milliseconds: 0, preview: '', ...file }],
+      };
       const id = parley.arrive(people.ada, parley.opened.value.id, content);
-      window.state = parley.opened.value.file(id);
-      if (state) window.state.value = state;
+      window.state = parley.files.of(id).state;
+      if (state) parley.files.of(id).hold(state);
       return id;
     },
     { file, state, text },
@@ -25,7 +29,7 @@ export const textFile = name => ({ name, mimeType: 'text/plain', buffer: Buffer.
 const PHOTO = { width: 1600, height: 700 };
 
 async function troubles(page) {
-  await receive(page, PHOTO, { state: 'arriving', parts: 3, of: 7 });
+  await receive(page, PHOTO, { state: 'arriving', done: 3, of: 7 });
   await receive(page, PHOTO, { state: 'failed', reason: 'gone' });
   await receive(page, PHOTO, { state: 'failed', reason: 'offline' });
   await receive(page, { name: `${'W'.repeat(150)}.zip` }, { state: 'failed', reason: 'damaged' });
@@ -35,9 +39,9 @@ async function troubles(page) {
     const chat = window.parley.opened.value;
     await chat.send({
       text: '',
-      file: { name: 'Regatta programme.pdf', bytes: new Uint8Array(2e6), width: 0, height: 0 },
+      files: [{ name: 'Regatta programme.pdf', blob: new Blob([new Uint8Array(2e6)]), width: 0, height: 0 }],
     });
-    window.parley.deliver(chat.id, { state: 'sending', parts: 13, of: 20 });
+    window.parley.deliver(chat.id, { state: 'sending', done: 13, of: 20 });
   });
   await see('1.3 MB')(page);
 }

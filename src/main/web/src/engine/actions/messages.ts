@@ -110,7 +110,9 @@ export class MessageActions {
       bytes = new Uint8Array(await state.file.arrayBuffer());
     }
     for (const chat of to) {
-      const kept = files && (await files.keepFile(session, { ...file, bytes: bytes! }));
+      const kept =
+        files &&
+        (await files.keepFile(session, { ...file, milliseconds: 0, preview: '', blob: new Blob([bytes as BlobPart]) }));
       const { timer } = conversations.at(chat).peek();
       await this.enqueue(chat, { text, markup: { markdown }, forwarded: true, file: kept, timer });
       await this.tables.chat.change(chat, old => old && backInList(old));

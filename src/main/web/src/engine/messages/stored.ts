@@ -121,7 +121,9 @@ export function previewOf(message: Message, view: MessageView): Preview {
     text,
     encrypted,
     ...(sealedFor && { sealedFor }),
-    ...(file && { file: { name: file.name, size: file.size, width: file.width, height: file.height } }),
+    ...(file && {
+      file: { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' },
+    }),
     ...(mentioned.length > 0 && { mentioned }),
     ...(content?.type === TIMER && { seconds: content.seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import type {
   Address,
   Chat,
+  ChatFile,
   Conversation,
   Delivery,
   Draft,
@@ -347,15 +348,17 @@ export class ChatView implements Chat {
     if (!this.quotes.peek().has(id)) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 
-  file(id: MessageId): ReadonlySignal<FileState> {
-    const known = this.files.get(id);
-    if (known && known.peek().state !== 'failed') return known;
-    // A retry uses the same signal, so that all who show the file see it.
-    const state = known ?? signal<FileState>({ state: 'loading' });
-    state.value = { state: 'loading' };
+  file(id: MessageId): ChatFile {
+    const state = this.files.get(id) ?? signal<FileState>({ state: 'absent', stored: false });
     this.files.set(id, state);
-    this.parts.session.background(this.load(id, state));
-    return state;
+    const refuse = () => Promise.reject(new Error('not loaded'));
+    const load = () =>
+      void (['absent', 'failed'].includes(state.peek().state) && this.parts.session.background(this.load(id, state)));
+    return { state, load, cancel: () => undefined, format: refuse, read: refuse };
+  }
+
+  async attachments(): ReturnType<Chat['attachments']> {
+    return { messages: [], more: false };
   }
 
   async photos(around: MessageId): Promise<readonly Message[]> {
@@ -399,7 +402,7 @@ export class ChatView implements Chat {
     return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
   }
 
-  async send({ text, replyTo, file, plain = false, ...markup }: Draft): Promise<MessageId> {
+  async send({ text, replyTo, files: [file] = [], plain = false, ...markup }: Draft): Promise<MessageId> {
     const kept = file && (await (await import('../files')).keepFile(this.parts.session, file));
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
     const outgoing = newOutgoing(this.id, {

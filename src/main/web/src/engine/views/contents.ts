@@ -167,7 +167,11 @@ function textOf(
     type: 'text',
     text,
     ...(replyTo && quoteOf && { replyTo: quoteOf(replyTo) }),
-    ...(file && { file: { name: file.name, size: file.size, width: file.width, height: file.height } }),
+    ...(file && {
+      files: [
+        { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' },
+      ],
+    }),
     ...(markdown && { markdown: true }),
     ...(named?.length && { mentions: named }),
     ...(forwarded && { forwarded: true }),

@@ -10,7 +10,7 @@ import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
 export function progressOf({ problem, file }: Outgoing, offline: boolean): Delivery {
   if (problem) return { state: 'failed', problem };
   return file?.sent && !offline
-    ? { state: 'sending', parts: file.sent, of: partsOf(file) }
+    ? { state: 'sending', done: file.sent, of: partsOf(file) }
     : { state: 'waiting', offline };
 }
 

@@ -73,7 +73,7 @@ export function useEditing(chat: Chat, { write, latest }: Writing): Editing {
   };
   return {
     message,
-    hasFile: message?.content.type === 'text' && message.content.file !== undefined,
+    hasFile: message?.content.type === 'text' && message.content.files !== undefined,
     problem: saved.current === target ? problem : null,
     save: () => void run(save),
     changeDraft: change => (draft.current ? void (draft.current = change(draft.current)) : write(change(latest()))),

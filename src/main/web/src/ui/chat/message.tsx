@@ -38,7 +38,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
   const { id, own, author, content, delivery, warning } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
   const written = content.type === 'text' ? content : undefined;
-  const { text = '', file, replyTo, forwarded } = written ?? {};
+  const { text = '', files: [file] = [], replyTo, forwarded } = written ?? {};
   const hasReactions = !!message.reactions?.length;
   const hasMarks = message.edited !== undefined || message.disappears !== undefined;
   const isIndented = inGroup && !own;

@@ -28,9 +28,9 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
     // The chosen files could not be read.
     if (!written.text.trim() && files.length === 0) return;
     try {
-      await chat.send({ ...toDraft(written), ...(replyTo && { replyTo }), ...(files[0] && { file: files[0] }) });
+      await chat.send({ ...toDraft(written), ...(replyTo && { replyTo }), ...(files[0] && { files: [files[0]] }) });
       written = NOTHING;
-      for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', file: files[0] });
+      for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', files: [files[0]] });
     } catch (error) {
       setProblem(problemOf(error));
       if (written.text) queue.texts.push(written);

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
 import type { NewFile } from '../../model';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
@@ -38,8 +37,7 @@ export function Attachments({ files, onRemove }: Props): JSX.Element {
 }
 
 function Thumbnail({ file }: { file: NewFile }): JSX.Element {
-  const picture = useMemo(() => new Blob([file.bytes as Uint8Array<ArrayBuffer>]), [file]);
-  return <Picture file={picture} label={file.name} />;
+  return <Picture file={file.blob} label={file.name} />;
 }
 
 function Chip({ file }: { file: NewFile }): JSX.Element {
@@ -50,7 +48,7 @@ function Chip({ file }: { file: NewFile }): JSX.Element {
       </span>
       <span>
         <bdi class="truncated">{file.name}</bdi>
-        <small class="truncated">{describeFile(file.name, file.bytes.length)}</small>
+        <small class="truncated">{describeFile(file.name, file.blob.size)}</small>
       </span>
     </>
   );

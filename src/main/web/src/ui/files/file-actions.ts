@@ -26,7 +26,9 @@ const awaited = new WeakSet<object>();
 
 /** Loads a file. If that fails, or if an earlier call still waits for it, the result is undefined. */
 async function load(chat: Chat, message: Message, onFailure: (text: string) => void): Promise<Loaded | undefined> {
-  const state = chat.file(message.id);
+  const file = chat.file(message.id, 0);
+  const { state } = file;
+  file.load();
   if (awaited.has(state)) return undefined;
   awaited.add(state);
   let stop!: () => void;
@@ -41,7 +43,8 @@ async function load(chat: Chat, message: Message, onFailure: (text: string) => v
 }
 
 /** A photo gets the ending of what it really is, so that one named "photo.html" does not open as a page. */
-function nameFor(message: Message, { file, picture }: Loaded): string {
+function nameFor(message: Message, { file, format }: Loaded): string {
+  const picture = format.kind === 'picture';
   const name = fileOf(message)?.name || t(picture ? 'picture' : 'file');
   if (!picture) return name;
   const ending = file.type.replace('image/', '.').replace('jpeg', 'jpg');
@@ -65,7 +68,7 @@ export async function saveFile(
 export async function sharePhoto(chat: Chat, message: Message): Promise<void> {
   const loaded = await load(chat, message, showToast);
   if (!loaded) return;
-  if (!loaded.picture) return showToast(t('file.shareFailed'));
+  if (loaded.format.kind !== 'picture') return showToast(t('file.shareFailed'));
   const files = [new File([loaded.file], nameFor(message, loaded), { type: loaded.file.type })];
   await navigator.share({ files }).catch((error: Error) => {
     // An AbortError means that the user has closed the browser's sheet.

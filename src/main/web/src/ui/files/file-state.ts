@@ -1,7 +1,7 @@
 /** The state of a message's file, and the words for it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { Attachment, Chat, FileState, Message } from '../../model';
+import type { Attachment, Chat, FileState, Format, Message } from '../../model';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
@@ -9,7 +9,10 @@ import { bytes } from '../shared/units';
 export type Failed = Extract<FileState, { state: 'failed' }>;
 
 export const fileOf = ({ content }: Message): Attachment | undefined =>
-  content.type === 'text' ? content.file : undefined;
+  content.type === 'text' ? content.files?.[0] : undefined;
+
+export const pictureOf = (state: FileState | undefined): { width: number; height: number } | undefined =>
+  state?.state === 'here' && state.format.kind === 'picture' ? (state.format as Required<Format>) : undefined;
 
 /** The state is undefined until the file is asked for: by `load`, or at once if `automatic`. */
 export function useFile(
@@ -18,7 +21,10 @@ export function useFile(
   automatic: boolean,
 ): [state: FileState | undefined, load: () => void] {
   const [state, setState] = useState<ReadonlySignal<FileState>>();
-  const load = (): void => setState(chat.file(id));
+  const load = (): void => {
+    chat.file(id, 0).load();
+    setState(chat.file(id, 0).state);
+  };
   useLayoutEffect(() => {
     if (automatic) load();
   }, [automatic, id]);
@@ -26,7 +32,7 @@ export function useFile(
 }
 
 export function describeFailure({ reason }: Failed, { own, author }: Message): string {
-  if (reason === 'offline') return t('file.offline');
+  if (reason === 'offline' || reason === 'no_space') return t('file.offline');
   return own ? t(`file.${reason}.own`) : t(`file.${reason}`, { name: nameOf(author) });
 }
 
@@ -34,7 +40,7 @@ export function describeFailure({ reason }: Failed, { own, author }: Message): s
 export function progressOf({ delivery }: Message, state: FileState | undefined): number | undefined {
   if (delivery?.state === 'waiting') return 0;
   const transfer = delivery?.state === 'sending' ? delivery : state?.state === 'arriving' ? state : undefined;
-  return transfer && transfer.parts / transfer.of;
+  return transfer && transfer.done / transfer.of;
 }
 
 export const isBeingSent = ({ delivery }: Message): boolean =>

@@ -10,7 +10,7 @@ import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { saveFile } from './file-actions';
-import { describeFailure, describeFile, isBeingSent, progressOf, useFile } from './file-state';
+import { describeFailure, describeFile, isBeingSent, pictureOf, progressOf, useFile } from './file-state';
 import { Meter, PhotoNote, Picture } from './picture';
 
 /** The limits of a photo's width divided by its height. The bubble crops other shapes; the viewer shows them whole. */
@@ -38,7 +38,7 @@ export function File(props: Props): JSX.Element {
   const parley = useParley();
   // Photos from strangers are loaded only on request.
   const [state, load] = useFile(chat, message, file.width > 0 && (message.own || !isRequest(parley, chat.id)));
-  const isPhoto = file.width > 0 && (state?.state !== 'here' || state.picture);
+  const isPhoto = file.width > 0 && (state?.state !== 'here' || pictureOf(state));
   const Part = isPhoto ? Photo : Document;
   return <Part {...props} state={state} load={load} />;
 }
@@ -58,7 +58,7 @@ async function openViewer(parley: Parley, chat: Chat, message: Message): Promise
 function Photo({ chat, message, file, text, state, load }: PartProps): JSX.Element {
   const parley = useParley();
   const ratio = Math.min(WIDEST, Math.max(TALLEST, file.width / file.height));
-  const { width, height } = (state?.state === 'here' && state.picture) || file;
+  const { width, height } = pictureOf(state) ?? file;
   const show = (): void => {
     // The button that was pressed goes away.
     document.getElementById(message.id)!.focus({ preventScroll: true });

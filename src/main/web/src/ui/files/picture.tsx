@@ -37,7 +37,7 @@ export function PhotoNote({ message, state, onRetry }: Props): JSX.Element {
   return (
     <div class="photo-note">
       <Icon name={isFinal ? 'alert' : 'image'} label={isFinal ? undefined : t('photo.loading')} />
-      {state?.state === 'arriving' && <Meter value={state.parts / state.of} label={t('file.receiving')} />}
+      {state?.state === 'arriving' && <Meter value={state.done / state.of} label={t('file.receiving')} />}
       {state?.state === 'here' && t('photo.unreadable')}
       {state?.state === 'failed' && describeFailure(state, message)}
       {state?.state === 'failed' && state.reason === 'offline' && (

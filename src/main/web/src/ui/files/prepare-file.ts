@@ -13,6 +13,8 @@ const MAX_SIDE = 1600;
 const MAX_EXACT_BYTES = 400 * 1024;
 const QUALITY = 0.85;
 
+const STILL = { milliseconds: 0, preview: '' };
+
 const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
 
 /** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
@@ -21,13 +23,19 @@ export async function prepareFile(file: File): Promise<NewFile> {
   const bytes = await read(file);
   const picture = pictureIn(bytes, MAX_PIXELS);
   if (picture?.type === 'image/gif' && bytes.length <= MAX_BYTES) {
-    return { name: file.name, bytes: framesOf(bytes), width: picture.width, height: picture.height };
+    return {
+      name: file.name,
+      ...STILL,
+      blob: new Blob([framesOf(bytes) as BlobPart]),
+      width: picture.width,
+      height: picture.height,
+    };
   }
   const drawn =
     picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
   if (drawn) return drawn;
   if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large', limit: MAX_BYTES });
-  return { name: file.name, bytes, width: 0, height: 0 };
+  return { name: file.name, ...STILL, blob: file, width: 0, height: 0 };
 }
 
 const limitFor = ({ type }: File): number => (type.startsWith('image/') ? MAX_PICTURE_BYTES : MAX_BYTES);
@@ -53,7 +61,7 @@ async function draw(file: File): Promise<NewFile | undefined> {
   bitmap.close();
   const blob = await encode(canvas, context, file.type === 'image/jpeg');
   const name = file.name.replace(/\.[^.]*$/, '') + (ENDINGS[blob.type] ?? '');
-  return { name, bytes: new Uint8Array(await blob.arrayBuffer()), width: canvas.width, height: canvas.height };
+  return { name, ...STILL, blob, width: canvas.width, height: canvas.height };
 }
 
 async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext2D, isPhoto: boolean): Promise<Blob> {

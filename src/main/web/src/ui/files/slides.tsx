@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { t } from '../shared/texts';
-import { useFile } from './file-state';
+import { pictureOf, useFile } from './file-state';
 import { labelOf, PhotoNote, Picture } from './picture';
 import type { Stage } from './stage';
 
@@ -49,7 +49,7 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
 /** Only the current slide gets the stage. */
 function Slide({ chat, message, stage }: { chat: Chat; message: Message; stage: Stage | undefined }): JSX.Element {
   const [state, load] = useFile(chat, message, true);
-  const picture = state?.state === 'here' ? state.picture : undefined;
+  const picture = pictureOf(state);
   useLayoutEffect(() => {
     if (stage) stage.photo = picture;
   }, [stage, picture]);
@@ -88,5 +88,5 @@ export function Film({ chat, photos, index, onSelect }: Props & { onSelect: (pho
 
 function Thumbnail({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
   const [state] = useFile(chat, message, true);
-  return <span>{state?.state === 'here' && state.picture && <Picture file={state.file} label="" />}</span>;
+  return <span>{state?.state === 'here' && pictureOf(state) && <Picture file={state.file} label="" />}</span>;
 }

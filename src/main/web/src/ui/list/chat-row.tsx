@@ -93,8 +93,8 @@ function preview({ draft, last, kind, typing }: Conversation, me: Address | unde
         </span>
       )}
       {content.forwarded && <Icon name="forward" inline label={t('message.forwarded')} />}
-      {content.file && <Icon name={content.file.width ? 'image' : 'file'} inline />}
-      {userText(content.file?.width && !content.text ? t('list.photo') : text)}
+      {content.files && <Icon name={content.files[0]!.width ? 'image' : 'file'} inline />}
+      {userText(content.files?.[0]!.width && !content.text ? t('list.photo') : text)}
     </>
   );
 }

@@ -23,7 +23,7 @@ interface Props {
 /** A message that was found, with the match marked. */
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
   const folded = fold(wanted.trim());
-  const texts = content.type === 'text' ? [plainText(content), content.file?.name ?? ''] : [];
+  const texts = content.type === 'text' ? [plainText(content), ...(content.files ?? []).map(({ name }) => name)] : [];
   const text = texts.find(one => one && fold(one).includes(folded)) ?? texts.join(' ');
   return (
     <li>

@@ -64,7 +64,10 @@ export function line(content: Content, author: string, own: boolean, reader?: Re
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
   if (content.type === 'deleted') return describeDeleted(content.admin, reader?.me);
   if (content.type !== 'text') return event(content, author, own, reader);
-  return plainText(content) || (content.file?.width ? t('message.photo') : content.file?.name || t('message.file'));
+  return (
+    plainText(content) ||
+    (content.files?.[0]?.width ? t('message.photo') : content.files?.[0]?.name || t('message.file'))
+  );
 }
 
 /** What stands in place of a deleted message. `admin` is set if it was not its author who deleted it. */

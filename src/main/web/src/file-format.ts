@@ -1,0 +1,41 @@
+/** What a file is: by its author's claims before it is fetched, and by its first bytes afterwards. */
+import type { Attachment, Format } from './model';
+import { pictureIn } from './picture';
+
+/** How many files one message can have. */
+export const MAX_FILES = 32;
+
+export type FileKind = 'picture' | 'video' | 'sound' | 'voice' | 'document';
+
+/** How to draw a file before any of it is fetched. Only its `Format` may decide which decoder gets it. */
+export function kindOf({ name, width, height, milliseconds }: Omit<Attachment, 'size' | 'preview'>): FileKind {
+  if (width > 0 && height > 0) return milliseconds > 0 ? 'video' : 'picture';
+  if (milliseconds > 0) return name ? 'sound' : 'voice';
+  return 'document';
+}
+
+const OTHER: Format = { kind: 'other', type: 'application/octet-stream' };
+
+/** Pictures in the container of MP4. */
+const STILL_BRANDS = /^(avi[fs]|hei[cxms]|hev[cxms]|m[is]f1|crx )$/;
+
+function playableType(bytes: Uint8Array): string | undefined {
+  const head = String.fromCharCode(...bytes.subarray(0, 64));
+  if (head.startsWith('ftyp', 4) && head.length >= 12) {
+    const brand = head.slice(8, 12);
+    return STILL_BRANDS.test(brand) ? undefined : brand === 'M4A ' ? 'audio/mp4' : 'video/mp4';
+  }
+  if (head.startsWith('\x1a\x45\xdf\xa3')) return 'video/webm';
+  if (head.startsWith('OggS')) return 'audio/ogg';
+  if (head.startsWith('RIFF') && head.startsWith('WAVE', 8)) return 'audio/wav';
+  // A tag, or the header of a frame of layer III.
+  return head.startsWith('ID3') || (bytes[0] === 0xff && (bytes[1]! & 0xe6) === 0xe2) ? 'audio/mpeg' : undefined;
+}
+
+/** The format that a file's first bytes give. A picture that is too large to show is `other`. */
+export function formatOf(firstBytes: Uint8Array): Format {
+  const picture = pictureIn(firstBytes);
+  if (picture) return { kind: 'picture', ...picture };
+  const type = playableType(firstBytes);
+  return type ? { kind: 'playable', type } : OTHER;
+}
