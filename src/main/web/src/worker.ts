@@ -1,5 +1,9 @@
-/** The service worker: it caches the page and its files for offline use. It never intercepts or caches API requests. */
+/**
+ * The service worker: it caches the page and its files for offline use, and passes a player's requests on to the page.
+ * It never intercepts or caches API requests.
+ */
 import { filesCache, notificationIcons, scopedName, TITLE_KEY, titleCache } from './base-url';
+import { answerRange, isMediaUrl } from './media-range';
 
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
@@ -14,6 +18,8 @@ interface Scope {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: {
     matchAll(kind: { type: 'window'; includeUncontrolled: boolean }): Promise<Client[]>;
+    get(id: string): Promise<Client | undefined>;
+    claim(): Promise<void>;
     openWindow(address: string): Promise<unknown>;
   };
 }
@@ -23,12 +29,13 @@ interface Client {
   readonly url: string;
   readonly visibilityState: DocumentVisibilityState;
   focus(): Promise<Client>;
-  postMessage(message: unknown): void;
+  postMessage(message: unknown, ports?: MessagePort[]): void;
 }
 
 interface WorkerEvent extends MessageEvent {
   readonly notification: Notification;
   readonly request: Request;
+  readonly clientId: string;
   respondWith(response: Promise<Response>): void;
   waitUntil(work: Promise<unknown>): void;
 }
@@ -93,7 +100,14 @@ scope.addEventListener('fetch', event => {
   if (isCached(event.request)) event.respondWith(event.request.mode === 'navigate' ? page() : file(event.request));
 });
 
+scope.addEventListener('fetch', event => {
+  const { request, clientId } = event;
+  if (isMediaUrl(request.url, BASE))
+    event.respondWith(scope.clients.get(clientId).then(page => answerRange(request, page)));
+});
+
 scope.addEventListener('message', event => {
+  if (event.data === 'claim') event.waitUntil(scope.clients.claim());
   if (event.data === 'update') scope.skipWaiting();
   if (event.data === 'ready' && chatToOpen) {
     event.source?.postMessage({ chat: chatToOpen });

@@ -31,6 +31,15 @@ class PagePolicyTest {
     assertThat(page.body()).doesNotContainPattern("<script(?![^>]* src=)").doesNotContain("style=");
   }
 
+  @Test
+  void the_client_may_play_its_own_media_and_ask_for_the_microphone() {
+    Reply page = get("/", Map.of());
+
+    assertThat(page.header("content-security-policy")).contains("media-src 'self' blob:;");
+    assertThat(page.header("permissions-policy"))
+        .isEqualTo("microphone=(self), camera=(), geolocation=()");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -34,6 +34,7 @@ final class ClientComparison {
       List.of(
           "content-type",
           "content-security-policy",
+          "permissions-policy",
           "x-content-type-options",
           "referrer-policy",
           "cache-control",

@@ -23,11 +23,14 @@ public final class ClientFiles {
    * nothing can turn text into HTML. The only Trusted Types policy lets the page set the URL of its
    * service worker.
    */
-  private static final String POLICY =
+  static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
-          + " img-src 'self' data: blob:; manifest-src 'self'; worker-src 'self'; base-uri 'none';"
-          + " form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script';"
-          + " trusted-types parley-worker";
+          + " img-src 'self' data: blob:; media-src 'self' blob:; manifest-src 'self';"
+          + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+          + " require-trusted-types-for 'script'; trusted-types parley-worker";
+
+  /** The page may ask for the microphone, to record voice messages, and for no other sensor. */
+  static final String PERMISSIONS = "microphone=(self), camera=(), geolocation=()";
 
   private static final Map<String, String> TYPES =
       Map.of(

@@ -75,6 +75,9 @@ public final class Page {
     }
     // Also needed in a 304: browsers replace the headers of their cached copy.
     response.putHeader("content-security-policy", policy);
+    if (policy.equals(ClientFiles.POLICY)) {
+      response.putHeader("permissions-policy", ClientFiles.PERMISSIONS);
+    }
     if (policy.equals(FILE_POLICY)) {
       // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
