@@ -11,6 +11,8 @@ import dev.parley.protocol.NodeId;
  * @param reader takes any {@link Query}, answers the page that belongs to it
  * @param committed where the writer publishes {@link Committed}
  * @param filesChanged where the writer publishes {@link FilesChanged}
+ * @param files takes {@code FileRequest}s
+ * @param filesWanted where {@code FileWanted} is published
  * @param roster where the writer publishes the {@link Roster}
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
@@ -32,6 +34,8 @@ public record Addresses(
     String reader,
     String committed,
     String filesChanged,
+    String files,
+    String filesWanted,
     String roster,
     String events,
     String arrivals,
@@ -55,6 +59,8 @@ public record Addresses(
         base + "reader",
         base + "committed",
         base + "files-changed",
+        base + "files",
+        base + "files-wanted",
         base + "roster",
         base + "events",
         base + "arrivals",

@@ -2,6 +2,11 @@ package dev.parley.bus;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.parley.bus.files.FileBytes;
+import dev.parley.bus.files.FileRequest;
+import dev.parley.bus.files.FileState;
+import dev.parley.bus.files.FileStats;
+import dev.parley.bus.files.FileWanted;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageCodec;
@@ -43,6 +48,11 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           OptionalAnswer.File.class,
           LiveFile.Page.class,
           FilesChanged.class,
+          FileRequest.class,
+          FileBytes.class,
+          FileState.class,
+          FileStats.class,
+          FileWanted.class,
           Storage.class,
           Storage.Groups.class,
           StoreStats.class,

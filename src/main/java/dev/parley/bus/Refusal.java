@@ -43,6 +43,14 @@ public enum Refusal {
   NOT_YET_READ,
   /** A purge of the network takes the record. */
   PURGED,
+  /** The file is not live. */
+  NO_FILE,
+  /** The bytes are not the piece or the list of this file. */
+  WRONG_PIECE,
+  /** The list or a piece of the file does not fit the size in its record. */
+  WRONG_SIZE,
+  /** A piece came before the list of its file. */
+  LIST_MISSING,
   /** A queue is full: try again. */
   OVERLOADED,
   /** The store cannot read or write, or the node is stopping. The failure's message says why. */

@@ -4,7 +4,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 
 /** How long a request on behalf of a client waits for the store. */
-final class StoreTimeout {
+public final class StoreTimeout {
 
   /** Shorter than the default idle timeout of HTTP, so that the client still gets the error. */
   private static final long LOCAL_MS = 20_000;
@@ -14,7 +14,7 @@ final class StoreTimeout {
 
   private StoreTimeout() {}
 
-  static DeliveryOptions of(Vertx vertx) {
+  public static DeliveryOptions of(Vertx vertx) {
     return new DeliveryOptions().setSendTimeout(vertx.isClustered() ? CLUSTER_MS : LOCAL_MS);
   }
 }

@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.files.FileBytes;
+import dev.parley.bus.files.FileRequest;
+import dev.parley.bus.files.FileState;
+import dev.parley.bus.files.FileStats;
+import dev.parley.bus.files.FileWanted;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
@@ -40,7 +46,22 @@ class BusCodecTest {
     Outcome known = Outcome.known(random.hash(), random.number());
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
+    LiveFile uploaded =
+        new LiveFile(
+            new FileRef(random.address(), random.hash()), 7, random.message().signed().origin(), 8);
     return Stream.of(
+        new FileRequest.State(uploaded),
+        new FileRequest.Read(uploaded, FileRequest.LIST),
+        new FileRequest.Await(uploaded, 3),
+        new FileRequest.Write(uploaded, 3, cursor, random.hash()),
+        new FileRequest.Write(uploaded, 3, cursor, null),
+        new FileRequest.Stats(),
+        new FileBytes(cursor),
+        new FileBytes(null),
+        new FileState(256, true, cursor),
+        FileState.nothing(1),
+        new FileStats(1, 2, 3, 4, 5, 6, 7, true),
+        new FileWanted(uploaded, 3),
         new Submission(records, Source.LOCAL, true),
         new Submission(List.of(), Source.REPLICA, false),
         new Outcomes(List.of(stored, known, refused)),

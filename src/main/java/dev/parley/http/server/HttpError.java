@@ -147,6 +147,16 @@ public final class HttpError extends RuntimeException {
               ErrorCode.PURGED,
               "an admin has purged this message, its chat or its author's earlier records, so no"
                   + " node of the network stores it");
+      case NO_FILE ->
+          because(
+              ErrorCode.NO_FILE,
+              "this node has no such file for you: it has expired or was withdrawn, or its record"
+                  + " has not arrived yet");
+      case WRONG_PIECE ->
+          because(ErrorCode.WRONG_PIECE, "the bytes do not match the file's id or its list");
+      case WRONG_SIZE ->
+          because(ErrorCode.WRONG_PIECE, "the bytes do not fit the size in the file's record");
+      case LIST_MISSING -> because(ErrorCode.LIST_MISSING, "send the list before the pieces");
       case OVERLOADED -> because(ErrorCode.OVERLOADED, "the store's queue is full: try again");
       case UNAVAILABLE -> because(ErrorCode.UNAVAILABLE, "the store is not available");
     };
