@@ -8,6 +8,7 @@ import { Icon } from '../components/icon';
 import { EmojiButton } from '../emoji/pick-emoji';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
+import { useRecording } from '../media/use-recording';
 import { ErrorMessage } from '../shared/action';
 import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
@@ -94,6 +95,11 @@ function Form({ chat, onSend }: Props): JSX.Element {
     replyTarget.value = null;
     onSend();
   };
+  const recording = useRecording(isEmpty && !edited, voice => {
+    add(NOTHING, answered?.id, Promise.resolve([voice]));
+    replyTarget.value = null;
+    onSend();
+  });
   const press = (event: KeyboardEvent): void => {
     if (writing.handleKey(event)) return;
     const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
@@ -129,6 +135,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
       {edited && <EditBar chat={chat} message={edited} />}
       {!edited && files.files.length > 0 && <Attachments files={files.files} onRemove={files.remove} />}
       <DropTarget onDrop={addFiles} />
+      {recording.bar}
       <div class="composer-row">
         <label class="icon-button attach" title={t('file.attach')}>
           <input
@@ -168,15 +175,18 @@ function Form({ chat, onSend }: Props): JSX.Element {
           <EmojiButton />
         </div>
         {/* A tap must not take the focus: a phone would close its keyboard. */}
-        <IconButton
-          type="submit"
-          icon={edited ? 'check' : 'send'}
-          label={t(edited ? 'save' : 'composer.send')}
-          look={canSend ? 'main' : 'soft'}
-          disabled={!canSend}
-          onMouseDown={event => event.preventDefault()}
-        />
+        {recording.button ?? (
+          <IconButton
+            type="submit"
+            icon={edited ? 'check' : 'send'}
+            label={t(edited ? 'save' : 'composer.send')}
+            look={canSend ? 'main' : 'soft'}
+            disabled={!canSend}
+            onMouseDown={event => event.preventDefault()}
+          />
+        )}
       </div>
+      {recording.failure}
       <p class="error-message alarm" role="status">
         {excess > 0 && t('problem.too_long', { count: excess })}
       </p>

@@ -1,0 +1,66 @@
+/** Where a player gets its bytes from. */
+import { type ChatFile, type FileState, type Problem, Refusal } from '../../model';
+import type { Failed } from '../files/file-state';
+import { hasWorker, Stream } from './stream';
+
+/** `unplayable`: the file is no sound or video, or none that this browser plays. */
+export type Failure = Failed['reason'] | 'unplayable';
+
+export interface Source {
+  readonly url: string;
+  /** After the element has reported an error: why, or another source to try. */
+  recover(): Promise<Source | Failure>;
+}
+
+/** The URL is valid until `signal` is aborted. */
+export type Opener = (signal: AbortSignal) => Promise<Source | Failure>;
+
+export function blobSource(blob: Blob, signal: AbortSignal): Source {
+  const url = URL.createObjectURL(blob);
+  signal.addEventListener('abort', () => URL.revokeObjectURL(url));
+  return { url, recover: async () => 'unplayable' };
+}
+
+/** Streams a message's file if it can. A file whose first bytes are not those of a playable format gets no URL. */
+export async function fileSource(file: ChatFile, size: number, signal: AbortSignal): Promise<Source | Failure> {
+  try {
+    const isHere = file.state.peek().state === 'here';
+    const [{ kind, type }, canStream] = await Promise.all([file.format(), !isHere && hasWorker()]);
+    if (kind !== 'playable') return 'unplayable';
+    if (!canStream) return await wholeFile(file, type, signal);
+    const stream = new Stream(file, size, type, signal);
+    const recover = async (): Promise<Source | Failure> => {
+      if (!stream.wasAsked) return wholeFile(file, type, signal);
+      return stream.error ? failureOf(stream.error) : 'unplayable';
+    };
+    return { url: stream.url, recover };
+  } catch (error) {
+    return failureOf(error);
+  }
+}
+
+async function wholeFile(file: ChatFile, type: string, signal: AbortSignal): Promise<Source | Failure> {
+  if (signal.aborted) return 'offline';
+  const isLoading = ({ state }: FileState): boolean => state === 'loading' || state === 'arriving';
+  // A download that something else has started goes on without the player.
+  const isOwn = !isLoading(file.state.peek());
+  const cancel = (): void => void (isOwn && isLoading(file.state.peek()) && file.cancel());
+  file.load();
+  signal.addEventListener('abort', cancel);
+  let stop!: () => void;
+  const end = await new Promise<FileState>(resolve => {
+    stop = file.state.subscribe(state => isLoading(state) || resolve(state));
+  });
+  stop();
+  signal.removeEventListener('abort', cancel);
+  if (end.state === 'here' && !signal.aborted) return blobSource(new Blob([end.file], { type }), signal);
+  return end.state === 'failed' ? end.reason : 'offline';
+}
+
+const FAILURES: Partial<Record<Problem['code'], Failure>> = {
+  file_gone: 'gone',
+  file_damaged: 'damaged',
+  file_no_space: 'no_space',
+};
+
+const failureOf = (error: unknown): Failure => (error instanceof Refusal && FAILURES[error.problem.code]) || 'offline';
