@@ -57,7 +57,10 @@ function licences({ inputs }) {
     .map(name => {
       const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
       const { version, license } = JSON.parse(read('package.json'));
-      return `${name} ${version} (${license})\n\n${read('LICENSE').trim()}\n`;
+      // Some packages leave the text of their licence out.
+      const kept = join(home, 'licences', `${name}.txt`);
+      const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read('LICENSE');
+      return `${name} ${version} (${license})\n\n${text.trim()}\n`;
     })
     .join('\n\n');
 }
@@ -67,6 +70,7 @@ async function build(directory) {
   const sources = [
     'src',
     'public',
+    'licences',
     'package-lock.json',
     'build.mjs',
     'emoji.mjs',

@@ -584,6 +584,7 @@ export interface Quote {
   /** It was deleted, has disappeared or cannot be read, so there is nothing to fetch. */
   readonly unavailable?: true;
   readonly text: string;
+  readonly files?: readonly Attachment[];
 }
 
 /**

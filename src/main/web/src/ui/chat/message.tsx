@@ -5,7 +5,8 @@ import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
-import { File } from '../files/file';
+import { describeFiles, isVisual } from '../files/describe-files';
+import { MessageFiles } from '../files/message-files';
 import { describeDeleted, names } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -38,13 +39,13 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
   const { id, own, author, content, delivery, warning } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
   const written = content.type === 'text' ? content : undefined;
-  const { text = '', files: [file] = [], replyTo, forwarded } = written ?? {};
+  const { text = '', files, replyTo, forwarded } = written ?? {};
   const hasReactions = !!message.reactions?.length;
   const hasMarks = message.edited !== undefined || message.disappears !== undefined;
   const isIndented = inGroup && !own;
   const showsAuthor = isIndented && startsRun;
   const spokenAuthor = startsRun && !showsAuthor ? (own ? t('message.you') : nameOf(author)) : undefined;
-  const hasPhoto = file !== undefined && file.width > 0;
+  const hasPhoto = !!files?.some(isVisual);
   const hasNotch = startsRun && (!hasPhoto || showsAuthor || replyTo !== undefined || forwarded);
   const meta = (
     <span class={hasMarks ? 'meta with-marks' : 'meta'}>
@@ -81,7 +82,7 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
           </p>
         )}
         {replyTo && <RepliedTo context={context} reply={id} quote={replyTo} />}
-        {file && <File chat={chat} message={message} file={file} text={text} />}
+        {files && <MessageFiles chat={chat} message={message} />}
         {content.type === 'deleted' ? (
           <p class="words clipped">
             <span class="text deleted">
@@ -136,7 +137,7 @@ function RepliedTo({
   reply: string;
   quote: Quoted;
 }): JSX.Element {
-  const { id, author, text } = quote;
+  const { id, author, text, files } = quote;
   if (quote.unavailable) return <Quote author={undefined} heading={null} text={t('quote.unavailable')} />;
   const jump = (): void => void jumpToQuoted(chat, reply, id);
   if (!author) return <Quote author={undefined} heading={null} text={t('quote.show')} onClick={jump} />;
@@ -145,7 +146,7 @@ function RepliedTo({
     <Quote
       author={isOwn ? undefined : author}
       heading={isOwn ? t('message.you') : <Name person={author} />}
-      text={text || t('message.attachment')}
+      text={text || (files ? describeFiles(files) : '')}
       onClick={jump}
     />
   );

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Chat, MessageId, NewFile, Problem } from '../../model';
 import { problemOf } from '../shared/action';
-import { NOTHING, toDraft, type Written } from '../text/written';
+import { toDraft, type Written } from '../text/written';
 
 /** What did not get into the outbox, in the order in which it was written. */
 interface Unsent {
@@ -12,7 +12,7 @@ interface Unsent {
 interface SendQueue {
   /** Set after a failure, until the next message. */
   readonly problem: Problem | null;
-  /** Sends the text with the first file, and each other file as a message of its own. */
+  /** Sends the text and the files as one message. */
   add(written: Written, replyTo: MessageId | undefined, files: Promise<readonly NewFile[]>): void;
 }
 
@@ -24,13 +24,11 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
   const [problem, setProblem] = useState<Problem | null>(null);
   const queue = useRef({ last: Promise.resolve(), texts: [] as Written[], files: [] as NewFile[] }).current;
 
-  const send = async (written: Written, replyTo: MessageId | undefined, files: NewFile[]): Promise<void> => {
+  const send = async (written: Written, replyTo: MessageId | undefined, files: readonly NewFile[]): Promise<void> => {
     // The chosen files could not be read.
     if (!written.text.trim() && files.length === 0) return;
     try {
-      await chat.send({ ...toDraft(written), ...(replyTo && { replyTo }), ...(files[0] && { files: [files[0]] }) });
-      written = NOTHING;
-      for (files.shift(); files[0]; files.shift()) await chat.send({ text: '', files: [files[0]] });
+      await chat.send({ ...toDraft(written), ...(replyTo && { replyTo }), ...(files.length > 0 && { files }) });
     } catch (error) {
       setProblem(problemOf(error));
       if (written.text) queue.texts.push(written);
@@ -40,7 +38,7 @@ export function useSendQueue(chat: Chat, giveBack: (unsent: Unsent) => void): Se
   const add: SendQueue['add'] = (written, replyTo, files) => {
     if (queue.texts.length + queue.files.length === 0) setProblem(null);
     const turn = queue.last.then(async () => {
-      await send(written, replyTo, [...(await files)]);
+      await send(written, replyTo, await files);
       const failed = queue.texts.length + queue.files.length > 0;
       if (failed && queue.last === turn) giveBack({ texts: queue.texts.splice(0), files: queue.files.splice(0) });
     });

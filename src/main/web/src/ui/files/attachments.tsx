@@ -1,9 +1,11 @@
 import type { JSX } from 'preact';
+import { kindOf } from '../../file-format';
 import type { NewFile } from '../../model';
 import { IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { focusComposer } from '../shared/focus';
 import { t } from '../shared/texts';
+import { iconOf } from './describe-files';
 import { describeFile } from './file-state';
 import { Picture } from './picture';
 
@@ -21,8 +23,8 @@ export function Attachments({ files, onRemove }: Props): JSX.Element {
   return (
     <ul class="attached" aria-label={t('file.attached')} data-sideways>
       {files.map(file => (
-        <li key={file} class={file.width > 0 ? 'attached-photo' : 'attached-file'}>
-          {file.width > 0 ? <Thumbnail file={file} /> : <Chip file={file} />}
+        <li key={file} class={kindOf(file) === 'picture' ? 'attached-photo' : 'attached-file'}>
+          {kindOf(file) === 'picture' ? <Picture file={file.blob} label={file.name} /> : <Chip file={file} />}
           <IconButton
             icon="close"
             label={t('file.remove', { name: file.name })}
@@ -36,15 +38,11 @@ export function Attachments({ files, onRemove }: Props): JSX.Element {
   );
 }
 
-function Thumbnail({ file }: { file: NewFile }): JSX.Element {
-  return <Picture file={file.blob} label={file.name} />;
-}
-
 function Chip({ file }: { file: NewFile }): JSX.Element {
   return (
     <>
       <span class="attached-tile">
-        <Icon name="file" />
+        <Icon name={iconOf([{ ...file, size: file.blob.size }])} />
       </span>
       <span>
         <bdi class="truncated">{file.name}</bdi>

@@ -1,6 +1,4 @@
-/** The state of a message's file, and the words for it. */
-import type { ReadonlySignal } from '@preact/signals';
-import { useLayoutEffect, useState } from 'preact/hooks';
+/** The state of a message's files, and the words for it. */
 import type { Attachment, Chat, FileState, Format, Message } from '../../model';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -8,43 +6,47 @@ import { bytes } from '../shared/units';
 
 export type Failed = Extract<FileState, { state: 'failed' }>;
 
-export const fileOf = ({ content }: Message): Attachment | undefined =>
-  content.type === 'text' ? content.files?.[0] : undefined;
-
-export const pictureOf = (state: FileState | undefined): { width: number; height: number } | undefined =>
-  state?.state === 'here' && state.format.kind === 'picture' ? (state.format as Required<Format>) : undefined;
-
-/** The state is undefined until the file is asked for: by `load`, or at once if `automatic`. */
-export function useFile(
-  chat: Chat,
-  { id }: Message,
-  automatic: boolean,
-): [state: FileState | undefined, load: () => void] {
-  const [state, setState] = useState<ReadonlySignal<FileState>>();
-  const load = (): void => {
-    chat.file(id, 0).load();
-    setState(chat.file(id, 0).state);
-  };
-  useLayoutEffect(() => {
-    if (automatic) load();
-  }, [automatic, id]);
-  return [state?.value, load];
+/** One file of a message. */
+export interface Item {
+  readonly message: Message;
+  readonly index: number;
+  readonly file: Attachment;
 }
 
+export interface FileProps extends Item {
+  readonly chat: Chat;
+}
+
+export const filesOf = ({ content }: Message): readonly Attachment[] =>
+  (content.type === 'text' && content.files) || [];
+
+export const itemsOf = (message: Message): Item[] => filesOf(message).map((file, index) => ({ message, index, file }));
+
+export const keyOf = ({ message, index }: Item): string => `${message.id} ${index}`;
+
+/** The real size of a loaded picture; undefined for anything that must not be shown as one. */
+export const pictureOf = (state: FileState): { width: number; height: number } | undefined =>
+  state.state === 'here' && state.format.kind === 'picture' ? (state.format as Required<Format>) : undefined;
+
 export function describeFailure({ reason }: Failed, { own, author }: Message): string {
-  if (reason === 'offline' || reason === 'no_space') return t('file.offline');
+  if (reason === 'offline') return t('file.offline');
+  if (reason === 'no_space') return t('problem.file_no_space');
   return own ? t(`file.${reason}.own`) : t(`file.${reason}`, { name: nameOf(author) });
 }
 
-/** The part of a file that has been sent or has arrived, from 0 to 1; undefined unless it is on its way. */
-export function progressOf({ delivery }: Message, state: FileState | undefined): number | undefined {
-  if (delivery?.state === 'waiting') return 0;
-  const transfer = delivery?.state === 'sending' ? delivery : state?.state === 'arriving' ? state : undefined;
-  return transfer && transfer.done / transfer.of;
-}
+export const canRetry = ({ reason }: Failed): boolean => reason === 'offline' || reason === 'no_space';
 
-export const isBeingSent = ({ delivery }: Message): boolean =>
-  delivery?.state === 'waiting' || delivery?.state === 'sending';
+/** The part of a file that has arrived, from 0 to 1; undefined unless it is on its way. */
+export const receivedOf = (state: FileState): number | undefined =>
+  state.state === 'loading' || state.state === 'arriving' ? state.done / (state.of || 1) : undefined;
+
+/** The part of a message's files that has been sent, from 0 to 1; undefined unless they are on their way. */
+export const sentOf = ({ delivery }: Message): number | undefined =>
+  delivery?.state === 'sending' ? delivery.done / (delivery.of || 1) : delivery?.state === 'waiting' ? 0 : undefined;
+
+/** For example "26 MB of 40 MB". */
+export const describeProgress = (part: number, size: number): string =>
+  t('file.progress', { done: bytes(part * size), size: bytes(size) });
 
 /** The end of a file's name in capitals, such as "PDF". A long name may be cut off, so this is shown beside it. */
 const typeOf = (name: string): string | undefined => /.\.([a-z0-9]{1,10})$/i.exec(name)?.[1]!.toUpperCase();

@@ -1,51 +1,87 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { FileState, Message } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
 import { plainText } from '../text/plain-text';
-import { describeFailure, fileOf } from './file-state';
+import { canRetry, describeFailure, filesOf, type Item, receivedOf } from './file-state';
 import { useObjectUrl } from './use-object-url';
 
-/** What a screen reader says for a photo. */
-export const labelOf = (message: Message): string =>
-  (message.content.type === 'text' && plainText(message.content)) || fileOf(message)?.name || t('picture');
+/** What a screen reader says for a photo. A caption describes only a single one. */
+export function labelOf({ message, index, file }: Item): string {
+  if (filesOf(message).length > 1) return file.name || t('viewer.photo', { number: index + 1 });
+  return (message.content.type === 'text' && plainText(message.content)) || file.name || t('picture');
+}
 
 /** An image that the browser decodes. Only pass files whose first bytes say that they are pictures. */
 export function Picture({ file, label }: { file: Blob; label: string }): JSX.Element {
   const url = useObjectUrl(file);
   const [broken, setBroken] = useState<string>();
   if (broken !== url) return <img src={url} alt={label} draggable={false} onError={() => setBroken(url)} />;
-  return (
-    <span class="photo-note">
-      <Icon name="alert" />
-      {label && t('photo.unreadable')}
-    </span>
-  );
+  return <Note icon="alert" text={label && t('photo.unreadable')} />;
+}
+
+/** The blurred preview of a photo or a video. It fills its positioned parent. */
+export function Placeholder({ preview }: { preview: string }): JSX.Element | null {
+  const [url, setUrl] = useState<string>();
+  useEffect(() => {
+    if (!preview) return;
+    import('./thumb-hash').then(
+      ({ previewUrl }) => setUrl(previewUrl(preview)),
+      // The tile stays grey.
+      () => undefined,
+    );
+  }, [preview]);
+  return url ? <span class="placeholder" style={{ backgroundImage: `url(${url})` }} /> : null;
 }
 
 interface Props {
   message: Message;
-  state: FileState | undefined;
+  state: FileState;
   onRetry: () => void;
 }
 
 /** Stands in the place of a photo that is loading, or cannot be shown. */
 export function PhotoNote({ message, state, onRetry }: Props): JSX.Element {
-  const isFinal = state?.state === 'failed' || state?.state === 'here';
+  if (state.state === 'here') return <Note icon="alert" text={t('photo.unreadable')} />;
+  if (state.state === 'failed') {
+    return (
+      <Note icon={state.reason === 'gone' ? 'clock' : 'alert'} text={describeFailure(state, message)}>
+        {canRetry(state) && (
+          <Button look="link" onClick={onRetry}>
+            {t('retry')}
+          </Button>
+        )}
+      </Note>
+    );
+  }
+  const received = receivedOf(state);
   return (
-    <div class="photo-note">
-      <Icon name={isFinal ? 'alert' : 'image'} label={isFinal ? undefined : t('photo.loading')} />
-      {state?.state === 'arriving' && <Meter value={state.done / state.of} label={t('file.receiving')} />}
-      {state?.state === 'here' && t('photo.unreadable')}
-      {state?.state === 'failed' && describeFailure(state, message)}
-      {state?.state === 'failed' && state.reason === 'offline' && (
-        <Button look="link" onClick={onRetry}>
-          {t('retry')}
-        </Button>
-      )}
-    </div>
+    <span class="photo-note loading">
+      <span>
+        <Icon name="image" label={t('photo.loading')} />
+        {!!received && <Meter value={received} label={t('file.receiving')} />}
+      </span>
+    </span>
+  );
+}
+
+interface NoteProps {
+  icon: 'alert' | 'clock';
+  text: string;
+  children?: JSX.Element | false;
+}
+
+function Note({ icon, text, children }: NoteProps): JSX.Element {
+  return (
+    <span class="photo-note">
+      <span>
+        <Icon name={icon} />
+        <span class="photo-words">{text}</span>
+        {children}
+      </span>
+    </span>
   );
 }
 

@@ -1,8 +1,11 @@
 /** Prepares a chosen file for sending. */
 import { type NewFile, Refusal } from '../../model';
 import { gifBlocks, gifStart, pictureIn } from '../../picture';
+import { thumbHashOf } from './thumb-hash';
+import { MAX_AUTOMATIC_BYTES } from './use-photo';
 
-const MAX_BYTES = 2 * 1024 * 1024;
+/** Enough to find the header of a picture behind its metadata. */
+const HEAD_BYTES = 1024 * 1024;
 /** The size limit of a picture before it is scaled down. */
 export const MAX_PICTURE_BYTES = 100 * 1024 * 1024;
 /** Higher than the limit for received pictures, since phone cameras take very large photos. */
@@ -13,34 +16,43 @@ const MAX_SIDE = 1600;
 const MAX_EXACT_BYTES = 400 * 1024;
 const QUALITY = 0.85;
 
-const STILL = { milliseconds: 0, preview: '' };
-
 const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.png', 'image/webp': '.webp' };
 
-/** Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken. */
-export async function prepareFile(file: File): Promise<NewFile> {
-  if (file.size > MAX_PICTURE_BYTES) throw new Refusal({ code: 'file_too_large', limit: limitFor(file) });
-  const bytes = await read(file);
-  const picture = pictureIn(bytes, MAX_PIXELS);
-  if (picture?.type === 'image/gif' && bytes.length <= MAX_BYTES) {
-    return {
-      name: file.name,
-      ...STILL,
-      blob: new Blob([framesOf(bytes) as BlobPart]),
-      width: picture.width,
-      height: picture.height,
-    };
-  }
-  const drawn =
-    picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml') ? await draw(file) : undefined;
-  if (drawn) return drawn;
-  if (bytes.length > MAX_BYTES) throw new Refusal({ code: 'file_too_large', limit: MAX_BYTES });
-  return { name: file.name, ...STILL, blob: file, width: 0, height: 0 };
+/**
+ * Pictures are scaled down and re-encoded. That also strips their metadata, such as when and where they were taken.
+ * Other files stay as they are, and are not read into memory.
+ *
+ * @param largest the size limit of the result, in bytes
+ */
+export async function prepareFile(file: File, largest: number): Promise<NewFile> {
+  const prepared = (await asPicture(file, largest)) ?? asDocument(file);
+  if (prepared.blob.size > largest) throw new Refusal({ code: 'file_too_large', limit: largest });
+  return prepared;
 }
 
-const limitFor = ({ type }: File): number => (type.startsWith('image/') ? MAX_PICTURE_BYTES : MAX_BYTES);
+const asDocument = (file: File): NewFile => ({
+  name: file.name,
+  blob: file,
+  width: 0,
+  height: 0,
+  milliseconds: 0,
+  preview: '',
+});
 
-async function read(file: File): Promise<Uint8Array> {
+async function asPicture(file: File, largest: number): Promise<NewFile | undefined> {
+  const picture = pictureIn(await read(file.slice(0, HEAD_BYTES)), MAX_PIXELS);
+  const mayBePicture = picture || (file.type.startsWith('image/') && file.type !== 'image/svg+xml');
+  if (!mayBePicture || file.size > MAX_PICTURE_BYTES) return undefined;
+  const drawn = await draw(file);
+  if (!drawn || picture?.type !== 'image/gif' || file.size > Math.min(largest, MAX_AUTOMATIC_BYTES)) return drawn;
+  // A GIF keeps moving, unless it is too large for readers to show.
+  const frames = framesOf(await read(file));
+  const gif = pictureIn(frames);
+  if (!gif) return drawn;
+  return { ...drawn, name: file.name, blob: new Blob([frames as BlobPart]), width: gif.width, height: gif.height };
+}
+
+async function read(file: Blob): Promise<Uint8Array> {
   // A folder cannot be read either.
   const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)));
   if (bytes.length === 0) throw new Refusal({ code: 'file_unreadable' });
@@ -61,7 +73,8 @@ async function draw(file: File): Promise<NewFile | undefined> {
   bitmap.close();
   const blob = await encode(canvas, context, file.type === 'image/jpeg');
   const name = file.name.replace(/\.[^.]*$/, '') + (ENDINGS[blob.type] ?? '');
-  return { name, ...STILL, blob, width: canvas.width, height: canvas.height };
+  const { width, height } = canvas;
+  return { name, blob, width, height, milliseconds: 0, preview: thumbHashOf(canvas, width, height) };
 }
 
 async function encode(canvas: HTMLCanvasElement, context: CanvasRenderingContext2D, isPhoto: boolean): Promise<Blob> {

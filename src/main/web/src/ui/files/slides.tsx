@@ -1,10 +1,11 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import type { Chat, Message } from '../../model';
+import type { Chat } from '../../model';
 import { t } from '../shared/texts';
-import { pictureOf, useFile } from './file-state';
-import { labelOf, PhotoNote, Picture } from './picture';
+import { type FileProps, type Item, keyOf, pictureOf } from './file-state';
+import { labelOf, PhotoNote, Picture, Placeholder } from './picture';
 import type { Stage } from './stage';
+import { MAX_AUTOMATIC_BYTES, usePhoto } from './use-photo';
 
 /** The film strip shows so many photos. Only these are loaded. */
 const FILM_LENGTH = 5;
@@ -13,7 +14,7 @@ const FADE_PX = 400;
 
 interface Props {
   chat: Chat;
-  photos: readonly Message[];
+  photos: readonly Item[];
   index: number;
 }
 
@@ -30,15 +31,15 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
         data-sideways
         {...stage.handlers}
       >
-        {photos.slice(from, index + 2).map((message, at) => (
+        {photos.slice(from, index + 2).map((photo, at) => (
           <div
-            key={message.id}
+            key={keyOf(photo)}
             class="viewer-slide"
             inert={from + at !== index}
             aria-hidden={from + at !== index}
             style={{ translate: `calc(${from + at - index} * var(--reading) * (100% + 16px) + ${x}px) ${y}px` }}
           >
-            <Slide chat={chat} message={message} stage={from + at === index ? stage : undefined} />
+            <Slide chat={chat} {...photo} stage={from + at === index ? stage : undefined} />
           </div>
         ))}
       </div>
@@ -47,46 +48,48 @@ export function Slides({ chat, photos, index, stage }: Props & { stage: Stage })
 }
 
 /** Only the current slide gets the stage. */
-function Slide({ chat, message, stage }: { chat: Chat; message: Message; stage: Stage | undefined }): JSX.Element {
-  const [state, load] = useFile(chat, message, true);
+function Slide({ stage, ...photo }: FileProps & { stage: Stage | undefined }): JSX.Element {
+  const { message, file } = photo;
+  const { state, load } = usePhoto(photo, !!stage || file.size <= MAX_AUTOMATIC_BYTES, true);
   const picture = pictureOf(state);
   useLayoutEffect(() => {
     if (stage) stage.photo = picture;
   }, [stage, picture]);
-  if (state?.state !== 'here' || !picture) return <PhotoNote message={message} state={state} onRetry={load} />;
+  if (state.state !== 'here' || !picture) return <PhotoNote message={message} state={state} onRetry={load} />;
   const zoom = stage?.zoom.value;
   return (
     <div
       class="viewer-photo"
       style={{ transform: zoom ? `translate(${zoom.x}px, ${zoom.y}px) scale(${zoom.scale})` : '' }}
     >
-      <Picture file={state.file} label={labelOf(message)} />
+      <Picture file={state.file} label={labelOf(photo)} />
     </div>
   );
 }
 
 /** Thumbnails of the photos around the current one. */
-export function Film({ chat, photos, index, onSelect }: Props & { onSelect: (photo: Message) => void }): JSX.Element {
+export function Film({ chat, photos, index, onSelect }: Props & { onSelect: (photo: Item) => void }): JSX.Element {
   const from = Math.max(0, Math.min(index - (FILM_LENGTH >> 1), photos.length - FILM_LENGTH));
   return (
     <>
-      {photos.slice(from, from + FILM_LENGTH).map((message, at) => (
+      {photos.slice(from, from + FILM_LENGTH).map((photo, at) => (
         <button
-          key={message.id}
+          key={keyOf(photo)}
           type="button"
           class="viewer-thumbnail"
           aria-label={t('viewer.photo', { number: from + at + 1 })}
           aria-current={from + at === index}
-          onClick={() => onSelect(message)}
+          onClick={() => onSelect(photo)}
         >
-          <Thumbnail chat={chat} message={message} />
+          <Thumbnail chat={chat} {...photo} />
         </button>
       ))}
     </>
   );
 }
 
-function Thumbnail({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
-  const [state] = useFile(chat, message, true);
-  return <span>{state?.state === 'here' && pictureOf(state) && <Picture file={state.file} label="" />}</span>;
+function Thumbnail(photo: FileProps): JSX.Element {
+  const { state } = usePhoto(photo, photo.file.size <= MAX_AUTOMATIC_BYTES, true);
+  const isShown = state.state === 'here' && pictureOf(state);
+  return <span>{isShown ? <Picture file={state.file} label="" /> : <Placeholder preview={photo.file.preview} />}</span>;
 }

@@ -1,7 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
+import { MAX_FILES } from '../../file-format';
 import { type NewFile, type Problem, Refusal } from '../../model';
-
-const MOST = 10;
+import { useParley } from '../shared/context';
 
 interface Files {
   readonly files: readonly NewFile[];
@@ -10,18 +10,19 @@ interface Files {
   readonly problem: Problem | null;
   add(chosen: Iterable<File> | null | undefined): void;
   remove(file: NewFile): void;
-  /** Waits until all files are prepared, then removes and returns them. */
+  /** Waits until all files are prepared, then removes and returns as many as one message can have. */
   take(): Promise<readonly NewFile[]>;
   putBack(files: readonly NewFile[]): void;
 }
 
 /** The files attached to the next message: chosen, pasted or dropped. */
 export function useFiles(): Files {
+  const { largest } = useParley().files;
   const [files, setFiles] = useState<readonly NewFile[]>([]);
   const [preparing, setPreparing] = useState(0);
   const [problem, setProblem] = useState<Problem | null>(null);
   const now = useRef({ files, ready: Promise.resolve() }).current;
-  const set = (next: readonly NewFile[]): void => setFiles((now.files = next.slice(-MOST)));
+  const set = (next: readonly NewFile[]): void => setFiles((now.files = next));
   const fail = (error: unknown): void => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' });
 
   const add = (chosen: Iterable<File> | null | undefined): void => {
@@ -30,9 +31,9 @@ export function useFiles(): Files {
     const prepareAll = async (): Promise<void> => {
       const { prepareFile } = await import('./prepare-file');
       for (const file of news) {
-        if (now.files.length === MOST) throw new Refusal({ code: 'too_many_files', limit: MOST });
+        if (now.files.length >= MAX_FILES) throw new Refusal({ code: 'too_many_files', limit: MAX_FILES });
         // A file that is refused does not stop the others.
-        await prepareFile(file).then(prepared => set([...now.files, prepared]), fail);
+        await prepareFile(file, largest.peek()).then(prepared => set([...now.files, prepared]), fail);
       }
     };
     setPreparing(count => count + 1);
@@ -50,8 +51,8 @@ export function useFiles(): Files {
     remove: file => set(now.files.filter(other => other !== file)),
     take: async () => {
       await now.ready;
-      const taken = now.files;
-      set([]);
+      const taken = now.files.slice(0, MAX_FILES);
+      set(now.files.slice(MAX_FILES));
       return taken;
     },
     putBack: taken => set([...taken, ...now.files]),

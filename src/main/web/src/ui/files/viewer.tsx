@@ -1,5 +1,6 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { kindOf } from '../../file-format';
 import type { Chat, Message } from '../../model';
 import { currentOf } from '../changes/current';
 import { quickReactions } from '../changes/reactions';
@@ -10,11 +11,13 @@ import { Modal } from '../components/modal';
 import { useParley } from '../shared/context';
 import { messageToFocus } from '../shared/focus';
 import { Name } from '../shared/person';
+import { route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { clock, day } from '../shared/time';
 import { columns } from '../shared/viewport';
 import { plainText } from '../text/plain-text';
-import { canSharePhotos, saveFile, sharePhoto } from './file-actions';
+import { canSharePhotos, saveFile, sharePhotos } from './file-actions';
+import { type Item, itemsOf, keyOf } from './file-state';
 import { Film, Slides } from './slides';
 import { Stage, type StageActions, type Step, stepTo } from './stage';
 
@@ -25,7 +28,7 @@ const PAN_PX = 80;
 interface Props {
   chat: Chat;
   /** The photo that the user has opened. */
-  first: Message;
+  first: Item;
   /** Does not lead to the chat's other photos, which would load them. */
   alone: boolean;
   onClose: () => void;
@@ -34,28 +37,33 @@ interface Props {
 /** Shows the photos of a chat on the whole screen. */
 export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
   const parley = useParley();
-  const [photos, setPhotos] = useState<readonly Message[]>([first]);
-  const [current, setCurrent] = useState(first);
+  const [photos, setPhotos] = useState<readonly Item[]>([first]);
+  const [shown, setShown] = useState(first);
+  const current = shown.message;
   const [hidesBars, setHidesBars] = useState(false);
-  const index = photos.findIndex(({ id }) => id === current.id);
+  const index = photos.findIndex(photo => keyOf(photo) === keyOf(shown));
   useEffect(() => {
-    if (!alone) void chat.photos(first.id).then(all => all.some(({ id }) => id === first.id) && setPhotos(all));
+    if (alone) return;
+    void chat.photos(first.message.id).then(messages => {
+      const all = messages.flatMap(itemsOf).filter(({ file }) => kindOf(file) === 'picture');
+      if (all.some(photo => keyOf(photo) === keyOf(first))) setPhotos(all);
+    });
   }, []);
   useEffect(
     () =>
       // A photo that is deleted or disappears must not stay on the screen.
       parley.onOutdated((_, ids) => {
         if (ids.includes(current.id)) onClose();
-        else setPhotos(all => all.filter(({ id }) => !ids.includes(id)));
+        else setPhotos(all => all.filter(({ message }) => !ids.includes(message.id)));
       }),
     [current.id],
   );
 
   const actions = useRef<StageActions>(null!);
   const stage = useMemo(() => new Stage(actions), []);
-  const select = (photo: Message): void => {
+  const select = (photo: Item): void => {
     stage.reset();
-    setCurrent(photo);
+    setShown(photo);
   };
   const canTurn = (step: Step): boolean => index + step in photos;
   const turn = (step: Step): void => void (canTurn(step) && select(photos[index + step]!));
@@ -99,9 +107,13 @@ export function Viewer({ chat, first, alone, onClose }: Props): JSX.Element {
         </div>
         {isWide && tools}
         {canSharePhotos() && (
-          <IconButton icon="share" label={t('file.share')} onClick={() => void sharePhoto(chat, current)} />
+          <IconButton
+            icon="share"
+            label={t('file.share')}
+            onClick={() => void sharePhotos(chat, current, [shown.index])}
+          />
         )}
-        <IconButton icon="download" label={t('save')} onClick={() => void saveFile(chat, current)} />
+        <IconButton icon="download" label={t('save')} onClick={() => void saveFile(chat, current, shown.index)} />
       </div>
       <div class="viewer-bottom">
         {caption && (
@@ -140,7 +152,10 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
   const leave = (action: () => void) => (event: TargetedMouseEvent<HTMLElement>) => {
     event.currentTarget.closest('dialog')!.close();
     onClose();
-    action();
+    if (route.peek().at !== 'details' || columns.peek() === 3) return action();
+    // The details cover the chat, which can take the focus only afterwards.
+    startOver({ at: 'chat', chat: chat.id });
+    requestAnimationFrame(action);
   };
   const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
   const react = ({ currentTarget: anchor }: TargetedMouseEvent<HTMLElement>): void => {

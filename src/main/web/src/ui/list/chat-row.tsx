@@ -2,6 +2,7 @@ import type { JSX, TargetedMouseEvent } from 'preact';
 import type { Address, Conversation } from '../../model';
 import { Badge } from '../components/badge';
 import { Icon } from '../components/icon';
+import { iconOf } from '../files/describe-files';
 import { archiveAction, muteAction } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { line } from '../shared/descriptions';
@@ -93,8 +94,8 @@ function preview({ draft, last, kind, typing }: Conversation, me: Address | unde
         </span>
       )}
       {content.forwarded && <Icon name="forward" inline label={t('message.forwarded')} />}
-      {content.files && <Icon name={content.files[0]!.width ? 'image' : 'file'} inline />}
-      {userText(content.files?.[0]!.width && !content.text ? t('list.photo') : text)}
+      {content.files && <Icon name={iconOf(content.files)} inline />}
+      {userText(text)}
     </>
   );
 }

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { fold } from '../../fold';
 import type { Message } from '../../model';
+import { line } from '../shared/descriptions';
 import { findWords } from '../shared/find-words';
 import { brief } from '../shared/time';
 import { plainText } from '../text/plain-text';
@@ -24,7 +25,7 @@ interface Props {
 export function HitRow({ message: { content, time }, wanted, flag, title, author, onClick }: Props): JSX.Element {
   const folded = fold(wanted.trim());
   const texts = content.type === 'text' ? [plainText(content), ...(content.files ?? []).map(({ name }) => name)] : [];
-  const text = texts.find(one => one && fold(one).includes(folded)) ?? texts.join(' ');
+  const text = texts.find(one => one && fold(one).includes(folded)) ?? line(content, '', false);
   return (
     <li>
       <button type="button" class="chat-row search-hit" onClick={onClick}>

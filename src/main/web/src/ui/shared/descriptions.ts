@@ -1,4 +1,5 @@
 import type { Address, Content, Conversation, Delivery, Person, Problem } from '../../model';
+import { describeFiles } from '../files/describe-files';
 import { plainText } from '../text/plain-text';
 import { nameOf } from './person';
 import { language, t } from './texts';
@@ -64,10 +65,7 @@ export function line(content: Content, author: string, own: boolean, reader?: Re
   if (content.type === 'closed') return t(`stretch.${content.reason}`, { count: 1, number: 1 });
   if (content.type === 'deleted') return describeDeleted(content.admin, reader?.me);
   if (content.type !== 'text') return event(content, author, own, reader);
-  return (
-    plainText(content) ||
-    (content.files?.[0]?.width ? t('message.photo') : content.files?.[0]?.name || t('message.file'))
-  );
+  return plainText(content) || (content.files ? describeFiles(content.files) : '');
 }
 
 /** What stands in place of a deleted message. `admin` is set if it was not its author who deleted it. */
@@ -109,8 +107,10 @@ export function describeProblem(problem: Problem): string {
     case 'no_key':
       return t(problem.withdrawn ? 'problem.key_withdrawn' : 'problem.no_key', { names: names(problem.people) });
     case 'file_too_large':
-      // Rounded down to whole megabytes.
-      return t('problem.file_too_large', { size: bytes(problem.limit - (problem.limit % 1_000_000)) });
+      // Rounded down, so that a file of the size that is named fits.
+      return t('problem.file_too_large', {
+        size: bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6))),
+      });
     case 'too_many_files':
       return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':

@@ -1,0 +1,46 @@
+import { useComputed } from '@preact/signals';
+import type { JSX } from 'preact';
+import { kindOf } from '../../file-format';
+import type { Chat, Message } from '../../model';
+import { Album } from './album';
+import { isVisual } from './describe-files';
+import { Document, Upload } from './document';
+import { type FileProps, itemsOf, pictureOf, sentOf } from './file-state';
+
+/** The files of a message: a mosaic of its photos and videos, and the others below it. */
+export function MessageFiles({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
+  const items = itemsOf(message);
+  // A text, so that progress does not render the whole message again. The files of a message never change.
+  const places = useComputed(() => items.map(item => (isTile({ chat, ...item }) ? 't' : 'e')).join('')).value;
+  const tiles = items.filter(({ index }) => places[index] === 't');
+  const entries = items.filter(({ index }) => places[index] !== 't');
+  const sent = sentOf(message);
+  const onlyKind = items.length === 1 && kindOf(items[0]!.file);
+  if (sent !== undefined && onlyKind === 'document') {
+    return <Upload chat={chat} message={message} sent={sent} name={items[0]!.file.name} />;
+  }
+  return (
+    <>
+      {tiles.length > 0 && <Album chat={chat} items={tiles} sent={sent} />}
+      {entries.map(item => (
+        <Entry key={item.index} chat={chat} {...item} />
+      ))}
+      {sent !== undefined && tiles.length === 0 && onlyKind !== 'voice' && (
+        <Upload chat={chat} message={message} sent={sent} />
+      )}
+    </>
+  );
+}
+
+/** A file that claims to be a photo or a video loses its tile when its bytes say otherwise. */
+function isTile({ chat, message, index, file }: FileProps): boolean {
+  if (!isVisual(file)) return false;
+  const state = chat.file(message.id, index).state.value;
+  if (state.state !== 'here') return true;
+  return kindOf(file) === 'picture' ? !!pictureOf(state) : state.format.kind === 'playable';
+}
+
+/** A file that takes a line of its own. */
+export function Entry(props: FileProps): JSX.Element {
+  return <Document {...props} />;
+}

@@ -1,0 +1,102 @@
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Parley } from '../../model';
+import { isRequest } from '../chat/request-bar';
+import { Icon } from '../components/icon';
+import { present } from '../components/modal';
+import { showToast } from '../components/toast';
+import { useParley } from '../shared/context';
+import { t } from '../shared/texts';
+import { bytes } from '../shared/units';
+import { canRetry, describeFailure, type FileProps, pictureOf } from './file-state';
+import { labelOf, PhotoNote, Picture, Placeholder } from './picture';
+import { MAX_AUTOMATIC_BYTES, usePhoto } from './use-photo';
+
+/** A picture with a side shorter than this is not enlarged to fill its place. */
+const TINY_PX = 100;
+
+/** The content of a photo's tile. A small tile has no room for sentences. */
+export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
+  const { chat, message, file, isSmall } = props;
+  const parley = useParley();
+  const place = useRef<HTMLDivElement>(null);
+  // Photos from strangers are loaded only on request.
+  const isAutomatic = message.own || (file.size <= MAX_AUTOMATIC_BYTES && !isRequest(parley, chat.id));
+  const { state, needsTap, load } = usePhoto(props, isAutomatic, useIsVisible(place));
+  const picture = pictureOf(state);
+  const show = (): void => {
+    // The button that was pressed goes away.
+    place.current!.focus({ preventScroll: true });
+    load();
+  };
+  const content = (): JSX.Element => {
+    if (state.state === 'here' && picture) {
+      const open = (): void => void openViewer(parley, props);
+      return (
+        <button type="button" class="photo-open" aria-haspopup="dialog" onClick={open}>
+          <Picture file={state.file} label={labelOf(props)} />
+        </button>
+      );
+    }
+    if (needsTap) {
+      return (
+        <button type="button" class="photo-note" onClick={show}>
+          <span>
+            <Icon name="download" />
+            <b class={isSmall ? 'visually-hidden' : undefined}>{t('photo.show')}</b> {bytes(file.size)}
+          </span>
+        </button>
+      );
+    }
+    if (!isSmall || state.state !== 'failed') return <PhotoNote message={message} state={state} onRetry={show} />;
+    const reason = describeFailure(state, message);
+    return (
+      <button
+        type="button"
+        class="photo-note"
+        aria-label={canRetry(state) ? `${reason} ${t('retry')}` : reason}
+        title={reason}
+        onClick={() => {
+          if (state.reason !== 'offline') showToast(reason);
+          if (canRetry(state)) show();
+        }}
+      >
+        <span>
+          <Icon name={canRetry(state) ? 'refresh' : state.reason === 'gone' ? 'clock' : 'alert'} />
+        </span>
+      </button>
+    );
+  };
+  const isTiny = picture && Math.min(picture.width, picture.height) < TINY_PX;
+  return (
+    <div ref={place} class={isTiny ? 'photo tiny' : 'photo'} tabIndex={-1}>
+      {/* It would show through a transparent picture. A stranger's preview is a picture too. */}
+      {!picture && (message.own || !isRequest(parley, chat.id)) && <Placeholder preview={file.preview} />}
+      {content()}
+    </div>
+  );
+}
+
+function useIsVisible(element: { readonly current: Element | null }): boolean {
+  const [isVisible, setVisible] = useState(false);
+  useEffect(() => {
+    // With `scrollMargin`, browsers that know it start a little before the photo scrolls in.
+    const options = { threshold: 0, scrollMargin: '300px' };
+    const observer = new IntersectionObserver(entries => setVisible(entries.at(-1)!.isIntersecting), options);
+    observer.observe(element.current!);
+    return () => observer.disconnect();
+  }, []);
+  return isVisible;
+}
+
+let isOpening = false;
+
+async function openViewer(parley: Parley, { chat, message, index, file }: FileProps): Promise<void> {
+  if (isOpening) return;
+  isOpening = true;
+  const loaded = await import('./viewer').catch(() => showToast(t('load.failed')));
+  isOpening = false;
+  if (!loaded || parley.opened.peek() !== chat) return;
+  const first = { message, index, file };
+  present(close => <loaded.Viewer chat={chat} first={first} alone={isRequest(parley, chat.id)} onClose={close} />);
+}
