@@ -1,8 +1,8 @@
 // A Chromium for tests, and pages whose errors are failures.
 import { chromium } from 'playwright-core';
 
-// No page uses WebGL, and to emulate a GPU takes CPU time.
-const args = ['--disable-gpu', '--disable-software-rasterizer'];
+// No page uses WebGL, and to emulate a GPU takes CPU time. The fake microphone beeps.
+const args = ['--disable-gpu', '--disable-software-rasterizer', '--use-fake-device-for-media-stream'];
 
 const options = { executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args };
 

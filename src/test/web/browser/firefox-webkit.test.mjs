@@ -1,5 +1,6 @@
 // One person in Firefox and one in WebKit talk through a node, which this test starts from target/parley. It needs
-// Debian's firefox-esr, webkit2gtk-driver, xvfb and xauth. If PARLEY_PICTURES names a directory, it gets screenshots.
+// Debian's firefox-esr, webkit2gtk-driver, xvfb, xauth and chromium. If PARLEY_PICTURES names a directory, it gets
+// screenshots.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,6 +11,9 @@ import { createInterface } from 'node:readline';
 import { after, test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { drawIcons } from '../../../main/web/icons.mjs';
+import { launch } from './browser.mjs';
+import { record, wav } from './test-media.mjs';
+import * as user from './user.mjs';
 import { eventually, firefox, webkit } from './webdriver.mjs';
 
 const directory = mkdtempSync(join(tmpdir(), 'parley-'));
@@ -161,4 +165,69 @@ test('all is there after a reload, also on a narrow screen, and nothing went wro
   }
   for (const browser of both) await write(browser, `${browser.name} is back`);
   await takePictures('narrow');
+});
+
+/** Waits until the player of the last sound with this text has played something after a position. */
+const playsIn = (browser, text, seconds) =>
+  eventually(`${text} after ${seconds} s in ${browser.name}`, async () =>
+    browser.run(
+      (sound, seconds) => {
+        const { played } = sound.querySelector('audio');
+        return played.length > 0 && played.end(played.length - 1) > seconds;
+      },
+      await browser.find('.sound', text),
+      seconds,
+    ),
+  );
+
+test('both play what Chromium has recorded and seek in a long sound, and Chromium plays what Firefox has recorded', async t => {
+  const chromium = await launch();
+  t.after(() => chromium.close());
+  const page = await user.openPage(chromium, address, { permissions: ['microphone'] });
+  await user.start(page, 'Chromium');
+  const link = await user.copyInviteLink(page);
+  for (const browser of both.toReversed()) {
+    await browser.send('open', { url: `${address}#${link}` });
+    await browser.click('button', 'Start chat');
+    await watchErrors(browser);
+    await browser.type('#composer', `Sing for ${browser.name}`);
+    await browser.click('button[aria-label=Send]');
+    await user.openRequest(page, `Sing for ${browser.name}`);
+    await user.press(page, 'Accept');
+
+    await record(page);
+    await user.press(page, 'Send voice message');
+    await browser.find('.sound');
+    await browser.run(() => {
+      const audio = document.querySelector('.sound audio');
+      audio.addEventListener('ended', () => (audio.dataset.heard = audio.currentTime));
+    });
+    await browser.click('button', 'Play voice message');
+    await eventually(`the end of the voice message in ${browser.name}`, () =>
+      browser.run(() => document.querySelector('.sound audio').dataset.heard > 0),
+    );
+
+    await page.locator('input[type=file]').setInputFiles({ name: 'song.wav', mimeType: 'audio/wav', buffer: wav(150) });
+    await user.write(page, 'The long version');
+    await browser.click('button', 'Play song.wav');
+    await playsIn(browser, 'song.wav', 0);
+    const song = await browser.find('.sound', 'song.wav');
+    const url = await browser.run(song => {
+      Object.assign(song.querySelector('input'), { value: 135 }).dispatchEvent(new Event('input'));
+      return song.querySelector('audio').src;
+    }, song);
+    await playsIn(browser, 'song.wav', 135);
+    assert.ok(url.startsWith(`${address}media/`), `${url} in ${browser.name}`);
+    assert.equal(await errorsOf(browser), '', browser.name);
+  }
+
+  const [recorder] = both;
+  await recorder.click('button', 'Record a voice message');
+  await eventually('a second', () => recorder.run(() => document.querySelector('[role=timer]').textContent > '0:00'));
+  await recorder.click('button', 'Send voice message');
+  const voice = page.locator('.theirs .sound');
+  await voice.locator('audio').evaluate(audio => (audio.onended = () => (window.heard = audio.currentTime)));
+  await voice.getByRole('button', { name: 'Play voice message' }).click();
+  await page.waitForFunction(() => window.heard > 0);
+  await takePictures('sounds');
 });

@@ -12,6 +12,7 @@ import './interface/large-text.test.mjs';
 import './interface/links.test.mjs';
 import './interface/list.test.mjs';
 import './interface/log.test.mjs';
+import './interface/media.test.mjs';
 import './interface/notifications.test.mjs';
 import './interface/profile.test.mjs';
 import './interface/settings.test.mjs';

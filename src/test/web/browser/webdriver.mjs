@@ -59,8 +59,15 @@ const COMMANDS = {
 export async function firefox() {
   const port = await freePort();
   const stop = await start(process.env.FIREFOX ?? 'firefox-esr', home => {
-    // Without a screen Firefox finds no mouse; 6 means a fine pointer that can hover.
-    const preferences = { 'marionette.port': port, 'ui.primaryPointerCapabilities': 6, 'ui.allPointerCapabilities': 6 };
+    const preferences = {
+      'marionette.port': port,
+      // Without a screen Firefox finds no mouse; 6 means a fine pointer that can hover.
+      'ui.primaryPointerCapabilities': 6,
+      'ui.allPointerCapabilities': 6,
+      // A fake microphone, which needs no permission.
+      'media.navigator.streams.fake': true,
+      'media.navigator.permission.disabled': true,
+    };
     const lines = Object.entries(preferences).map(([name, value]) => `user_pref("${name}", ${value});\n`);
     writeFileSync(join(home, 'user.js'), lines.join(''));
     return ['--headless', '--marionette', '--no-remote', '--profile', home];

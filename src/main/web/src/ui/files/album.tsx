@@ -1,12 +1,16 @@
 import type { JSX } from 'preact';
+import { kindOf } from '../../file-format';
 import type { Attachment, Chat } from '../../model';
 import { discard } from '../chat/send-failure';
 import { IconButton } from '../components/button';
+import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 import { describeFiles } from './describe-files';
 import type { FileProps, Item } from './file-state';
 import { Photo } from './photo';
-import { Meter } from './picture';
+import { Meter, Placeholder } from './picture';
+
+const Video = lazy(async () => (await import('../media/video')).Video);
 
 /** The limits of a single photo's width divided by its height. Other shapes are cropped; the viewer shows them whole. */
 const TALLEST = 0.8;
@@ -60,7 +64,14 @@ export function Album({ chat, items, sent }: Props): JSX.Element {
 export function Tile({ isSmall, ...props }: FileProps & { isSmall: boolean }): JSX.Element {
   return (
     <div class={isSmall ? 'tile small' : 'tile'}>
-      <Photo {...props} isSmall={isSmall} />
+      {kindOf(props.file) === 'video' ? (
+        <>
+          <Placeholder preview={props.file.preview} />
+          <Video {...props} />
+        </>
+      ) : (
+        <Photo {...props} isSmall={isSmall} />
+      )}
     </div>
   );
 }

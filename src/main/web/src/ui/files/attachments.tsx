@@ -20,21 +20,32 @@ export function Attachments({ files, onRemove }: Props): JSX.Element {
     if (document.activeElement === button) focusComposer();
     onRemove(file);
   };
+  // Also a video that this browser could not measure.
+  const hasVideo = files.some(
+    file => kindOf(file) === 'video' || (kindOf(file) === 'document' && file.blob.type.startsWith('video/')),
+  );
   return (
-    <ul class="attached" aria-label={t('file.attached')} data-sideways>
-      {files.map(file => (
-        <li key={file} class={kindOf(file) === 'picture' ? 'attached-photo' : 'attached-file'}>
-          {kindOf(file) === 'picture' ? <Picture file={file.blob} label={file.name} /> : <Chip file={file} />}
-          <IconButton
-            icon="close"
-            label={t('file.remove', { name: file.name })}
-            // A tap must not move the focus: a phone would open or close its keyboard.
-            onMouseDown={event => event.preventDefault()}
-            onClick={event => remove(file, event.currentTarget)}
-          />
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul class="attached" aria-label={t('file.attached')} data-sideways>
+        {files.map(file => (
+          <li key={file} class={kindOf(file) === 'picture' ? 'attached-photo' : 'attached-file'}>
+            {kindOf(file) === 'picture' ? <Picture file={file.blob} label={file.name} /> : <Chip file={file} />}
+            <IconButton
+              icon="close"
+              label={t('file.remove', { name: file.name })}
+              // A tap must not move the focus: a phone would open or close its keyboard.
+              onMouseDown={event => event.preventDefault()}
+              onClick={event => remove(file, event.currentTarget)}
+            />
+          </li>
+        ))}
+      </ul>
+      {hasVideo && (
+        <small class="attached-note" role="status">
+          {t('media.place')}
+        </small>
+      )}
+    </>
   );
 }
 

@@ -2,10 +2,13 @@ import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { kindOf } from '../../file-format';
 import type { Chat, Message } from '../../model';
+import { lazy } from '../shared/lazy';
 import { Album } from './album';
 import { isVisual } from './describe-files';
 import { Document, Upload } from './document';
 import { type FileProps, itemsOf, pictureOf, sentOf } from './file-state';
+
+const Sound = lazy(async () => (await import('../media/sound')).Sound);
 
 /** The files of a message: a mosaic of its photos and videos, and the others below it. */
 export function MessageFiles({ chat, message }: { chat: Chat; message: Message }): JSX.Element {
@@ -42,5 +45,11 @@ function isTile({ chat, message, index, file }: FileProps): boolean {
 
 /** A file that takes a line of its own. */
 export function Entry(props: FileProps): JSX.Element {
-  return <Document {...props} />;
+  const kind = kindOf(props.file);
+  if (kind !== 'sound' && kind !== 'voice') return <Document {...props} />;
+  return (
+    <div class={kind === 'sound' ? 'sound named' : 'sound'}>
+      <Sound {...props} />
+    </div>
+  );
 }

@@ -1,6 +1,7 @@
 /** Prepares a chosen file for sending. */
 import { type NewFile, Refusal } from '../../model';
 import { gifBlocks, gifStart, pictureIn } from '../../picture';
+import { probe } from '../media/probe';
 import { thumbHashOf } from './thumb-hash';
 import { MAX_AUTOMATIC_BYTES } from './use-photo';
 
@@ -25,7 +26,7 @@ const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.p
  * @param largest the size limit of the result, in bytes
  */
 export async function prepareFile(file: File, largest: number): Promise<NewFile> {
-  const prepared = (await asPicture(file, largest)) ?? asDocument(file);
+  const prepared = (await asPicture(file, largest)) ?? { ...asDocument(file), ...(await probe(file)) };
   if (prepared.blob.size > largest) throw new Refusal({ code: 'file_too_large', limit: largest });
   return prepared;
 }

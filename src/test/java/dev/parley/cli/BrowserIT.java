@@ -177,6 +177,14 @@ class BrowserIT {
   }
 
   @Test
+  void voice_messages_are_recorded_and_sounds_are_streamed() throws Exception {
+    chromium = Programs.chromium();
+    try (TestNode node = TestNode.start(directory.resolve("data"))) {
+      run("media", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));
+    }
+  }
+
+  @Test
   void the_page_works_below_a_path_prefix() throws Exception {
     try (TestNode node = TestNode.start(directory.resolve("data"))) {
       run("prefix", Map.of("PARLEY_NODE", node.url().resolve("/").toString()));

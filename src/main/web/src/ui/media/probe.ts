@@ -1,0 +1,57 @@
+/** Measures a sound or video that the user has chosen, so that readers can draw it before they have any of it. */
+import { formatOf } from '../../file-format';
+import type { NewFile } from '../../model';
+import { thumbHashOf } from '../files/thumb-hash';
+
+const HEAD_BYTES = 64;
+const TIMEOUT_MS = 10_000;
+const MAX_SIDE = 0xffff;
+const MAX_MILLISECONDS = 0xffff_ffff;
+/** Beyond the end of any file. */
+const FAR_SECONDS = 1e7;
+
+type Facts = Pick<NewFile, 'width' | 'height' | 'milliseconds' | 'preview'>;
+
+/** Undefined if the file is not playable, or not in this browser. */
+export async function probe(file: File): Promise<Facts | undefined> {
+  const { kind, type } = formatOf(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()));
+  if (kind !== 'playable') return undefined;
+  const video = Object.assign(document.createElement('video'), { muted: true, playsInline: true, preload: 'auto' });
+  video.src = URL.createObjectURL(new Blob([file], { type }));
+  try {
+    return await measure(video, file.type);
+  } finally {
+    URL.revokeObjectURL(video.src);
+    video.removeAttribute('src');
+    video.load();
+  }
+}
+
+async function measure(video: HTMLVideoElement, declaredType: string): Promise<Facts | undefined> {
+  const failed = new Promise<false>(resolve => {
+    video.onerror = () => resolve(false);
+    setTimeout(resolve, TIMEOUT_MS, false);
+  });
+  const happens = (type: string): Promise<boolean> =>
+    Promise.race([
+      failed,
+      new Promise<true>(resolve => video.addEventListener(type, () => resolve(true), { once: true })),
+    ]);
+  const seek = (seconds: number): Promise<boolean> => ((video.currentTime = seconds), happens('seeked'));
+
+  if (!(await happens('loadedmetadata'))) return undefined;
+  const { videoWidth: width, videoHeight: height } = video;
+  // A recording may not state its duration. The browser learns it at the end.
+  if (!Number.isFinite(video.duration)) await seek(FAR_SECONDS);
+  const seconds = Number.isFinite(video.duration) ? video.duration : 0;
+  const milliseconds = Math.max(1, Math.min(MAX_MILLISECONDS, Math.round(1000 * seconds)));
+  if (width === 0 || height === 0 || declaredType.startsWith('audio/')) {
+    // Of a video whose codec it lacks, a browser plays only the sound. A sound in WebM or Ogg is declared as video.
+    const lacksCodec = /^video\/(?!webm|ogg)/.test(declaredType);
+    return lacksCodec ? undefined : { width: 0, height: 0, milliseconds, preview: '' };
+  }
+  if (Math.max(width, height) > MAX_SIDE) return undefined;
+  // The first frame is often black.
+  const hasFrame = await seek(Math.min(1, seconds / 2));
+  return { width, height, milliseconds, preview: hasFrame ? thumbHashOf(video, width, height) : '' };
+}

@@ -1,0 +1,69 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Icon } from '../components/icon';
+import type { FileProps } from '../files/file-state';
+import { t } from '../shared/texts';
+import { bytes } from '../shared/units';
+import { playLength } from './clock';
+import { PlayFailure } from './failure';
+import { useFilePlayer } from './use-file-player';
+
+/** A tile that is narrower has no room for the browser's controls, so its video fills the screen. */
+const INLINE_PX = 200;
+
+/** A button over the preview that its parent draws. After a tap the video plays there, with the browser's controls. */
+export function Video(props: FileProps): JSX.Element {
+  const { name, size, milliseconds } = props.file;
+  const { player, progress } = useFilePlayer(props);
+  const frame = useRef<HTMLDivElement>(null);
+  const isOpen = player.isOpen.value;
+  const failure = player.failure.value;
+  const label = name || t('media.video');
+  const facts = milliseconds > 1 ? `${playLength(milliseconds / 1000)}, ${bytes(size)}` : bytes(size);
+  const hadFocus = frame.current?.contains(document.activeElement);
+  useLayoutEffect(() => {
+    // The button and the video take turns.
+    if (hadFocus)
+      frame.current!.querySelector<HTMLElement>(isOpen ? 'video' : 'button')!.focus({ preventScroll: true });
+  }, [isOpen]);
+  const press = ({ detail: clicks }: MouseEvent): void => {
+    // The second half of a double click must not cancel what the first has started.
+    if (clicks > 1) return;
+    const tile = frame.current!;
+    if (!player.isActive && !document.fullscreenElement) {
+      const fits = tile.offsetWidth >= INLINE_PX;
+      // An iPhone has only this way to the full screen.
+      tile.querySelector('video')!.playsInline = fits;
+      tile.onfullscreenchange = () => fits || document.fullscreenElement || player.close();
+      if (!fits && document.fullscreenEnabled) tile.requestFullscreen().catch(() => undefined);
+    }
+    player.toggle();
+  };
+  return (
+    <div ref={frame} class="video">
+      <video
+        ref={player.attach}
+        hidden={!isOpen}
+        controls={isOpen}
+        // Only this page can read the video's URL.
+        controlsList="nodownload noremoteplayback"
+        aria-label={label}
+        // A drag on the controls must not swipe the message.
+        onPointerDown={event => event.stopPropagation()}
+      />
+      {!isOpen && (
+        <button
+          type="button"
+          class="video-start"
+          aria-label={player.isActive ? t('cancel') : `${t('media.play', { name: label })}, ${facts}`}
+          data-waiting={player.isActive}
+          onClick={press}
+        >
+          <Icon name={player.isActive ? 'close' : 'play'} />
+          <span class="video-facts">{progress ?? facts}</span>
+        </button>
+      )}
+      {failure && <PlayFailure {...props} failure={failure} />}
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+// Voice messages and streaming through the service worker, between two people. The node is at PARLEY_NODE.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { launch } from './browser.mjs';
+import { hasPlayed, record, wav } from './test-media.mjs';
+import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
+
+const node = process.env.PARLEY_NODE;
+const SLICE_BYTES = 262_128;
+const SECONDS = 150;
+const sound = wav(SECONDS);
+
+let browser, ada, ken, song;
+before(async () => {
+  browser = await launch();
+  ada = await openPage(browser, node, { permissions: ['microphone'] });
+  await start(ada, 'Ada');
+  ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`);
+  await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
+  await start(ken, 'Ken');
+  await write(ken, 'Sing something');
+  await openRequest(ada, 'Sing something');
+  await press(ada, 'Accept');
+  song = ken.locator('.sound', { hasText: 'song.wav' });
+});
+after(() => browser?.close());
+
+test('one person records, and the other plays it', async () => {
+  await record(ada);
+  await press(ada, 'Send voice message');
+  const voice = ken.locator('.sound');
+  await voice.locator('audio').evaluate(audio => (audio.onended = () => (window.heard = audio.currentTime)));
+  await press(ken, 'Play voice message');
+  await ken.waitForFunction(() => window.heard > 0);
+});
+
+test('a long sound starts and is sought without all its pieces, on a first visit and after the worker was stopped', async () => {
+  await ada.locator('input[type=file]').setInputFiles({ name: 'song.wav', mimeType: 'audio/wav', buffer: sound });
+  await write(ada, 'The long version');
+  await song.getByText('2:30').waitFor();
+  await ken.evaluate(async () => void (await navigator.serviceWorker.ready));
+  assert.equal(await ken.evaluate(() => navigator.serviceWorker.controller), null);
+  const fetched = [];
+  ken.on('request', request => fetched.push(...(request.url().match(/(?<=\/pieces\/)\d+$/) ?? []).map(Number)));
+
+  await song.getByRole('button', { name: /^Play/ }).click();
+  await hasPlayed(song);
+  await song.getByRole('button', { name: 'Pause' }).click();
+  const devtools = await ken.context().newCDPSession(ken);
+  await devtools.send('ServiceWorker.enable');
+  await devtools.send('ServiceWorker.stopAllWorkers');
+  await song.getByRole('slider').fill('135');
+  await song.getByRole('button', { name: /^Play/ }).click();
+  await hasPlayed(song, 135);
+  await song.getByRole('button', { name: 'Pause' }).click();
+
+  const pieceAt = seconds => Math.floor((sound.length * seconds) / SECONDS / SLICE_BYTES);
+  assert.ok(fetched.includes(pieceAt(135)) && !fetched.includes(pieceAt(100)), `fetched ${fetched}`);
+  assert.equal(new Set(fetched).size, fetched.length, `fetched ${fetched}`);
+  assert.deepEqual([...ada.errors, ...ken.errors], []);
+});
+
+test('attack: a navigation and a script get nothing from the URL of a sound', async () => {
+  const url = await song.locator('audio').getAttribute('src');
+  assert.ok(url.startsWith(`${node}media/`), url);
+  const fetchIt = url => fetch(url, { headers: { Range: 'bytes=0-' } }).then(({ status }) => status);
+  assert.equal(await ken.evaluate(fetchIt, url), 404);
+
+  const tab = await ken.context().newPage();
+  const [answer] = await Promise.all([tab.waitForEvent('response'), tab.goto(url).catch(() => undefined)]);
+  assert.deepEqual([answer.status(), answer.fromServiceWorker()], [404, true]);
+});

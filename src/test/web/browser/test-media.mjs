@@ -1,0 +1,55 @@
+// Sounds and videos for tests, and what tests ask a player.
+
+/** A quiet tone of 96 000 bytes a second. */
+export function wav(seconds, rate = 48_000) {
+  const bytes = Buffer.alloc(44 + 2 * rate * seconds);
+  bytes.write('RIFF....WAVEfmt ');
+  bytes.writeUInt32LE(bytes.length - 8, 4);
+  // The length of this part; PCM with one channel; samples and bytes a second; 2 bytes and 16 bits a sample.
+  [16, 0x1_0001, rate, 2 * rate, 0x10_0002].forEach((value, index) => bytes.writeUInt32LE(value, 16 + 4 * index));
+  bytes.write('data', 36);
+  bytes.writeUInt32LE(bytes.length - 44, 40);
+  const period = Int16Array.from({ length: 100 }, (_, sample) => 2000 * Math.sin((2 * Math.PI * sample) / 100));
+  return bytes.fill(Buffer.from(period.buffer), 44);
+}
+
+/** Films a sunset of 320 by 180 in the page. Like most recordings, the file does not know its duration. */
+export async function webm(page) {
+  const bytes = await page.evaluate(async () => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 320, height: 180 });
+    const context = canvas.getContext('2d');
+    const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: 'video/webm;codecs=vp8' });
+    const parts = [];
+    recorder.ondataavailable = ({ data }) => data.size > 0 && parts.push(data);
+    recorder.start(100);
+    for (let frame = 0; parts.length < 4; frame++) {
+      context.fillStyle = '#f2a65a';
+      context.fillRect(0, 0, 320, 110);
+      context.fillStyle = '#fff3c4';
+      context.fillRect(140, 40 + (frame % 60), 40, 40);
+      context.fillStyle = '#35508f';
+      context.fillRect(0, 110, 320, 70);
+      await new Promise(resolve => setTimeout(resolve, 50));
+    }
+    recorder.stop();
+    await new Promise(resolve => (recorder.onstop = resolve));
+    return [...new Uint8Array(await new Blob(parts).arrayBuffer())];
+  });
+  return Buffer.from(bytes);
+}
+
+/** Waits until the player in an element has played something after this position. */
+export const hasPlayed = async (within, seconds = 0) =>
+  within
+    .page()
+    .waitForFunction(
+      ([player, seconds]) => player.played.length > 0 && player.played.end(player.played.length - 1) > seconds,
+      [await within.locator('audio, video').elementHandle(), seconds],
+    );
+
+/** Starts a recording, and waits until the microphone has beeped and a second has passed. */
+export async function record(page) {
+  await page.getByRole('button', { name: 'Record a voice message' }).click();
+  await page.getByRole('timer').filter({ hasNotText: '0:00' }).waitFor();
+  await page.waitForFunction(() => document.querySelector('.record-field .lit').getBBox().height > 5);
+}
