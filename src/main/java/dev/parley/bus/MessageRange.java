@@ -12,22 +12,15 @@ import dev.parley.protocol.Hlc;
  * @param toMs only messages up to this time
  * @param ascending oldest first, instead of newest first
  * @param limit the maximum number of messages
- * @param parts whether to select file parts instead of all other messages
  */
 public record MessageRange(
-    Bytes after,
-    Bytes before,
-    long fromMs,
-    long toMs,
-    boolean ascending,
-    int limit,
-    boolean parts) {
+    Bytes after, Bytes before, long fromMs, long toMs, boolean ascending, int limit) {
 
   /** {@code hlc[8] seq[4]}: a message's position in its chat. */
   public static final int CURSOR_LENGTH = 12;
 
   /** The latest {@code limit} messages. */
   public static MessageRange latest(int limit) {
-    return new MessageRange(null, null, 0, Hlc.physicalMs(Long.MAX_VALUE), false, limit, false);
+    return new MessageRange(null, null, 0, Hlc.physicalMs(Long.MAX_VALUE), false, limit);
   }
 }

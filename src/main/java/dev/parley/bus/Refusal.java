@@ -31,12 +31,16 @@ public enum Refusal {
   GROUP_FULL,
   /** The member has too many live invitations, or has asked for too many in a day. */
   TOO_MANY_INVITATIONS,
-  /** The message is large, and its author is above the quota. */
+  /** The file or large message does not fit into its author's quota. */
   QUOTA_EXCEEDED,
   /** The author is above the quota, and has used up the little that is allowed then. */
   TOO_FAST_ABOVE_QUOTA,
-  /** The message is large, and the disk is low. */
+  /** The disk is too low for a file or a large message. */
   DISK_LOW,
+  /** The file is larger than the network allows. */
+  FILE_TOO_LARGE,
+  /** The file was withdrawn, or has a record with another chat or size. */
+  FILE_EXISTS,
   /** The record was signed so long ago that other nodes would refuse it. */
   STALE,
   /** The read position is in the future. */

@@ -9,7 +9,7 @@ import java.util.List;
  * @param freeBytes free space on the disk, 0 if unknown
  * @param lowFreeBytes with less free space, large messages of clients are refused
  * @param minFreeBytes with less free space, writes are refused
- * @param messageDays how long messages are kept now, 0 for ever
+ * @param limits what the store keeps now
  * @param messages messages stored since the start
  * @param commitP50Micros median time that records of the last minutes waited for their commit; 0 if
  *     there were none
@@ -22,12 +22,21 @@ public record StoreCondition(
     long freeBytes,
     long lowFreeBytes,
     long minFreeBytes,
-    long messageDays,
+    Limits limits,
     long messages,
     long commitP50Micros,
     long commitP99Micros,
     long lastBackupMs,
     TableCheck check) {
+
+  /**
+   * 0 means for ever, or no limit.
+   *
+   * @param largestFile in bytes before encryption
+   */
+  public record Limits(long messageDays, long fileDays, long largestFile) {
+    public static final Limits NONE = new Limits(0, 0, 0);
+  }
 
   /**
    * A check of the checksums of all tables.
@@ -50,5 +59,6 @@ public record StoreCondition(
 
   /** Shown while the store does not answer. */
   public static final StoreCondition UNKNOWN =
-      new StoreCondition("the store does not answer", 0, 0, 0, 0, 0, 0, 0, 0, TableCheck.NONE);
+      new StoreCondition(
+          "the store does not answer", 0, 0, 0, Limits.NONE, 0, 0, 0, 0, TableCheck.NONE);
 }

@@ -10,7 +10,7 @@ import java.util.List;
  */
 public sealed interface SyncAnswer {
 
-  /** Messages from before this time are deleted. */
+  /** Records from before this time are deleted. */
   record Cutoff(long cutoffMs) implements SyncAnswer {}
 
   /** Roots and counts of the trees, one for each domain, and the node's cutoff. */

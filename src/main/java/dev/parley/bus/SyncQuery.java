@@ -16,8 +16,8 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
   /** The most records that a query by short keys looks at: a megabyte of keys. */
   int MAX_SCANNED = 131_072;
 
-  /** The time before which messages are deleted. */
-  record Cutoff() implements SyncQuery<SyncAnswer.Cutoff> {}
+  /** The time before which the records of a domain are deleted; 0 if they never are. */
+  record Cutoff(Domain domain) implements SyncQuery<SyncAnswer.Cutoff> {}
 
   /** The roots and counts of all trees. */
   record Roots() implements SyncQuery<SyncAnswer.Roots> {}
@@ -32,7 +32,7 @@ public sealed interface SyncQuery<A extends SyncAnswer> extends Query {
    */
   record Leaves(Domain domain, Bytes parents) implements SyncQuery<SyncAnswer.Hashes> {}
 
-  /** The items in some buckets, without messages from before the cutoff or from the future. */
+  /** The items in some buckets, without records from before the cutoff or from the future. */
   record Items(Domain domain, List<Integer> buckets, long cutoffMs)
       implements SyncQuery<SyncAnswer.Items> {
 

@@ -6,7 +6,6 @@ import dev.parley.export.ExportReader.Line;
 import dev.parley.export.ImportSummary.RefusedLine;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import java.io.IOException;
@@ -123,7 +122,7 @@ public final class Importer {
       known++;
     } else if (outcome.refusal() == Refusal.PURGED) {
       purged++;
-    } else if (outcome.refusal() == Refusal.INVALID && line.record().domain() == Domain.MESSAGES) {
+    } else if (outcome.refusal() == Refusal.INVALID && line.record().domain().expires()) {
       // It has passed all other rules of admission.
       expired++;
     } else {

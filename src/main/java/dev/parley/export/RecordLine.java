@@ -5,6 +5,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -40,6 +41,7 @@ final class RecordLine {
           case MEMBERS -> write(json, (MemberOp) record);
           case IDENTITY -> json.name("blob").base64(((Identity) record).blob());
           case READS -> write(json, (ReadMark) record);
+          case FILES -> write(json, (FileRecord) record);
         };
     Signed signed = record.signed();
     content.field("author", signed.author()).field("ts", signed.originTs());
@@ -76,6 +78,14 @@ final class RecordLine {
     return op.terms().isEmpty() ? json : json.name("terms").base64(op.terms().bytes());
   }
 
+  private static JsonWriter write(JsonWriter json, FileRecord file) {
+    json.field("chat_id", file.chat()).field("kind", file.kind().toString());
+    if (file.peer() != null) {
+      json.field("peer", file.peer());
+    }
+    return json.field("file_id", file.fileId()).field("size", file.size());
+  }
+
   private static JsonWriter write(JsonWriter json, ReadMark mark) {
     return json.field("chat_id", mark.chat()).name("position").decimal(mark.position());
   }
@@ -97,6 +107,7 @@ final class RecordLine {
           case MEMBERS -> withId(in, "op_id", readOp(in, signed));
           case IDENTITY -> Identity.of(base64(in, "blob"), signed);
           case READS -> ReadMark.of(chat(in), Hlc.parse(in.text("position"), "position"), signed);
+          case FILES -> readFile(in, signed);
         };
     in.end();
     return record;
@@ -110,6 +121,16 @@ final class RecordLine {
         in.oneByte("msg_type"),
         Utf8.encode(in.text("text"), "text"),
         in.has("control") ? base64(in, "control") : Bytes.EMPTY,
+        signed);
+  }
+
+  private static FileRecord readFile(Fields in, Signed signed) {
+    return FileRecord.of(
+        chat(in),
+        in.oneOf("kind", ChatKind.values()),
+        in.has("peer") ? in.parsed("peer", Address::parse) : null,
+        in.parsed("file_id", Hash::parse),
+        in.number("size"),
         signed);
   }
 

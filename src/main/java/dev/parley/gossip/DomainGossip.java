@@ -22,6 +22,7 @@ record DomainGossip(String topic, String variant, String batchVariant) {
       case MEMBERS -> new DomainGossip(commands, "MembershipOp", "MembershipOpBatch");
       case IDENTITY -> new DomainGossip(commands, "PutIdentity", null);
       case READS -> new DomainGossip(commands, "ReadProgress", null);
+      case FILES -> new DomainGossip(RecordGossip.FILES, "PutFile", "PutFileBatch");
     };
   }
 

@@ -30,6 +30,9 @@ public final class RecordGossip {
   /** The topic of records and queries. */
   public static final String COMMANDS = "p2p-mes/commands";
 
+  /** The topic of the records of files. */
+  public static final String FILES = "p2p-mes/files";
+
   /** The topic of answers to queries. */
   public static final String RESPONSES = "p2p-mes/responses";
 

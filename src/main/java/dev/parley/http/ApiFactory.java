@@ -8,6 +8,7 @@ import dev.parley.bus.SignalClient;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.Signatures;
+import dev.parley.http.api.FileRecordsApi;
 import dev.parley.http.api.GroupKindCache;
 import dev.parley.http.api.GroupOpsApi;
 import dev.parley.http.api.GroupsApi;
@@ -313,6 +314,7 @@ final class ApiFactory {
     RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
+    new FileRecordsApi(authenticator, submitter, kinds, writeLimit).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
     GroupOpsApi ops =
         new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock);

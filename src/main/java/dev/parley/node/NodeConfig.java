@@ -346,6 +346,12 @@ public record NodeConfig(
         Duration.ofDays(
             settings.integer(
                 "store.retention_days", (int) defaults.retention().toDays(), 1, 36_500)),
+        new StoreOptions.Files(
+            Duration.ofDays(
+                settings.integer(
+                    "store.file_days", (int) defaults.files().retention().toDays(), 1, 36_500)),
+            settings.number("store.largest_file_mb", defaults.files().largest() / MIB, 0, 2_048)
+                * MIB),
         defaults.maxReplayOps(),
         null);
   }

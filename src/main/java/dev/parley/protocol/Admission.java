@@ -11,12 +11,12 @@ public enum Admission {
   RESTAMPED,
   /** Its read position is later than the record itself; it is never accepted. */
   NOT_YET_READ,
-  /** A message older than the retention cutoff. */
+  /** A message or file record older than the cutoff of its domain. */
   AGED;
 
   /**
-   * The time before which messages are deleted. It is the start of a UTC day, so that all nodes
-   * delete the same messages, and the digest of a day is deleted as a whole.
+   * The time before which records are deleted. It is the start of a UTC day, so that all nodes
+   * delete the same records, and the digest of a day is deleted as a whole.
    */
   public static long cutoffMs(long nowMs, Duration retention) {
     return Math.max(0, Math.floorDiv(nowMs - retention.toMillis(), Hlc.DAY_MS) * Hlc.DAY_MS);
@@ -34,6 +34,6 @@ public enum Admission {
     if (physical > nowMs + Limits.MAX_DRIFT_MS) {
       return TOO_NEW;
     }
-    return record.domain() == Domain.MESSAGES && physical < cutoffMs ? AGED : ACCEPTABLE;
+    return record.domain().expires() && physical < cutoffMs ? AGED : ACCEPTABLE;
   }
 }

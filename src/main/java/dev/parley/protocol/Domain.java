@@ -13,7 +13,8 @@ public enum Domain {
   MESSAGES("message"),
   MEMBERS("member"),
   IDENTITY("identity"),
-  READS("read");
+  READS("read"),
+  FILES("file");
 
   /** The highest number that a domain can ever have. */
   public static final int LAST_POSSIBLE_NUMBER = 255;
@@ -36,6 +37,11 @@ public enum Domain {
   /** The name in the third line of a signing string. */
   public String kind() {
     return kind;
+  }
+
+  /** Whether its records are deleted after some days. */
+  public boolean expires() {
+    return this == MESSAGES || this == FILES;
   }
 
   /** Whether this version has the domain; a peer of a later version may have more. */

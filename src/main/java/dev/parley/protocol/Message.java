@@ -105,13 +105,17 @@ public final class Message implements SignedRecord {
     if (text.length == 0 && control.isEmpty()) {
       throw new Malformed("text", "must not be empty without control");
     }
+    checkChat(chat, kind, peer, signed.author());
+  }
+
+  static void checkChat(Hash chat, ChatKind kind, Address peer, Address author) {
     if (kind == ChatKind.NETWORK) {
       throw new Malformed("kind", "must not be 3: a network's roster has no messages");
     }
     if ((kind == ChatKind.DM) != (peer != null)) {
       throw new Malformed("peer", "must be there for a dm and only for a dm");
     }
-    if (peer != null && !chat.equals(Ids.dmChat(signed.author(), peer))) {
+    if (peer != null && !chat.equals(Ids.dmChat(author, peer))) {
       throw new Malformed("chat_id", "must derive from author and peer");
     }
   }

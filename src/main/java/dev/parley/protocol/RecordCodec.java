@@ -35,6 +35,9 @@ public final class RecordCodec {
   private static final Layout IDENTITY = new Layout(Field.BLOB);
   private static final Layout READ = new Layout(Field.CHAT_ID, Field.POSITION);
 
+  private static final Layout FILE =
+      new Layout(Field.CHAT_ID, Field.KIND, Field.PEER, Field.FILE_ID, Field.SIZE);
+
   private RecordCodec() {}
 
   /** The canonical encoding. */
@@ -44,6 +47,7 @@ public final class RecordCodec {
       case MEMBERS -> encodeMember((MemberOp) record);
       case IDENTITY -> encodeIdentity((Identity) record);
       case READS -> encodeReadMark((ReadMark) record);
+      case FILES -> encodeFile((FileRecord) record);
     };
   }
 
@@ -124,6 +128,18 @@ public final class RecordCodec {
     return signed(out, mark.signed());
   }
 
+  private static byte[] encodeFile(FileRecord file) {
+    CborOutput out = new CborOutput(384).map(file.peer() == null ? 10 : 11);
+    out.key(Field.CHAT_ID.key).bytes(file.chat());
+    out.key(Field.KIND.key).uint(file.kind().ordinal());
+    if (file.peer() != null) {
+      out.key(Field.PEER.key).bytes(file.peer());
+    }
+    out.key(Field.FILE_ID.key).bytes(file.fileId());
+    out.key(Field.SIZE.key).uint(file.size());
+    return signed(out, file.signed());
+  }
+
   /** Writes the six fields with which every record ends. */
   private static byte[] signed(CborOutput out, Signed signed) {
     out.key(Field.AUTHOR.key).bytes(signed.author());
@@ -152,6 +168,7 @@ public final class RecordCodec {
       case MEMBERS -> readMember(new Values(in, MEMBER));
       case IDENTITY -> readIdentity(new Values(in, IDENTITY));
       case READS -> readReadMark(new Values(in, READ));
+      case FILES -> readFile(new Values(in, FILE));
     };
   }
 
@@ -194,6 +211,16 @@ public final class RecordCodec {
         Hash.of(values.array(Field.CHAT_ID)), values.uint(Field.POSITION), values.signed());
   }
 
+  private static FileRecord readFile(Values values) {
+    return FileRecord.of(
+        Hash.of(values.array(Field.CHAT_ID)),
+        ChatKind.of(values.small(Field.KIND)),
+        values.has(Field.PEER) ? Address.of(values.array(Field.PEER)) : null,
+        Hash.of(values.array(Field.FILE_ID)),
+        values.uint(Field.SIZE),
+        values.signed());
+  }
+
   private enum Type {
     /** A number up to 255. */
     SMALL,
@@ -221,6 +248,8 @@ public final class RecordCodec {
     TERMS(Type.BYTES, Limits.TITLE_TERMS_BYTES),
     BLOB(Type.BYTES, Limits.BLOB_BYTES),
     POSITION(Type.UINT),
+    FILE_ID(Type.BYTES),
+    SIZE(Type.UINT),
     AUTHOR(Type.BYTES),
     TS(Type.UINT),
     ORIGIN(Type.BYTES),

@@ -5,7 +5,7 @@ import dev.parley.base.Stable;
 
 /** A well-formed record of one of the domains; its signature may be unverified. */
 @Stable
-public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMark {
+public sealed interface SignedRecord permits Message, MemberOp, Identity, ReadMark, FileRecord {
 
   @Internal
   Domain domain();

@@ -8,12 +8,15 @@ import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Client of the store's verticles on the event bus. */
 public final class BusStore implements RecordStore {
@@ -26,7 +29,7 @@ public final class BusStore implements RecordStore {
   /**
    * Cached for a few seconds. The store applies its own cutoff too, so an old value does no harm.
    */
-  private volatile long cutoffMs;
+  private final Map<Domain, Long> cutoffs = new ConcurrentHashMap<>();
 
   public BusStore(Vertx vertx, Addresses addresses, InstantSource clock, boolean isPrivate) {
     this.isPrivate = isPrivate;
@@ -51,7 +54,11 @@ public final class BusStore implements RecordStore {
   @Override
   public void compareClocks(PeerClocks clocks) {
     vertx.eventBus().publish(addresses.clocks(), clocks);
-    ask(new SyncQuery.Cutoff()).onSuccess(found -> cutoffMs = found.cutoffMs());
+    for (Domain domain : Domain.values()) {
+      if (domain.expires()) {
+        ask(new SyncQuery.Cutoff(domain)).onSuccess(found -> cutoffs.put(domain, found.cutoffMs()));
+      }
+    }
   }
 
   @Override
@@ -60,8 +67,8 @@ public final class BusStore implements RecordStore {
   }
 
   @Override
-  public long cutoffMs() {
-    return cutoffMs;
+  public long cutoffMs(Domain domain) {
+    return cutoffs.getOrDefault(domain, 0L);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import java.util.List;
@@ -24,8 +25,8 @@ public interface RecordStore {
     return false;
   }
 
-  /** Messages from before this time are deleted. */
-  long cutoffMs();
+  /** Records of the domain from before this time are deleted; 0 if they never are. */
+  long cutoffMs(Domain domain);
 
   /** The node's clock. */
   long nowMs();

@@ -8,6 +8,7 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.signal.Signal;
@@ -82,7 +83,7 @@ public final class RecordVerifier implements Replica {
 
   /** Checks the clock first, because that is cheap. */
   private Verified verify(SignedRecord record) {
-    return switch (Admission.of(record, store.nowMs(), store.cutoffMs())) {
+    return switch (Admission.of(record, store.nowMs(), store.cutoffMs(record.domain()))) {
       case RESTAMPED, NOT_YET_READ -> new Verified(record, Verdict.FORGED);
       case TOO_NEW, AGED -> new Verified(record, Verdict.UNTIMELY);
       case ACCEPTABLE ->
@@ -136,7 +137,10 @@ public final class RecordVerifier implements Replica {
     for (Verified one : records) {
       if (one.verdict() == Verdict.VALID && outcome.next().status() == Outcome.Status.STORED) {
         long size = one.record().contentBytes() + rest / records.size();
-        peerBytes.add(peer, one.record().author(), size);
+        // Admins see the file too. The limit leaves it out, or it would hold up the peer's
+        // messages.
+        long named = one.record() instanceof FileRecord file ? file.size() : 0;
+        peerBytes.add(peer, one.record().author(), size + named);
         sum += size;
       }
     }
@@ -217,8 +221,8 @@ public final class RecordVerifier implements Replica {
   }
 
   @Override
-  public long cutoffMs() {
-    return store.cutoffMs();
+  public long cutoffMs(Domain domain) {
+    return store.cutoffMs(domain);
   }
 
   @Override

@@ -28,8 +28,8 @@ public interface Replica {
     return 0;
   }
 
-  /** Messages from before this time are deleted. */
-  long cutoffMs();
+  /** Records of the domain from before this time are deleted; 0 if they never are. */
+  long cutoffMs(Domain domain);
 
   /** The node's clock. */
   long nowMs();

@@ -6,28 +6,32 @@ import dev.parley.bus.Roster;
 import dev.parley.bus.Standing;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.RosterRows;
 import org.rocksdb.RocksDBException;
 
 /**
- * What a node refuses its own clients to save space: large messages above the quota or on a low
- * disk, and too many small records above the quota. Records from peers are never checked, since all
- * nodes must store the same. For the writer's thread.
+ * What a node refuses its own clients to save space: files and large messages above the quota or on
+ * a low disk, and too many small records above the quota. Records from peers are never checked,
+ * since all nodes must store the same. For the writer's thread.
  */
 final class ClientLimits {
 
@@ -51,6 +55,7 @@ final class ClientLimits {
   private final RosterTracker roster;
   private final RosterRows rosterRows;
   private final GroupRows groups;
+  private final FileRows files;
   private final TokenBuckets<Address> allowances =
       new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
   private boolean isDiskLow;
@@ -62,22 +67,40 @@ final class ClientLimits {
     this.roster = roster;
     this.rosterRows = new RosterRows(database);
     this.groups = new GroupRows(database);
+    this.files = new FileRows(database);
   }
 
   void setDiskLow(boolean isLow) {
     isDiskLow = isLow;
   }
 
+  /** The length of the largest file before encryption; 0 for no limit. */
+  static long largestFile(Roster network, StoreOptions options) {
+    return network.id() == null ? options.files().largest() : network.settings().largestFile();
+  }
+
   /** Why a client's record is refused; null if it is not. */
   Refusal check(SignedRecord record, Source source) throws RocksDBException {
-    boolean isLarge =
-        record instanceof Message message
-            && (message.isPart() || message.contentBytes() > MAX_SHORT_BYTES);
     Roster network = roster.current();
+    long fileBytes = 0;
+    if (record instanceof FileRecord file) {
+      FileRecord first = files.first(file.ref(), batch);
+      if (first != null && file.isWithdrawal()) {
+        // Each file is withdrawn only once, and its record has paid for that.
+        return null;
+      }
+      fileBytes = first == null ? file.size() : 0;
+      long largest = largestFile(network, database.options());
+      if (largest > 0 && fileBytes > Pieces.sizeFor(Math.min(largest, Pieces.MAX_SIZE))) {
+        return Refusal.FILE_TOO_LARGE;
+      }
+    }
+    boolean isLarge =
+        fileBytes > 0 || record instanceof Message && record.contentBytes() > MAX_SHORT_BYTES;
     long quota = network.id() == null ? 0 : network.settings().quota();
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
-    boolean isOver = payer != null && bytesOf(payer) + bytes > quota;
+    boolean isOver = payer != null && bytesOf(payer) + bytes + fileBytes > quota;
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;
     }

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the deletion of expired messages: short slices on the writer's thread, with pauses in
+ * Schedules the deletion of expired records: short slices on the writer's thread, with pauses in
  * which it is free for sends. Afterwards another thread frees the disk space. For the writer's
  * thread.
  */
@@ -43,10 +43,10 @@ final class Expiry {
   private boolean compacting;
   private long timer = -1;
 
-  /** The messages that this run has deleted. */
+  /** The records that this run has deleted. */
   private long deleted;
 
-  /** The messages that were stored since the last slice. */
+  /** The records that can expire and were stored since the last slice. */
   private long stored;
 
   private volatile boolean stopped;
@@ -79,11 +79,11 @@ final class Expiry {
   }
 
   /**
-   * Makes the next slice longer by the messages that were just stored. So expiry is faster than the
+   * Makes the next slice longer by the records that were just stored. So expiry is faster than the
    * writes, however busy the writer is, and delays them by less than they took themselves.
    */
-  void stored(long messages) {
-    stored += messages;
+  void stored(long records) {
+    stored += records;
   }
 
   /** Deletes one slice, and schedules the next slice or the next run. */
@@ -104,11 +104,11 @@ final class Expiry {
         return;
       }
       if (deleted > 0) {
-        LOG.info("deleted {} expired messages", deleted);
+        LOG.info("deleted {} expired records", deleted);
       }
       freeSpace();
     } catch (RocksDBException | RuntimeException e) {
-      LOG.error("cannot expire messages: {}", e.getMessage());
+      LOG.error("cannot expire records: {}", e.getMessage());
       writes.reset();
     }
     schedule(RUN_MS);

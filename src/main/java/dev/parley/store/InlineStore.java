@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.bus.FilesChanged;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Query;
@@ -15,6 +16,7 @@ import dev.parley.store.rows.GroupRows;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /** A store without verticles, for one thread that may block: for simulations and tools. */
@@ -64,6 +66,11 @@ public final class InlineStore implements AutoCloseable {
     }
   }
 
+  /** Sets who is told of the changed files. It is called during a write, and must not write. */
+  public void onFilesChanged(Consumer<FilesChanged> listener) {
+    writes.onFilesChanged(listener);
+  }
+
   /** The ops that the next op of a group must name; empty if there is no such group. */
   public List<Hash> heads(Hash chat) {
     GroupRow group = new GroupRows(store.database()).row(chat);
@@ -75,7 +82,7 @@ public final class InlineStore implements AutoCloseable {
     return store.database();
   }
 
-  /** Deletes at most {@code limit} expired messages; returns how many. */
+  /** Deletes at most {@code limit} expired records; returns how many. */
   public int expire(int limit) {
     try {
       return writes.expire(limit);

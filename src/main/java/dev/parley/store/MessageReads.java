@@ -55,8 +55,7 @@ final class MessageReads {
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, chat)) {
       byte[] place = peer == null ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
-      byte[] listed = query.range().parts() ? MessageKeys.parts(place) : place;
-      return page(rows, listed, query.range(), visibility, read);
+      return page(rows, place, query.range(), visibility, read);
     }
   }
 

@@ -5,7 +5,6 @@ import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Group;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.sync.Fingerprint;
@@ -16,7 +15,6 @@ import dev.parley.store.rows.Column;
 import dev.parley.store.rows.ConflictOrder;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
-import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.Tag;
@@ -65,9 +63,6 @@ final class MessageWrites {
 
   private Outcome store(Message message, boolean visible) throws RocksDBException {
     Outcome stored = store(message);
-    if (message.isPart()) {
-      return stored;
-    }
     if (message.kind() == ChatKind.DM) {
       batch.arrived(message, Tag.user(message.author()), Tag.user(message.peer()));
     } else if (visible) {
@@ -82,15 +77,7 @@ final class MessageWrites {
       return null;
     }
     batch.flushIfTouched(message.chat());
-    Group group = groups.group(message.chat());
-    if (group == null || group.kind() != message.kind()) {
-      return Refusal.NOT_MEMBER;
-    }
-    MemberRow author = groups.member(message.chat(), message.author());
-    if (!author.isMember()) {
-      return Refusal.NOT_MEMBER;
-    }
-    return group.kind() == ChatKind.CHANNEL && !author.isAdmin() ? Refusal.NOT_ADMIN : null;
+    return groups.refusalToWrite(message.chat(), message.kind(), message.author());
   }
 
   private Outcome applyKnown(Message message, IndexEntry seen, Source source)
@@ -106,9 +93,7 @@ final class MessageWrites {
     batch.write();
     batch.delete(Column.MESSAGES, key);
     batch.unindex(Domain.MESSAGES, message.key(), seen);
-    if (!held.isPart()) {
-      inbox.leaves(held, key);
-    }
+    inbox.leaves(held, key);
     return store(message);
   }
 
@@ -121,7 +106,7 @@ final class MessageWrites {
         MessageKeys.message(place, message.hlc(), message.key()),
         MessageValue.encode(message));
     batch.index(message, place, Fingerprint.of(message));
-    if (message.kind() == ChatKind.DM && !message.isPart()) {
+    if (message.kind() == ChatKind.DM) {
       inbox.arrived(message);
     }
     return Outcome.stored(message.key(), message.hlc());

@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Identity;
@@ -34,6 +35,7 @@ sealed interface RecordTable {
       case MEMBERS -> new Members(domain, Column.MEMBERS);
       case IDENTITY -> new Identities(domain, Column.IDENTITY);
       case READS -> new ReadMarks(domain, Column.READS);
+      case FILES -> new Files(domain, Column.FILES);
     };
   }
 
@@ -67,12 +69,7 @@ sealed interface RecordTable {
 
   /** What the writers of all kinds share. */
   record WriteContext(
-      Database database,
-      Batch batch,
-      HybridClock clock,
-      Retention retention,
-      InboxRows inbox,
-      MemberWrites groups) {}
+      Database database, Batch batch, HybridClock clock, InboxRows inbox, MemberWrites groups) {}
 
   /** Messages are not stored in their encoding, but in a shorter form. */
   record Messages(Domain domain, Column column) implements RecordTable {
@@ -96,13 +93,7 @@ sealed interface RecordTable {
     public Writer writer(WriteContext context) {
       MessageWrites writes =
           new MessageWrites(context.database, context.batch, context.clock, context.inbox);
-      return (record, source) -> {
-        Outcome outcome = writes.apply((Message) record, source);
-        if (outcome.status() == Outcome.Status.STORED) {
-          context.retention.stored(outcome.hlc());
-        }
-        return outcome;
-      };
+      return (record, source) -> writes.apply((Message) record, source);
     }
 
     @Override
@@ -152,6 +143,25 @@ sealed interface RecordTable {
     @Override
     public void verify(Verifier verifier) {
       verifier.rowsOfAuthors(this);
+    }
+  }
+
+  /** The rows of a file lie together. */
+  record Files(Domain domain, Column column) implements RecordTable {
+    @Override
+    public byte[] rowKey(Hash key, IndexEntry entry) {
+      return entry.place();
+    }
+
+    @Override
+    public Writer writer(WriteContext context) {
+      FileWrites writes = new FileWrites(context.database, context.batch, context.clock);
+      return (record, source) -> writes.apply((FileRecord) record, source);
+    }
+
+    @Override
+    public void verify(Verifier verifier) {
+      verifier.fileRecords();
     }
   }
 

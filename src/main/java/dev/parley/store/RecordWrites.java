@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.bus.FilesChanged;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
@@ -22,6 +23,7 @@ import dev.parley.store.rows.SyncIndex;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /** Applies records of all kinds to the store: each is stored, already known, or refused. */
@@ -62,7 +64,7 @@ public final class RecordWrites implements AutoCloseable {
     members = new MemberWrites(database, batch, clock, inbox, roster);
     reads = new ReadMarkWrites(database, batch, clock, inbox);
     limits = new ClientLimits(database, batch, clock, roster);
-    WriteContext context = new WriteContext(database, batch, clock, retention, inbox, members);
+    WriteContext context = new WriteContext(database, batch, clock, inbox, members);
     for (Domain domain : Domain.values()) {
       writers.put(domain, RecordTable.of(domain).writer(context));
     }
@@ -71,7 +73,8 @@ public final class RecordWrites implements AutoCloseable {
   /** Applies a record, which becomes visible with {@link #write}. */
   Outcome apply(SignedRecord record, Source source) throws RocksDBException {
     if (source == Source.REPLICA) {
-      Admission admission = Admission.of(record, clock.nowMs(), retention.cutoffMs());
+      Admission admission =
+          Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()));
       if (admission != Admission.ACCEPTABLE) {
         return Outcome.refused(record.key(), Refusal.INVALID);
       }
@@ -88,7 +91,11 @@ public final class RecordWrites implements AutoCloseable {
     if (isPurged(record)) {
       return Outcome.refused(record.key(), Refusal.PURGED);
     }
-    return writers.get(record.domain()).apply(record, source);
+    Outcome outcome = writers.get(record.domain()).apply(record, source);
+    if (outcome.status() == Outcome.Status.STORED) {
+      retention.stored(record.domain(), outcome.hlc());
+    }
+    return outcome;
   }
 
   private boolean isPurged(SignedRecord record) throws RocksDBException {
@@ -137,7 +144,12 @@ public final class RecordWrites implements AutoCloseable {
     return batch.takeCommitted();
   }
 
-  /** Sets whether the large messages of clients are refused. */
+  /** Sets who is told of the changed files, on the writer's thread after each write. */
+  void onFilesChanged(Consumer<FilesChanged> listener) {
+    batch.onFilesChanged(listener);
+  }
+
+  /** Sets whether the files and large messages of clients are refused. */
   void setDiskLow(boolean isLow) {
     limits.setDiskLow(isLow);
   }
@@ -147,7 +159,7 @@ public final class RecordWrites implements AutoCloseable {
     return members;
   }
 
-  /** Deletes at most {@code limit} expired messages; returns how many. */
+  /** Deletes at most {@code limit} expired records; returns how many. */
   public int expire(int limit) throws RocksDBException {
     Retention.Expired expired = retention.expire(batch, inbox, limit);
     batch.write();

@@ -3,31 +3,31 @@ package dev.parley.store;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
- * Deletes messages that are older than the retention period, oldest first. Any thread may ask for
- * the cutoff; the rest is for the writer's thread.
+ * Deletes the messages and file records that are older than their retention period, oldest first.
+ * Any thread may ask for the cutoff; the rest is for the writer's thread.
  */
 public final class Retention {
 
@@ -41,33 +41,42 @@ public final class Retention {
   private static final int ROW_BYTES = 380;
 
   private final Database database;
-  private final Supplier<Duration> window;
+  private final Function<Domain, Duration> window;
   private final ExpiryClock time;
 
   /** Chooses the ranges. A counter would always miss the same one of two alternating chats. */
   private final SplittableRandom random = new SplittableRandom(0);
 
-  /** The last key of the timeline that was deleted; no message is before it. Null if unknown. */
-  private byte[] cursor;
+  private final ExpiredRows messages;
+  private final ExpiredRows files;
 
-  /** The messages that one call deletes, and their chats. */
+  /** How many records one call deletes, and the chats of the messages among them. */
   record Expired(int count, Set<Hash> chats) {}
 
-  private Retention(Database database, Supplier<Duration> window, ExpiryClock time) {
+  private Retention(Database database, Function<Domain, Duration> window, ExpiryClock time) {
     this.database = database;
     this.window = window;
     this.time = time;
+    this.messages = new ExpiredRows(database, Domain.MESSAGES);
+    this.files = new ExpiredRows(database, Domain.FILES);
   }
 
   /** The retention of a private node's roster, or else that of the options. */
   static Retention of(Database database, RosterTracker roster, ExpiryClock time) {
     if (roster.current().id() == null) {
-      return new Retention(database, database.options()::retention, time);
+      StoreOptions options = database.options();
+      return new Retention(
+          database,
+          domain -> domain == Domain.FILES ? options.files().retention() : options.retention(),
+          time);
     }
-    MessageDays days = new MessageDays(database, time::nowMs);
-    days.update(roster.current());
-    roster.onChange(days::update);
-    return new Retention(database, () -> Duration.ofDays(days.inForce()), time);
+    Map<Domain, RetentionDays> days = new EnumMap<>(Domain.class);
+    for (Domain domain : List.of(Domain.MESSAGES, Domain.FILES)) {
+      days.put(domain, new RetentionDays(database, domain, time::nowMs));
+      days.get(domain).update(roster.current());
+      roster.onChange(days.get(domain)::update);
+    }
+    return new Retention(database, domain -> Duration.ofDays(days.get(domain).inForce()), time);
   }
 
   /** A retention without limit. */
@@ -75,15 +84,17 @@ public final class Retention {
     return new Retention(database, null, null);
   }
 
-  /** The time before which messages are deleted and not accepted any more. */
-  public long cutoffMs() {
-    return time == null ? 0 : Admission.cutoffMs(time.nowMs(), window.get());
+  /** The time before which records are deleted and not accepted any more; 0 for none. */
+  public long cutoffMs(Domain domain) {
+    return time == null || !domain.expires()
+        ? 0
+        : Admission.cutoffMs(time.nowMs(), window.apply(domain));
   }
 
-  /** How many days messages are kept now; 0 for ever. */
-  long days() {
-    long days = window.get().toDays();
-    return days == MessageDays.FOREVER ? 0 : days;
+  /** How many days messages or files are kept now; 0 for ever. */
+  long days(Domain domain) {
+    long days = window.apply(domain).toDays();
+    return days == RetentionDays.FOREVER ? 0 : days;
   }
 
   /** Stores the current time. */
@@ -100,22 +111,22 @@ public final class Retention {
     }
   }
 
-  /** Adds the deletion of at most {@code limit} expired messages to an empty batch. */
+  /** Adds the deletion of at most {@code limit} expired records to an empty batch. */
   Expired expire(Batch batch, InboxRows inbox, int limit) throws RocksDBException {
-    List<byte[]> rows = nextExpired(limit);
+    List<byte[]> rows = messages.next(cutoffMs(Domain.MESSAGES), limit);
     List<byte[]> entries =
         database.getReadable(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
     Set<Hash> chats = new HashSet<>();
     long bytes = 0;
     for (int i = 0; i < rows.size(); i++) {
-      cursor = rows.get(i);
+      byte[] row = rows.get(i);
       // An index row without a message is damage, which `parley verify` reports. It must not stop
       // the expiry.
       if (entries.get(i) == null) {
-        batch.delete(Column.TIMELINE, cursor);
+        batch.delete(Column.TIMELINE, row);
       } else {
         IndexEntry seen = IndexEntry.of(entries.get(i));
-        byte[] key = delete(batch, cursor, seen);
+        byte[] key = delete(batch, row, seen);
         bytes += seen.bytes() - AuthorBytes.RECORD_BYTES + ROW_BYTES;
         chats.add(MessageKeys.chatOf(key));
         try {
@@ -127,24 +138,24 @@ public final class Retention {
     }
     // Before the batch is written: after a crash the waste is rather too high than too low.
     Waste.add(database, bytes);
-    return new Expired(rows.size(), chats);
+    return new Expired(rows.size() + expireFiles(batch, limit - rows.size()), chats);
   }
 
-  /** The oldest keys of the timeline that are before the cutoff. */
-  private List<byte[]> nextExpired(int limit) {
-    byte[] end = Keys.timelineAt(Domain.MESSAGES, Hlc.of(cutoffMs(), 0));
-    List<byte[]> found = new ArrayList<>();
-    try (RocksIterator rows = database.scan(Column.TIMELINE)) {
-      rows.seek(cursor == null ? oldest() : cursor);
-      for (; rows.isValid() && found.size() < limit; rows.next()) {
-        byte[] row = rows.key();
-        if (Arrays.compareUnsigned(row, end) >= 0) {
-          break;
-        }
-        found.add(row);
+  /** Deletes at most {@code limit} records of files; returns how many. */
+  private int expireFiles(Batch batch, int limit) throws RocksDBException {
+    List<byte[]> rows = files.next(cutoffMs(Domain.FILES), limit);
+    FileRows stored = new FileRows(database);
+    for (byte[] row : rows) {
+      byte[] seen = database.get(Column.SEEN_FILE, idOf(row).view());
+      IndexEntry entry = seen == null ? null : IndexEntry.of(seen);
+      if (entry != null && entry.hlc() == Keys.longAt(row, 1)) {
+        stored.delete(batch, idOf(row), entry);
+      } else {
+        batch.delete(Column.TIMELINE, row); // Only damage leaves such a row.
       }
     }
-    return found;
+    Waste.add(database, (long) AuthorBytes.RECORD_BYTES * rows.size());
+    return rows.size();
   }
 
   /** Deletes the message of a row of the timeline, and returns its key. */
@@ -164,16 +175,17 @@ public final class Retention {
     return key;
   }
 
-  /** Notes a new message. It can be older than deleted ones if the clock was set back. */
-  void stored(long hlc) {
-    if (cursor != null && hlc <= Keys.longAt(cursor, 1)) {
-      rewind();
+  /** Notes a new record. */
+  void stored(Domain domain, long hlc) {
+    if (domain.expires()) {
+      (domain == Domain.FILES ? files : messages).stored(hlc);
     }
   }
 
   /** Lets the next deletion search from the beginning, as it must after a failed write. */
   void rewind() {
-    cursor = null;
+    messages.rewind();
+    files.rewind();
   }
 
   private static byte[] oldest() {

@@ -2,6 +2,7 @@ package dev.parley.store;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.PeerClocks;
+import dev.parley.bus.StoreCondition;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
@@ -81,7 +82,7 @@ public final class Store implements AutoCloseable {
     this.clock = new HybridClock(time);
     this.roster = new RosterTracker(database, time.millis());
     this.retention = Retention.of(database, roster, expiryClock);
-    health.setMessageDays(retention::days);
+    health.setLimits(this::limits);
     this.purged = new PurgeFilter(database);
     this.reads =
         new StoreReads(database, trees, recent, queued, health, roster, time::millis, purged);
@@ -120,6 +121,13 @@ public final class Store implements AutoCloseable {
       database.close();
       throw e;
     }
+  }
+
+  private StoreCondition.Limits limits() {
+    return new StoreCondition.Limits(
+        retention.days(Domain.MESSAGES),
+        retention.days(Domain.FILES),
+        ClientLimits.largestFile(roster.current(), options));
   }
 
   /** Recovers records from a damaged log, and logs warnings if some are missing. */

@@ -1,8 +1,11 @@
 package dev.parley.store;
 
+import dev.parley.bus.LiveFile;
+import dev.parley.bus.Query;
 import dev.parley.bus.StoreStats;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
@@ -17,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Statistics of a database, for commands.
@@ -46,6 +50,19 @@ public record StoreInspection(
                   new PurgeFilter(database))
               .stats();
       return new StoreInspection(stats, roots(trees), tableBytes(database));
+    }
+  }
+
+  /** Lists the live files in a snapshot of the database, in the order of their refs. */
+  public static void liveFiles(StoreOptions options, Consumer<LiveFile> each) {
+    try (Database database = Database.openReadOnly(options, Column.LAYOUT)) {
+      FileReads files = new FileReads(database, new PurgeFilter(database));
+      FileRef after = null;
+      do {
+        LiveFile.Page page = files.page(new Query.LiveFiles(after, FileReads.MAX_SCANNED));
+        page.files().forEach(each);
+        after = page.next();
+      } while (after != null);
     }
   }
 

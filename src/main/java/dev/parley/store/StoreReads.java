@@ -73,6 +73,7 @@ public final class StoreReads {
   private final Invitations invitations;
   private final ReadPositions positions;
   private final MessageReads messages;
+  private final FileReads files;
   private final InboxReads inbox;
   private final StorageReads storage;
   private final NotificationReads notifications;
@@ -101,6 +102,7 @@ public final class StoreReads {
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
+    files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
     notifications = new NotificationReads(database, groups, origins, recentMessages);
   }
@@ -131,6 +133,10 @@ public final class StoreReads {
       return new OptionalAnswer.Kind(group == null ? null : group.kind());
     } else if (query instanceof Query.IdentityOf asked) {
       return new OptionalAnswer.Profile(identity(asked.user()));
+    } else if (query instanceof Query.FileOf asked) {
+      return new OptionalAnswer.File(files.file(asked));
+    } else if (query instanceof Query.LiveFiles asked) {
+      return files.page(asked);
     } else if (query instanceof Query.StoredBy asked) {
       return storage.storedBy(asked.user());
     } else if (query instanceof Query.LargestAuthors asked) {

@@ -22,8 +22,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import org.rocksdb.RocksIterator;
 
@@ -36,14 +36,14 @@ final class SyncReads {
   private final Database database;
   private final MerkleTrees trees;
   private final SyncIndex index;
-  private final LongSupplier cutoffMs;
+  private final ToLongFunction<Domain> cutoffMs;
   private final HybridClock clock;
   private final PurgeFilter purged;
 
   SyncReads(
       Database database,
       SyncIndex index,
-      LongSupplier cutoffMs,
+      ToLongFunction<Domain> cutoffMs,
       HybridClock clock,
       PurgeFilter purged) {
     this.purged = purged;
@@ -55,8 +55,8 @@ final class SyncReads {
   }
 
   SyncAnswer answer(SyncQuery<?> query) {
-    if (query instanceof SyncQuery.Cutoff) {
-      return new SyncAnswer.Cutoff(cutoffMs.getAsLong());
+    if (query instanceof SyncQuery.Cutoff asked) {
+      return new SyncAnswer.Cutoff(cutoffMs.applyAsLong(asked.domain()));
     } else if (query instanceof SyncQuery.Roots) {
       return roots();
     } else if (query instanceof SyncQuery.Level1 asked) {
@@ -85,7 +85,7 @@ final class SyncReads {
       roots.add(Bytes.of(trees.of(domain).root()));
       counts.add(trees.of(domain).count());
     }
-    return new SyncAnswer.Roots(roots, counts, cutoffMs.getAsLong());
+    return new SyncAnswer.Roots(roots, counts, cutoffMs.applyAsLong(Domain.MESSAGES));
   }
 
   private SyncAnswer.Hashes leaves(SyncQuery.Leaves asked) {
@@ -98,7 +98,7 @@ final class SyncReads {
 
   private SyncAnswer.Items items(SyncQuery.Items asked) {
     List<byte[]> items = new ArrayList<>();
-    long cutoff = asked.domain() == Domain.MESSAGES ? Hlc.of(asked.cutoffMs(), 0) : 0;
+    long cutoff = asked.domain().expires() ? Hlc.of(asked.cutoffMs(), 0) : 0;
     try (RocksIterator rows = database.within(Column.seen(asked.domain()))) {
       for (int bucket : asked.buckets()) {
         byte[] prefix = {(byte) (bucket >>> 8), (byte) bucket};

@@ -3,6 +3,8 @@ package dev.parley.store;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
@@ -21,6 +23,7 @@ import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Arrival;
 import dev.parley.store.rows.AuthorCheck;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
@@ -196,6 +199,10 @@ public final class Verifier {
     each(Column.MESSAGES, new Dialogs()::message);
   }
 
+  void fileRecords() {
+    each(Column.FILES, new FileRecords()::row);
+  }
+
   void groups() {
     new GroupVerifier(database, this).run();
   }
@@ -281,6 +288,21 @@ public final class Verifier {
     }
   }
 
+  /** Checks the records of files. The first one of each file counts its size for the author. */
+  private final class FileRecords {
+    private FileRef last;
+
+    private void row(byte[] key, byte[] value) {
+      FileRecord file = FileRows.decode(value);
+      expect(Arrays.equals(key, FileRows.key(file)), Column.FILES, key, "is not in its place");
+      record(file, Column.FILES, key, key);
+      if (!file.ref().equals(last)) {
+        authors.file(file);
+        last = file.ref();
+      }
+    }
+  }
+
   /** Checks the inbox rows of dialogs, which the last message of each chat determines. */
   private final class Dialogs {
 
@@ -290,7 +312,7 @@ public final class Verifier {
       byte[] wanted = MessageKeys.message(place, message.hlc(), message.key());
       expect(Arrays.equals(key, wanted), Column.MESSAGES, key, "is not in its place");
       record(message, Column.MESSAGES, key, place);
-      if (message.peer() != null && !message.isPart() && isLatest(message)) {
+      if (message.peer() != null && isLatest(message)) {
         row(message.author(), message.peer(), message, key);
         row(message.peer(), message.author(), message, key);
       }

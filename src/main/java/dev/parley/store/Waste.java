@@ -40,7 +40,13 @@ final class Waste {
 
   /** The columns in which expiry deletes rows. */
   private static final List<Column> COLUMNS =
-      List.of(Column.MESSAGES, Column.TIMELINE, Column.SEEN_MSG, Column.USER_INBOX);
+      List.of(
+          Column.MESSAGES,
+          Column.TIMELINE,
+          Column.SEEN_MSG,
+          Column.USER_INBOX,
+          Column.FILES,
+          Column.SEEN_FILE);
 
   private Waste() {}
 

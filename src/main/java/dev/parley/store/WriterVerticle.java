@@ -81,6 +81,7 @@ final class WriterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     disk.start(vertx);
+    writes.onFilesChanged(changed -> vertx.eventBus().publish(addresses.filesChanged(), changed));
     purges = new PurgeSchedule(vertx, writes.startPurges(undo), health, new AfterPurgeStep());
     replays =
         new GroupReplayQueue(
@@ -133,15 +134,14 @@ final class WriterVerticle extends VerticleBase {
 
   private void commit(List<Message<Submission>> taken) {
     List<Outcomes> outcomes = new ArrayList<>(taken.size());
-    long messages;
+    List<SignedRecord> committed;
     disk.writing();
     writes.setDiskLow(health.isDiskLow());
     try {
       for (Message<Submission> message : taken) {
         outcomes.add(apply(message.body()));
       }
-      List<SignedRecord> committed = writes.write();
-      messages = committed.stream().filter(record -> record.domain() == Domain.MESSAGES).count();
+      committed = writes.write();
       reply(taken, outcomes, false);
       announce(committed);
       if (anyDurable(taken)) {
@@ -153,8 +153,8 @@ final class WriterVerticle extends VerticleBase {
       return;
     }
     reply(taken, outcomes, true);
-    health.stored(messages);
-    expiry.stored(messages);
+    health.stored(committed.stream().filter(record -> record.domain() == Domain.MESSAGES).count());
+    expiry.stored(committed.stream().filter(record -> record.domain().expires()).count());
     replays.schedulePending();
     purges.wake();
   }

@@ -164,15 +164,31 @@ public final class Comparison {
             });
   }
 
+  /** The records that both nodes still keep. */
+  private Future<Range> kept(Domain domain) {
+    Range all = span.in(domain);
+    if (domain != Domain.FILES) {
+      return Future.succeededFuture(all);
+    }
+    // Digests first: a node without the domain does not know the request for its cutoff.
+    return ComparedNode.both(left, right, new SyncRequest.Digests(domain, List.of(all)))
+        .compose(known -> ComparedNode.both(left, right, new SyncRequest.Cutoff(domain)))
+        .map(pair -> all.since(Math.max(pair.left().cutoffMs(), pair.right().cutoffMs())));
+  }
+
+  private Future<Total> compare(Domain domain, Range compared) {
+    RangeMerge merge = new RangeMerge(left, right, domain, compared, listener, enough);
+    return new DomainComparison(left, right, domain, compared, merge, enough != Integer.MAX_VALUE)
+        .run(span.toMs());
+  }
+
   private Future<Void> domain(int number) {
     if (number == Domain.values().length) {
       return Future.succeededFuture();
     }
     Domain domain = Domain.of(number);
-    Range compared = span.in(domain);
-    RangeMerge merge = new RangeMerge(left, right, domain, compared, listener, enough);
-    return new DomainComparison(left, right, domain, compared, merge, enough != Integer.MAX_VALUE)
-        .run(span.toMs())
+    return kept(domain)
+        .compose(compared -> compare(domain, compared))
         .map(totals::add)
         .recover(
             failure ->

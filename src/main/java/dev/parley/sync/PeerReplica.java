@@ -49,8 +49,8 @@ record PeerReplica(
   }
 
   @Override
-  public long cutoffMs() {
-    return replica.cutoffMs();
+  public long cutoffMs(Domain domain) {
+    return replica.cutoffMs(domain);
   }
 
   @Override

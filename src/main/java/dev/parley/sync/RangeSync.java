@@ -37,7 +37,7 @@ final class RangeSync implements DomainSync {
   private final SessionStats.Listener listener;
   private final SessionStats stats;
   private final Bytes nonce;
-  private final RangeTasks tasks = new RangeTasks();
+  private RangeTasks tasks = new RangeTasks();
   private SyncContext context;
   private int retries;
 
@@ -65,13 +65,13 @@ final class RangeSync implements DomainSync {
   /** If a range fails, the others are finished first, and then the future fails. */
   @Override
   public Future<SyncReport> run() {
-    long cutoffMs = replica.cutoffMs();
+    long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
+    Range kept = domain == Domain.FILES ? Range.ALL.since(replica.cutoffMs(domain)) : Range.ALL;
     // Both at once, to save a round trip: the peer cuts the range to the span of the session.
     Future<SyncAnswer.Hello> hello = channel.ask(new SyncRequest.Hello(nonce, cutoffMs));
-    Future<SyncAnswer.Digests> all =
-        channel.ask(new SyncRequest.Digests(domain, List.of(Range.ALL)));
+    Future<SyncAnswer.Digests> all = channel.ask(new SyncRequest.Digests(domain, List.of(kept)));
     return hello
-        .compose(greeted -> begin(cutoffMs, greeted, all))
+        .compose(greeted -> begin(cutoffMs, kept, greeted, all))
         .compose(
             compared ->
                 Pipeline.repeat(() -> !tasks.isEmpty() && !stats.isOverdue(), this::runNext))
@@ -79,15 +79,38 @@ final class RangeSync implements DomainSync {
   }
 
   private Future<Void> begin(
-      long cutoffMs, SyncAnswer.Hello greeted, Future<SyncAnswer.Digests> theirs) {
+      long cutoffMs, Range kept, SyncAnswer.Hello greeted, Future<SyncAnswer.Digests> theirs) {
     listener.peerClock(greeted.edgeMs() + SyncServer.LIVE_EDGE_MS);
     Bytes salt = ShortKeys.salt(nonce, greeted.nonce());
     context = new SyncContext(replica, channel, workers, domain, salt, stats);
     Span span = new Span(Math.max(cutoffMs, greeted.cutoffMs()), greeted.edgeMs());
-    List<RangeTask> all = List.of(RangeTask.compare(span.in(domain), false));
+    Range range = span.in(domain).intersect(kept);
+    List<RangeTask> all = List.of(RangeTask.compare(range, false));
     return compare(all, theirs)
+        .compose(done -> withoutExpiredFiles(range))
         .onSuccess(done -> stats.equal(tasks.isEmpty()))
         .recover(failure -> retry(all, failure));
+  }
+
+  /**
+   * Hello has only the cutoff of messages. That of files is asked for when the digests differ, so
+   * equal nodes save the request, and peers without the domain never get it.
+   */
+  private Future<Void> withoutExpiredFiles(Range compared) {
+    if (domain != Domain.FILES || tasks.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return channel
+        .ask(new SyncRequest.Cutoff(domain))
+        .compose(
+            theirs -> {
+              Range both = compared.since(theirs.cutoffMs());
+              if (both.equals(compared)) {
+                return Future.succeededFuture();
+              }
+              tasks = new RangeTasks();
+              return compare(List.of(RangeTask.compare(both, false)));
+            });
   }
 
   private Future<SyncReport> finish() {

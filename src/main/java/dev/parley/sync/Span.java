@@ -11,7 +11,7 @@ import dev.parley.protocol.sync.Range;
  */
 record Span(long fromMs, long toMs) {
 
-  /** The positions that are compared in a domain: only messages expire. */
+  /** The positions that are compared in a domain. The asker leaves out expired files itself. */
   Range in(Domain domain) {
     return Range.ofMs(domain == Domain.MESSAGES ? fromMs : 0, toMs);
   }

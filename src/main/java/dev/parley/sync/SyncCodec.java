@@ -58,6 +58,8 @@ final class SyncCodec {
       domain(out.map(2), push.domain()).key("records").array(push.records(), out::bytes);
     } else if (request instanceof SyncRequest.Hello hello) {
       out.map(2).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
+    } else if (request instanceof SyncRequest.Cutoff cutoff) {
+      domain(out.map(1), cutoff.domain());
     } else if (request instanceof SyncRequest.Digests digests) {
       ranges(domain(out.map(2), digests.domain()), digests.ranges());
     } else if (request instanceof SyncRequest.Sketch sketch) {
@@ -97,6 +99,8 @@ final class SyncCodec {
     } else if (answer instanceof SyncAnswer.Hello hello) {
       out.map(3).key("nonce").bytes(hello.nonce()).key("cutoff").uint(hello.cutoffMs());
       out.key("edge").uint(hello.edgeMs());
+    } else if (answer instanceof SyncAnswer.Cutoff cutoff) {
+      out.map(1).key("cutoff").uint(cutoff.cutoffMs());
     } else if (answer instanceof SyncAnswer.Digests digests) {
       out.map(1).key("digests");
       out.array(digests.digests(), one -> out.array(2).uint(one.count()).bytes(one.hash()).end());
@@ -152,6 +156,7 @@ final class SyncCodec {
           case "Push" -> in.fields(2, () -> new SyncRequest.Push(in.domain(), in.records()));
           case "Hello" ->
               in.fields(2, () -> new SyncRequest.Hello(in.nonce(), in.number("cutoff")));
+          case "Cutoff" -> in.fields(1, () -> new SyncRequest.Cutoff(in.domain()));
           case "Digests" -> in.fields(2, () -> new SyncRequest.Digests(in.domain(), in.ranges()));
           case "Sketch" ->
               in.fields(

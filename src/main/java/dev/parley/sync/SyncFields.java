@@ -67,6 +67,7 @@ final class SyncFields implements AutoCloseable {
                       number("refused", SyncCodec.MAX_RECORDS)));
       case "Hello" ->
           fields(3, () -> new SyncAnswer.Hello(nonce(), number("cutoff"), number("edge")));
+      case "Cutoff" -> fields(1, () -> new SyncAnswer.Cutoff(number("cutoff")));
       case "Digests" -> fields(1, () -> new SyncAnswer.Digests(digests()));
       case "Sketch" ->
           fields(1, () -> new SyncAnswer.Sketch(bytes("symbols", MAX_SYMBOL_BYTES).toArray()));

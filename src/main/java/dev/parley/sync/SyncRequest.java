@@ -64,6 +64,9 @@ sealed interface SyncRequest<A extends SyncAnswer> {
     }
   }
 
+  /** The time before which the records of a domain are deleted. */
+  record Cutoff(Domain domain) implements SyncRequest<SyncAnswer.Cutoff> {}
+
   /** The {@linkplain ShortDigests short digest} of each range. */
   record Digests(Domain domain, List<Range> ranges) implements SyncRequest<SyncAnswer.Digests> {
     public Digests {

@@ -139,13 +139,16 @@ final class SyncServer {
     } else if (request instanceof SyncRequest.Leaves asked) {
       return replica.ask(new SyncQuery.Leaves(asked.domain(), asked.parents()));
     } else if (request instanceof SyncRequest.Items asked) {
-      return replica.ask(new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs()));
+      return replica.ask(
+          new SyncQuery.Items(asked.domain(), asked.buckets(), replica.cutoffMs(asked.domain())));
     } else if (request instanceof SyncRequest.Records asked) {
       return replica.ask(new SyncQuery.ByKey(asked.domain(), asked.keys(), nextRecordBytes()));
     } else if (request instanceof SyncRequest.Push pushed) {
       return store(pushed);
     } else if (request instanceof SyncRequest.Hello hello) {
       return Future.succeededFuture(greet(hello));
+    } else if (request instanceof SyncRequest.Cutoff asked) {
+      return Future.succeededFuture(new SyncAnswer.Cutoff(replica.cutoffMs(asked.domain())));
     } else if (span == null) {
       return Future.succeededFuture(new SyncAnswer.Error("order", "Hello comes first"));
     }
@@ -172,7 +175,7 @@ final class SyncServer {
   private SyncAnswer.Hello greet(SyncRequest.Hello hello) {
     Bytes nonce = SyncRequest.Hello.newNonce(random);
     long edge = Math.max(0, replica.nowMs() - LIVE_EDGE_MS);
-    long cutoffMs = replica.cutoffMs();
+    long cutoffMs = replica.cutoffMs(Domain.MESSAGES);
     askerNonce = hello.nonce();
     salt = ShortKeys.salt(hello.nonce(), nonce);
     // This node's edge applies to both nodes, because the request has none.

@@ -68,7 +68,10 @@ final class TreeSync implements DomainSync {
   }
 
   private Future<Void> compareRoots(SyncAnswer.Roots own, SyncAnswer.Roots theirs) {
-    cutoffMs = Math.max(own.cutoffMs(), theirs.cutoffMs());
+    cutoffMs =
+        domain == Domain.MESSAGES
+            ? Math.max(own.cutoffMs(), theirs.cutoffMs())
+            : replica.cutoffMs(domain);
     int index = domain.ordinal();
     if (index >= theirs.roots().size()) {
       return Future.failedFuture(new UnknownDomain());

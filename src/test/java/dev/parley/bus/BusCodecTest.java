@@ -71,7 +71,7 @@ class BusCodecTest {
             random.address(),
             random.hash(),
             random.address(),
-            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500, true)),
+            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500)),
         new Query.Conversations(random.address(), InboxFilter.REQUESTS, 50, cursor),
         new Query.Conversations(random.address(), InboxFilter.ALL, 50, null),
         new Query.Members(random.address(), random.hash(), 50, random.address()),

@@ -4,6 +4,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -56,6 +57,10 @@ public final class Author {
 
   public ReadMark read(Hash chat, long position, long ts) {
     return sign(ts, signed -> ReadMark.of(chat, position, signed));
+  }
+
+  public FileRecord file(Address peer, Hash fileId, long size, long ts) {
+    return sign(ts, signed -> FileRecord.dialog(peer, fileId, size, signed));
   }
 
   /** The only group that this user creates. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.node.PeerNetwork.Peer;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.SignedRecord;
@@ -40,6 +41,7 @@ class EveryDomainTest {
       case MEMBERS -> alice.create("crew", now);
       case IDENTITY -> alice.identity("Alice", now);
       case READS -> alice.read(Ids.dmChat(alice.address(), bob.address()), Hlc.of(now, 0), now);
+      case FILES -> alice.file(bob.address(), Hash.of(new byte[Hash.LENGTH]), 1_040, now);
     };
   }
 

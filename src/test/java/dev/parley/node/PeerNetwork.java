@@ -269,8 +269,8 @@ public final class PeerNetwork implements AutoCloseable {
     }
 
     @Override
-    public long cutoffMs() {
-      return this.<SyncAnswer.Cutoff>answer(new SyncQuery.Cutoff()).cutoffMs();
+    public long cutoffMs(Domain domain) {
+      return this.<SyncAnswer.Cutoff>answer(new SyncQuery.Cutoff(domain)).cutoffMs();
     }
 
     @Override

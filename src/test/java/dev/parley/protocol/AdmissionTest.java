@@ -37,17 +37,23 @@ class AdmissionTest {
     assertThat(admission(Domain.READS, limit, limit + 1, NO_CUTOFF)).isEqualTo(Admission.TOO_NEW);
   }
 
-  @Test
-  void a_message_from_before_the_cutoff_is_expired() {
+  @ParameterizedTest
+  @EnumSource(
+      value = Domain.class,
+      names = {"MESSAGES", "FILES"})
+  void a_record_from_before_the_cutoff_is_expired(Domain domain) {
     long cutoff = NOW - 1_000;
 
-    assertThat(admission(Domain.MESSAGES, cutoff, cutoff, cutoff)).isEqualTo(Admission.ACCEPTABLE);
-    assertThat(admission(Domain.MESSAGES, cutoff, cutoff - 1, cutoff)).isEqualTo(Admission.AGED);
+    assertThat(admission(domain, cutoff, cutoff, cutoff)).isEqualTo(Admission.ACCEPTABLE);
+    assertThat(admission(domain, cutoff, cutoff - 1, cutoff)).isEqualTo(Admission.AGED);
   }
 
   @ParameterizedTest
-  @EnumSource(value = Domain.class, mode = EnumSource.Mode.EXCLUDE, names = "MESSAGES")
-  void only_messages_expire(Domain domain) {
+  @EnumSource(
+      value = Domain.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"MESSAGES", "FILES"})
+  void only_messages_and_files_expire(Domain domain) {
     assertThat(admission(domain, 5_000, 5_000, NOW)).isEqualTo(Admission.ACCEPTABLE);
   }
 
@@ -84,6 +90,7 @@ class AdmissionTest {
                   signed);
           case IDENTITY -> Identity.of(Bytes.EMPTY, signed);
           case READS -> ReadMark.of(random.hash(), 1, signed);
+          case FILES -> FileRecord.dialog(random.address(), random.hash(), 1, signed);
         };
     return Admission.of(record, NOW, cutoffMs);
   }

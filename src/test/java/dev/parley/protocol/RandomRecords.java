@@ -20,6 +20,7 @@ public final class RandomRecords {
       case MEMBERS -> memberOp();
       case IDENTITY -> identity();
       case READS -> readMark();
+      case FILES -> file();
     };
   }
 
@@ -66,6 +67,14 @@ public final class RandomRecords {
 
   public ReadMark readMark() {
     return ReadMark.of(hash(), number(), signed());
+  }
+
+  public FileRecord file() {
+    ChatKind kind = ChatKind.of(random.nextInt(ChatKind.NETWORK.ordinal()));
+    long size = number() % (Pieces.MAX_SIZE + 1);
+    return kind == ChatKind.DM
+        ? FileRecord.dialog(address(), hash(), size, signed())
+        : FileRecord.group(hash(), kind, hash(), size, signed());
   }
 
   public Signed signed() {

@@ -65,6 +65,7 @@ class RecordCodecTest {
           case MEMBERS -> "chat_id target op_type role kind nonce title prev terms";
           case IDENTITY -> "blob";
           case READS -> "chat_id position";
+          case FILES -> "chat_id kind peer file_id size";
         };
     List<String> all = List.of((own + " author ts origin sv sig hlc").split(" "));
     for (int i = 0; i < 50; i++) {

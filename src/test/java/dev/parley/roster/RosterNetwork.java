@@ -347,8 +347,8 @@ final class RosterNetwork implements AutoCloseable {
     }
 
     @Override
-    public long cutoffMs() {
-      return ask(new SyncQuery.Cutoff()).result().cutoffMs();
+    public long cutoffMs(Domain domain) {
+      return ask(new SyncQuery.Cutoff(domain)).result().cutoffMs();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** What a store has promised, and whether it keeps it. */
 final class AcknowledgedWrites {
@@ -74,10 +75,10 @@ final class AcknowledgedWrites {
   }
 
   /** The store is open again. */
-  void opened(InlineStore store, long cutoffMs) {
+  void opened(InlineStore store, ToLongFunction<Domain> cutoffs) {
     StoreSnapshot.records(store, Domain.READS, 0).forEach(mark -> progressed((ReadMark) mark));
     // What a purge takes can be said only at the end. No purge takes ops of the roster.
-    check(store, who, cutoffMs, record -> world.roster != null && !isOfRoster(record));
+    check(store, who, cutoffs, record -> world.roster != null && !isOfRoster(record));
   }
 
   private boolean isOfRoster(SignedRecord record) {
@@ -85,7 +86,11 @@ final class AcknowledgedWrites {
   }
 
   /** Whether a store holds all that this one has promised, and that is not purged. */
-  void check(InlineStore store, String where, long cutoffMs, Predicate<SignedRecord> purged) {
+  void check(
+      InlineStore store,
+      String where,
+      ToLongFunction<Domain> cutoffs,
+      Predicate<SignedRecord> purged) {
     for (Domain domain : Domain.values()) {
       Map<Hash, SignedRecord> held = held(store, domain);
       promised
@@ -93,7 +98,7 @@ final class AcknowledgedWrites {
           .values()
           .forEach(
               record -> {
-                boolean aged = domain == Domain.MESSAGES && Hlc.physicalMs(record.hlc()) < cutoffMs;
+                boolean aged = Hlc.physicalMs(record.hlc()) < cutoffs.applyAsLong(domain);
                 if (!aged && !keeps(record, held.get(record.key())) && !purged.test(record)) {
                   String what = domain.kind() + " that " + who + " has acknowledged";
                   broken("lacks at " + where + " a " + what, record.key());

@@ -71,7 +71,7 @@ final class HostileNode {
   private void publish() {
     Domain domain = Domain.of(random.nextInt(Domain.values().length));
     List<SignedRecord> held =
-        StoreSnapshot.records(machine.store(), domain, machine.records().cutoffMs());
+        StoreSnapshot.records(machine.store(), domain, machine.records().cutoffMs(domain));
     if (held.isEmpty()) {
       return;
     }
@@ -94,6 +94,7 @@ final class HostileNode {
           case MEMBERS -> "MembershipOp";
           case IDENTITY -> "PutIdentity";
           case READS -> "ReadProgress";
+          case FILES -> "PutFile";
         };
     return new RawCbor(record.length + 32).map(1).text(variant).raw(record).toArray();
   }

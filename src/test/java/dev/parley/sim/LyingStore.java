@@ -153,8 +153,8 @@ final class LyingStore implements RecordStore {
   }
 
   @Override
-  public long cutoffMs() {
-    return truth.cutoffMs();
+  public long cutoffMs(Domain domain) {
+    return truth.cutoffMs(domain);
   }
 
   @Override

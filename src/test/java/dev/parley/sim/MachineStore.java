@@ -8,6 +8,7 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.libp2p.Loop;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordStore;
@@ -245,8 +246,8 @@ final class MachineStore implements RecordStore {
   }
 
   @Override
-  public long cutoffMs() {
-    return ((SyncAnswer.Cutoff) store.answer(new SyncQuery.Cutoff())).cutoffMs();
+  public long cutoffMs(Domain domain) {
+    return ((SyncAnswer.Cutoff) store.answer(new SyncQuery.Cutoff(domain))).cutoffMs();
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.parley.bus.Roster;
 import dev.parley.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -87,6 +88,7 @@ final class RosterOracle {
       case MESSAGES -> ((Message) record).chat();
       case MEMBERS -> ((MemberOp) record).chat();
       case READS -> ((ReadMark) record).chat();
+      case FILES -> ((FileRecord) record).chat();
       case IDENTITY -> null;
     };
   }

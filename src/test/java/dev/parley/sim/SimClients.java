@@ -60,7 +60,7 @@ final class SimClients {
   private void askTheMesh(SimMachine machine, SimMachine other) {
     Domain domain = Domain.of(world.random.nextInt(Domain.values().length));
     List<Hash> keys =
-        StoreSnapshot.records(other.store(), domain, other.records().cutoffMs()).stream()
+        StoreSnapshot.records(other.store(), domain, other.records().cutoffMs(domain)).stream()
             .filter(record -> world.random.nextInt(4) == 0)
             .map(SignedRecord::key)
             .limit(MOST_ASKED)

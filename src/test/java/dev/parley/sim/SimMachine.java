@@ -81,7 +81,7 @@ final class SimMachine implements MachineStore.Listener {
     Loop loop = world.time.loop(this::ahead);
     openStore();
     records = new MachineStore(loop, store, disk, syncAlways, DISORDER, this);
-    ledger.opened(store, records.cutoffMs());
+    ledger.opened(store, records::cutoffMs);
     Libp2p.host(
             loop,
             world.network.transport(loop, ip),

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -264,7 +265,7 @@ public final class Simulation {
   }
 
   private List<RangeDigest> digests(SimMachine machine) {
-    return StoreSnapshot.digests(machine.store(), machine.records().cutoffMs());
+    return StoreSnapshot.digests(machine.store(), machine.records()::cutoffMs);
   }
 
   private String differences() {
@@ -286,8 +287,9 @@ public final class Simulation {
       return;
     }
     SimMachine first = world.honest().get(0);
-    long cutoff = first.records().cutoffMs();
+    ToLongFunction<Domain> cutoffs = first.records()::cutoffMs;
     for (Domain domain : Domain.values()) {
+      long cutoff = cutoffs.applyAsLong(domain);
       List<Bytes> wanted = StoreSnapshot.export(first.store(), domain, cutoff);
       records += wanted.size();
       for (SimMachine machine : world.honest()) {
@@ -300,8 +302,8 @@ public final class Simulation {
     Predicate<SignedRecord> purged = isPrivate ? oracle::mayLose : record -> false;
     for (SimMachine machine : world.honest()) {
       Memberships.check(machine, world.chronicle);
-      machine.ledger().check(machine.store(), machine.toString(), cutoff, purged);
-      machine.ledger().check(first.store(), first.toString(), cutoff, purged);
+      machine.ledger().check(machine.store(), machine.toString(), cutoffs, purged);
+      machine.ledger().check(first.store(), first.toString(), cutoffs, purged);
       if (isPrivate) {
         oracle.check(machine, first, world.chronicle);
       }

@@ -11,6 +11,7 @@ import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.store.InlineStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** All that a store holds, for those who stand outside of the network. */
 final class StoreSnapshot {
@@ -21,17 +22,18 @@ final class StoreSnapshot {
   private StoreSnapshot() {}
 
   /** The digest of each domain. */
-  static List<RangeDigest> digests(InlineStore store, long cutoffMs) {
+  static List<RangeDigest> digests(InlineStore store, ToLongFunction<Domain> cutoffs) {
     List<RangeDigest> digests = new ArrayList<>();
     for (Domain domain : Domain.values()) {
-      SyncQuery<?> query = new SyncQuery.Digests(domain, List.of(kept(domain, cutoffMs)));
+      SyncQuery<?> query =
+          new SyncQuery.Digests(domain, List.of(kept(domain, cutoffs.applyAsLong(domain))));
       digests.addAll(((SyncAnswer.Digests) store.answer(query)).digests());
     }
     return digests;
   }
 
   private static Range kept(Domain domain, long cutoffMs) {
-    return Range.ofMs(domain == Domain.MESSAGES ? cutoffMs : 0, END);
+    return Range.ofMs(domain.expires() ? cutoffMs : 0, END);
   }
 
   /** All records of a domain as they are encoded, in the order of their stamps. */

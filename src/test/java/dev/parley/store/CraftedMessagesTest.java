@@ -111,13 +111,7 @@ class CraftedMessagesTest {
     for (int page = 0; page < PAGES && (page == 0 || cursor != null); page++) {
       MessageRange range =
           new MessageRange(
-              ascending ? cursor : null,
-              ascending ? null : cursor,
-              0,
-              NOW * 2,
-              ascending,
-              1,
-              false);
+              ascending ? cursor : null, ascending ? null : cursor, 0, NOW * 2, ascending, 1);
       MessagesPage answer =
           (MessagesPage) store.reads.answer(new Query.Messages(alice, dialog, bob, range));
       answer.messages().forEach(message -> read.add(message.key()));

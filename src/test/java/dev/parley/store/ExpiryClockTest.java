@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.bus.PeerClocks;
 import dev.parley.bus.Warning;
 import dev.parley.bus.Warning.Code;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ class ExpiryClockTest {
     store.jump(32 * DAY);
     store.nowMs += 5 * DAY;
     store.replica(hello("second"));
-    assertThat(store.retention.cutoffMs()).isEqualTo(Records.NOW + (5 - 30) * DAY);
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(Records.NOW + (5 - 30) * DAY);
   }
 
   @Test
@@ -112,7 +113,7 @@ class ExpiryClockTest {
     long sinceThen = store.nowMs;
     restart(-sinceThen);
     assertThat(store.writes.expire(EVERYTHING)).isZero();
-    assertThat(store.retention.cutoffMs()).isZero();
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
     assertThat(warnings()).containsExactly(Code.CLOCK_UNCONFIRMED);
     store.jump(sinceThen + HOUR);
     assertThat(store.expiryClock.nowMs()).isEqualTo(store.nowMs);

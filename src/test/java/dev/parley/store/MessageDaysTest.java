@@ -9,6 +9,7 @@ import dev.parley.bus.Outcome.Status;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
@@ -48,8 +49,8 @@ class MessageDaysTest {
   @Test
   void a_new_network_keeps_messages_for_a_year_whatever_the_options_say() {
     found();
-    assertThat(store.retention.days()).isEqualTo(365);
-    assertThat(store.retention.cutoffMs()).isEqualTo(NOW - 365 * DAY_MS);
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(NOW - 365 * DAY_MS);
   }
 
   @Test
@@ -72,11 +73,11 @@ class MessageDaysTest {
     configure(30);
     pass(6 * DAY_MS);
     restart();
-    assertThat(store.retention.days()).isEqualTo(365);
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
     assertThat(store.writes.expire(9)).isZero();
     pass(DAY_MS + 2 * HOUR_MS);
     restart();
-    assertThat(store.retention.days()).isEqualTo(30);
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(30);
     assertThat(store.writes.expire(9)).isOne();
   }
 
@@ -87,11 +88,11 @@ class MessageDaysTest {
     configure(90);
     pass(5 * DAY_MS);
     configure(1);
-    assertThat(store.retention.cutoffMs()).isZero();
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
     pass(3 * DAY_MS);
-    assertThat(store.retention.days()).isEqualTo(90);
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(90);
     pass(5 * DAY_MS);
-    assertThat(store.retention.days()).isOne();
+    assertThat(store.retention.days(Domain.MESSAGES)).isOne();
   }
 
   @Test
@@ -111,15 +112,15 @@ class MessageDaysTest {
     found();
     configure(1);
     store.jump(30 * DAY_MS);
-    assertThat(store.retention.days()).isEqualTo(365);
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
   }
 
   @Test
   void a_huge_number_of_days_means_for_ever() {
     found();
     configure(Long.MAX_VALUE);
-    assertThat(store.retention.days()).isZero();
-    assertThat(store.retention.cutoffMs()).isZero();
+    assertThat(store.retention.days(Domain.MESSAGES)).isZero();
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
   }
 
   @Test
@@ -130,7 +131,7 @@ class MessageDaysTest {
     store.close();
     Store.repair(options(), true, line -> {});
     store = new TestStore(options(), store.nowMs);
-    assertThat(store.retention.cutoffMs()).isZero();
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
   }
 
   private StoreOptions options() {

@@ -81,7 +81,7 @@ class MessageReadsTest {
   void a_reversed_range_is_empty() {
     store.local(Records.dialog(user(0), user(1), "hi", Records.NOW));
     Hash chat = Ids.dmChat(user(0), user(1));
-    MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10, false);
+    MessageRange upsideDown = new MessageRange(null, null, 10, 9, false, 10);
     assertThat(page(user(0), chat, user(1), upsideDown))
         .isEqualTo(new MessagesPage(List.of(), null, null));
   }
@@ -108,9 +108,7 @@ class MessageReadsTest {
       if (page.next() == null) {
         break;
       }
-      page =
-          page(
-              user(0), group, null, new MessageRange(null, page.next(), 0, EVER, false, 10, false));
+      page = page(user(0), group, null, new MessageRange(null, page.next(), 0, EVER, false, 10));
     }
     assertThat(read).containsExactly("last", "first");
   }
@@ -124,7 +122,7 @@ class MessageReadsTest {
       Bytes after = random.nextInt(3) == 0 ? cursor(random, all) : null;
       Bytes before = random.nextInt(3) == 0 ? cursor(random, all) : null;
       int limit = 1 + random.nextInt(6);
-      MessageRange range = new MessageRange(after, before, from, to, ascending, limit, false);
+      MessageRange range = new MessageRange(after, before, from, to, ascending, limit);
       List<Hash> expected = new ArrayList<>();
       for (Message message : all) {
         long ms = Hlc.physicalMs(message.hlc());
@@ -160,8 +158,7 @@ class MessageReadsTest {
               range.fromMs(),
               range.toMs(),
               range.ascending(),
-              range.limit(),
-              false);
+              range.limit());
     }
   }
 

@@ -65,13 +65,13 @@ class RetentionTest {
   @ValueSource(longs = {0, 1, 86_399_999})
   void the_cutoff_is_the_start_of_a_utc_day(long sinceMidnight) {
     store.nowMs = START + sinceMidnight;
-    assertThat(store.retention.cutoffMs()).isEqualTo(START - 30 * DAY);
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isEqualTo(START - 30 * DAY);
   }
 
   @Test
   void the_cutoff_is_never_negative() {
     store.nowMs = 5;
-    assertThat(store.retention.cutoffMs()).isZero();
+    assertThat(store.retention.cutoffMs(Domain.MESSAGES)).isZero();
   }
 
   @Test

@@ -255,6 +255,7 @@ class WriterVerticleTest {
         StoreOptions.DEFAULT_WRITE_BUFFER_BYTES,
         minFreeDiskBytes,
         store.options.retention(),
+        store.options.files(),
         store.options.maxReplayOps(),
         null);
   }

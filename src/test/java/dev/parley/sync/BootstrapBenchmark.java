@@ -61,8 +61,8 @@ public final class BootstrapBenchmark {
     }
 
     @Override
-    public long cutoffMs() {
-      return replica.cutoffMs();
+    public long cutoffMs(Domain domain) {
+      return replica.cutoffMs(domain);
     }
 
     @Override

@@ -43,7 +43,7 @@ class CostlyReadsAttackTest {
         }
 
         @Override
-        public long cutoffMs() {
+        public long cutoffMs(Domain domain) {
           return 0;
         }
 

@@ -60,6 +60,7 @@ final class MemoryReplica implements Replica {
   private final Map<Hash, Entry> byKey = new TreeMap<>();
   long nowMs;
   long cutoffMs;
+  long fileCutoffMs;
 
   /** Whether every query fails. */
   boolean failing;
@@ -109,8 +110,8 @@ final class MemoryReplica implements Replica {
   }
 
   @Override
-  public long cutoffMs() {
-    return cutoffMs;
+  public long cutoffMs(Domain domain) {
+    return domain == Domain.FILES ? fileCutoffMs : cutoffMs;
   }
 
   @Override
@@ -134,7 +135,7 @@ final class MemoryReplica implements Replica {
     } catch (Malformed e) {
       return new Stored(0, 0, 1, 0);
     }
-    return switch (Admission.of(record, nowMs, cutoffMs)) {
+    return switch (Admission.of(record, nowMs, cutoffMs(domain))) {
       case ACCEPTABLE -> add(record) ? new Stored(1, 0, 0, 0) : new Stored(0, 1, 0, 0);
       case TOO_NEW, AGED -> new Stored(0, 0, 0, 1);
       case RESTAMPED, NOT_YET_READ -> new Stored(0, 0, 1, 0);

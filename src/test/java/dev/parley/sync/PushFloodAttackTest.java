@@ -72,8 +72,8 @@ class PushFloodAttackTest {
     }
 
     @Override
-    public long cutoffMs() {
-      return store.cutoffMs();
+    public long cutoffMs(Domain domain) {
+      return store.cutoffMs(domain);
     }
 
     @Override

@@ -52,8 +52,8 @@ final class SlowReplica implements Replica {
   }
 
   @Override
-  public long cutoffMs() {
-    return replica.cutoffMs();
+  public long cutoffMs(Domain domain) {
+    return replica.cutoffMs(domain);
   }
 
   @Override

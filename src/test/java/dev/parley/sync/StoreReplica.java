@@ -42,7 +42,7 @@ final class StoreReplica implements Replica {
   }
 
   @Override
-  public long cutoffMs() {
+  public long cutoffMs(Domain domain) {
     return Admission.cutoffMs(nowMs, retention);
   }
 

@@ -55,6 +55,12 @@ public final class ImportCommand extends Command implements Callable<Integer> {
           "DAYS",
           int.class,
           "For a stopped node that is not private: its store.retention_days (default: 30).");
+  private final Argument<Integer> fileDays =
+      option(
+          "--file-days",
+          "DAYS",
+          int.class,
+          "For a stopped node that is not private: its store.file_days (default: 30).");
   private final Argument<Boolean> json = flag("--json", "Print the summary as JSON.");
 
   public ImportCommand() {
@@ -71,6 +77,9 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     }
     if (retentionDays.get() != null && retentionDays.get() < 1) {
       throw wrongUsage("--retention-days needs at least one day");
+    }
+    if (fileDays.get() != null && fileDays.get() < 1) {
+      throw wrongUsage("--file-days needs at least one day");
     }
     Path data = operator.directory();
     Optional<DirectoryOwner> owner = DirectoryOwner.ifRoot(data);
@@ -103,6 +112,9 @@ public final class ImportCommand extends Command implements Callable<Integer> {
     NodeFiles.requireDirectory(data);
     if (retentionDays.get() != null) {
       options = options.withRetention(Duration.ofDays(retentionDays.get()));
+    }
+    if (fileDays.get() != null) {
+      options = options.withFiles(new StoreOptions.Files(Duration.ofDays(fileDays.get()), 0));
     }
     try (InlineStore store = Store.open(options, InstantSource.system()).inline()) {
       // This stores the time. After a kill, the node would take the time of the newest message for

@@ -54,6 +54,7 @@ public record MailOptions(
             WRITE_BUFFER_BYTES,
             records.minFreeDiskBytes(),
             DEFAULT_KEEP_LETTERS,
+            records.files(),
             records.maxReplayOps(),
             null);
     return new MailOptions(

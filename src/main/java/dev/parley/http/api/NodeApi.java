@@ -38,10 +38,10 @@ public final class NodeApi {
   private final boolean showPeers;
   private final NetworkClient network;
   private final RecentAnswer<List<Warning>> warnings;
-  private final RecentAnswer<Long> messageDays;
+  private final RecentAnswer<StoreCondition.Limits> storeLimits;
   private NetworkState cachedState;
   private List<Warning> cachedWarnings;
-  private Long cachedDays;
+  private StoreCondition.Limits cachedLimits;
   private JsonWriter answer;
   private JsonWriter answerWithoutPeers;
 
@@ -70,9 +70,9 @@ public final class NodeApi {
     this.warnings =
         new RecentAnswer<>(
             () -> reader.stats().map(StoreStats::warnings), List.of(), System::nanoTime);
-    this.messageDays =
+    this.storeLimits =
         new RecentAnswer<>(
-            () -> reader.condition().map(StoreCondition::messageDays), null, System::nanoTime);
+            () -> reader.condition().map(StoreCondition::limits), null, System::nanoTime);
   }
 
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
@@ -85,34 +85,35 @@ public final class NodeApi {
       authenticator.requireRequest(call);
     }
     Future<NetworkState> state = network.state();
-    Future<Long> days = messageDays.latest();
+    Future<StoreCondition.Limits> kept = storeLimits.latest();
     if (!isSigned && access == Access.PRIVATE) {
       call.then(
-          Future.all(state, days),
-          both -> call.answer(200, forStrangers(state.result(), days.result())));
+          Future.all(state, kept),
+          both -> call.answer(200, forStrangers(state.result(), kept.result())));
       return;
     }
     boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials().user());
     Future<List<Warning>> known = warnings.latest();
     call.then(
-        Future.all(state, days, known),
-        all -> call.answer(200, answer(state.result(), days.result(), known.result(), withPeers)));
+        Future.all(state, kept, known),
+        all -> call.answer(200, answer(state.result(), kept.result(), known.result(), withPeers)));
   }
 
   /** What a client needs to sign and a node to join, and nothing about peers or traffic. */
-  private JsonWriter forStrangers(NetworkState state, Long days) {
-    JsonWriter json = basics(state, days).name("network").object();
+  private JsonWriter forStrangers(NetworkState state, StoreCondition.Limits kept) {
+    JsonWriter json = basics(state, kept).name("network").object();
     return json.field("catching_up", state.catchingUp()).end().end();
   }
 
   /** Caches the response until the state changes, because the endpoint needs no signature. */
-  private JsonWriter answer(NetworkState state, Long days, List<Warning> found, boolean withPeers) {
-    if (state != cachedState || found != cachedWarnings || !Objects.equals(days, cachedDays)) {
-      answer = node(state, days, found, true);
-      answerWithoutPeers = node(state, days, found, false);
+  private JsonWriter answer(
+      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+    if (state != cachedState || found != cachedWarnings || !Objects.equals(kept, cachedLimits)) {
+      answer = node(state, kept, found, true);
+      answerWithoutPeers = node(state, kept, found, false);
       cachedState = state;
       cachedWarnings = found;
-      cachedDays = days;
+      cachedLimits = kept;
     }
     return withPeers ? answer : answerWithoutPeers;
   }
@@ -120,8 +121,9 @@ public final class NodeApi {
   /**
    * @param withPeers whether to include the peers' identities
    */
-  private JsonWriter node(NetworkState state, Long days, List<Warning> found, boolean withPeers) {
-    JsonWriter json = basics(state, days);
+  private JsonWriter node(
+      NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
+    JsonWriter json = basics(state, kept);
     // Warnings may name peers.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);
     json.field("peers", state.peers().size()).name("network");
@@ -129,16 +131,17 @@ public final class NodeApi {
   }
 
   /**
-   * @param days how long messages are kept; null if the store has not answered yet
+   * @param kept what the store keeps; null if the store has not answered yet
    */
-  private JsonWriter basics(NetworkState state, Long days) {
+  private JsonWriter basics(NetworkState state, StoreCondition.Limits kept) {
     JsonWriter json = new JsonWriter(2_048).object();
     json.field("peer_id", node.id().toString()).name("addresses").array();
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
     json.field("access", access.toString());
-    if (days != null) {
-      json.field("message_days", days);
+    if (kept != null) {
+      json.field("message_days", kept.messageDays()).field("file_days", kept.fileDays());
+      json.field("largest_file", kept.largestFile());
     }
     return limits(json.name("limits").object()).end();
   }

@@ -97,6 +97,7 @@ final class EventWriter {
           case IDENTITY -> () -> RecordJsonWriter.identity(json, (Identity) record);
           case READS ->
               () -> RecordJsonWriter.read(json, (ReadMark) record, event.kind(), event.peer());
+          case FILES -> throw new IllegalArgumentException("the record of a file is no event");
         };
     write.run();
     return json;

@@ -16,6 +16,8 @@ public enum Endpoint {
   READ_GROUP(HttpMethod.GET, "/groups/{chat_id}/messages", Access.REQUEST, Range.NAMES),
   CONTROL_GROUP(HttpMethod.POST, "/groups/{chat_id}/control", Access.RECORD, "wait"),
   MARK_GROUP(HttpMethod.POST, "/groups/{chat_id}/messages/read", Access.RECORD, "wait"),
+  FILE_TO_DIALOG(HttpMethod.POST, "/dialogs/{peer}/files", Access.RECORD, "wait"),
+  FILE_TO_GROUP(HttpMethod.POST, "/groups/{chat_id}/files", Access.RECORD, "wait"),
   SIGNAL_DIALOG(HttpMethod.POST, "/dialogs/{peer}/signal", Access.RECORD),
   SIGNAL_GROUP(HttpMethod.POST, "/groups/{chat_id}/signal", Access.RECORD),
   CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
@@ -88,7 +90,7 @@ public enum Endpoint {
   }
 
   private static final class Range {
-    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order", "only"};
+    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order"};
   }
 
   private final HttpMethod method;

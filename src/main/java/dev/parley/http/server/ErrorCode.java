@@ -37,6 +37,7 @@ public enum ErrorCode {
   IN_SETTINGS(409, "Only the node's settings can change this"),
   REPEATED(409, "The request was sent before"),
   TOO_LARGE(413, "The body is too large"),
+  FILE_TOO_LARGE(413, "The file is too large"),
   URI_TOO_LONG(414, "The request line is too long"),
   UNSUPPORTED_MEDIA_TYPE(415, "The body has the wrong Content-Type"),
   RATE_LIMITED(429, "Too many requests"),

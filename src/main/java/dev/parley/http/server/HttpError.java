@@ -128,7 +128,7 @@ public final class HttpError extends RuntimeException {
       case QUOTA_EXCEEDED ->
           because(
               ErrorCode.QUOTA_EXCEEDED,
-              "you have used up your storage in this network, so you can send only short texts: ask"
+              "this does not fit into your storage in this network: delete some of your files, ask"
                   + " an admin for more, or wait until your old messages expire");
       case TOO_FAST_ABOVE_QUOTA ->
           new HttpError(
@@ -142,11 +142,19 @@ public final class HttpError extends RuntimeException {
               ErrorCode.DISK_LOW,
               "this node has little free disk space, so it takes only short texts: tell its"
                   + " operator");
+      case FILE_TOO_LARGE ->
+          because(
+              ErrorCode.FILE_TOO_LARGE,
+              "the file is larger than this network allows: see largest_file in GET /node");
+      case FILE_EXISTS ->
+          because(
+              ErrorCode.EXISTS,
+              "you have withdrawn this file, or sent it to another chat or with another size");
       case PURGED ->
           because(
               ErrorCode.PURGED,
-              "an admin has purged this message, its chat or its author's earlier records, so no"
-                  + " node of the network stores it");
+              "an admin has purged this message or file, its chat or its author's earlier records,"
+                  + " so no node of the network stores it");
       case NO_FILE ->
           because(
               ErrorCode.NO_FILE,

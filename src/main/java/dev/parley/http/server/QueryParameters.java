@@ -136,15 +136,7 @@ public final class QueryParameters {
     long to = number("to_ts", MAX_MS, 0, MAX_MS);
     // In descending order, the next page has earlier messages.
     return new MessageRange(
-        ascending ? after : null, ascending ? null : after, from, to, ascending, limit(), parts());
-  }
-
-  private boolean parts() {
-    String only = values.get("only");
-    if (only != null && !only.equals("parts")) {
-      throw HttpError.invalid("only", "must be parts");
-    }
-    return only != null;
+        ascending ? after : null, ascending ? null : after, from, to, ascending, limit());
   }
 
   private boolean ascending() {

@@ -78,6 +78,14 @@ public final class RateLimiter {
     }
   }
 
+  /** Returns tokens that {@link #take} has taken. */
+  void giveBack(Object key, int tokens) {
+    AtomicLong bucket = fullAt.getIfPresent(key);
+    if (bucket != null) {
+      bucket.addAndGet(-tokenNanos * Math.min(tokens, burst));
+    }
+  }
+
   /** Takes tokens for work that is done already. The key may then owe up to a full bucket. */
   void overdraw(Object key, int tokens) {
     if (off) {

@@ -5,7 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the bytes that one IP address may write at an open node. Keys cost nothing there, so a
- * quota for each user would stop nobody. Thread-safe.
+ * quota for each user would stop nobody. Files have an allowance of the same size for themselves,
+ * so that they never hold up texts. Thread-safe.
  */
 public final class WriteLimit {
 
@@ -16,6 +17,8 @@ public final class WriteLimit {
   private static final int OP_FACTOR = 3;
 
   private final RateLimiter buckets;
+  private final RateLimiter files;
+  private final boolean isOff;
   private final ClientIp clientIp;
 
   /**
@@ -25,9 +28,10 @@ public final class WriteLimit {
   public WriteLimit(long bytesPerDay, ClientIp clientIp, LongSupplier nanoTime) {
     int perSecond = Math.toIntExact(Math.max(1, bytesPerDay / TimeUnit.DAYS.toSeconds(1)));
     int burst = (int) Math.min(bytesPerDay, Integer.MAX_VALUE);
-    this.buckets =
-        new RateLimiter(
-            "bytes", bytesPerDay == 0 ? RateLimit.OFF : new RateLimit(perSecond, burst), nanoTime);
+    this.isOff = bytesPerDay == 0;
+    RateLimit limit = isOff ? RateLimit.OFF : new RateLimit(perSecond, burst);
+    this.buckets = new RateLimiter("bytes", limit, nanoTime);
+    this.files = new RateLimiter("files", limit, nanoTime);
     this.clientIp = clientIp;
   }
 
@@ -42,5 +46,31 @@ public final class WriteLimit {
     if (waitNanos > 0) {
       throw HttpError.tooMuchWritten(waitNanos);
     }
+  }
+
+  /**
+   * Counts a file in full when its record arrives, so that no upload is stopped halfway. Throws if
+   * the call's IP address has sent too many. If the call fails later, the file does not count.
+   *
+   * @return takes the charge back
+   */
+  public Runnable chargeFile(HttpCall call, long size) {
+    if (isOff || size == 0) {
+      return () -> {};
+    }
+    Object ip = clientIp.of(call.request());
+    int bytes = (int) Math.min(size, Integer.MAX_VALUE);
+    long waitNanos = files.take(ip, bytes);
+    if (waitNanos > 0) {
+      throw HttpError.tooMuchWritten(waitNanos);
+    }
+    call.exchange()
+        .onError(
+            code -> {
+              if (code != ErrorCode.STORE_TIMEOUT) {
+                files.giveBack(ip, bytes);
+              }
+            });
+    return () -> files.giveBack(ip, bytes);
   }
 }

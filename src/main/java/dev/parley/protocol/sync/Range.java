@@ -127,4 +127,9 @@ public record Range(BigInteger from, BigInteger to) {
     int differing = from.xor(to.subtract(BigInteger.ONE)).bitLength();
     return Math.max(0, differing - 1) / DIGIT_BITS * DIGIT_BITS;
   }
+
+  /** The part of this range from a time on, which may be empty. */
+  public Range since(long ms) {
+    return intersect(new Range(ofMs(ms, ms).from(), ALL.to()));
+  }
 }

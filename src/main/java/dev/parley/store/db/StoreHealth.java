@@ -5,6 +5,7 @@ import dev.parley.bus.StoreCondition.TableCheck;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +20,7 @@ public final class StoreHealth {
   private volatile long freeBytes;
   private volatile long lowFreeBytes;
   private volatile long minFreeBytes;
-  private volatile LongSupplier messageDays = () -> 0;
+  private volatile Supplier<StoreCondition.Limits> limits = () -> StoreCondition.Limits.NONE;
   private volatile LongSupplier lastBackupMs = () -> 0;
   private volatile long purgedBytes;
   private volatile String failure;
@@ -46,8 +47,8 @@ public final class StoreHealth {
   }
 
   /** Sets where the condition gets the days that messages are kept. */
-  public void setMessageDays(LongSupplier days) {
-    messageDays = days;
+  public void setLimits(Supplier<StoreCondition.Limits> inForce) {
+    limits = inForce;
   }
 
   /** Sets where the condition gets the time of the last backup. It may block on the disk. */
@@ -121,7 +122,7 @@ public final class StoreHealth {
         freeBytes,
         lowFreeBytes,
         minFreeBytes,
-        messageDays.getAsLong(),
+        limits.get(),
         messages.get(),
         commitTimes.percentile(50),
         commitTimes.percentile(99),

@@ -2,6 +2,7 @@ package dev.parley.store.db;
 
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.NetworkSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
  * @param writeBufferBytes the size of the write buffers of all column families
  * @param minFreeDiskBytes the free disk space below which writes are refused
  * @param retention how long messages are kept
+ * @param files the limits of files, unless the node is private
  * @param maxReplayOps the most ops of a group that a replay may hold in memory
  * @param network the id of the roster that the store obeys; null if the node is not private
  */
@@ -31,6 +33,7 @@ public record StoreOptions(
     long writeBufferBytes,
     long minFreeDiskBytes,
     Duration retention,
+    Files files,
     int maxReplayOps,
     Hash network) {
 
@@ -48,6 +51,17 @@ public record StoreOptions(
   private static final int OPS_IN_HEAP =
       (int) Math.min(5_000_000, Runtime.getRuntime().maxMemory() / OP_BYTES);
 
+  /**
+   * @param retention how long files are kept
+   * @param largest the largest file that a client may send, before encryption; 0 for no limit
+   */
+  public record Files(Duration retention, long largest) {
+    public static final Files DEFAULTS =
+        new Files(
+            Duration.ofDays(NetworkSettings.DEFAULTS.fileDays()),
+            NetworkSettings.DEFAULTS.largestFile());
+  }
+
   /** The defaults for {@code directory}. */
   public static StoreOptions at(Path directory) {
     return new StoreOptions(
@@ -60,6 +74,7 @@ public record StoreOptions(
         DEFAULT_WRITE_BUFFER_BYTES,
         DEFAULT_MIN_FREE_DISK_BYTES,
         Limits.RETENTION,
+        Files.DEFAULTS,
         OPS_IN_HEAP,
         null);
   }
@@ -93,6 +108,10 @@ public record StoreOptions(
     return with(copy -> copy.retention = retention);
   }
 
+  public StoreOptions withFiles(Files files) {
+    return with(copy -> copy.files = files);
+  }
+
   public StoreOptions withNetwork(Hash network) {
     return with(copy -> copy.network = network);
   }
@@ -114,6 +133,7 @@ public record StoreOptions(
     long writeBufferBytes = writeBufferBytes();
     long minFreeDiskBytes = minFreeDiskBytes();
     Duration retention = retention();
+    Files files = files();
     int maxReplayOps = maxReplayOps();
     Hash network = network();
 
@@ -128,6 +148,7 @@ public record StoreOptions(
           writeBufferBytes,
           minFreeDiskBytes,
           retention,
+          files,
           maxReplayOps,
           network);
     }

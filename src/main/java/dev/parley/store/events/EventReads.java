@@ -60,6 +60,7 @@ final class EventReads {
       }
       case READS -> read(arrival, entry);
       case IDENTITY -> identity(arrival, entry);
+      case FILES -> null;
     };
   }
 
@@ -95,6 +96,7 @@ final class EventReads {
                   : user.equals(event.peer()));
       case IDENTITY ->
           user.equals(record.author()) || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+      case FILES -> false;
     };
   }
 

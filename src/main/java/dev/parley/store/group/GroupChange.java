@@ -13,6 +13,7 @@ import dev.parley.store.db.Database;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
@@ -95,6 +96,7 @@ final class GroupChange {
           GroupRows.rowsOf(chat, user.getKey(), user.getValue()));
       if (group.group().kind() != ChatKind.NETWORK) {
         inbox.member(chat, user.getKey(), before.since(), after.since());
+        new FileRows(database).roleChanged(batch, chat, user.getKey());
       }
       arrivals.member(user.getKey(), before, after);
       count += (after.isMember() ? 1 : 0) - (before.isMember() ? 1 : 0);

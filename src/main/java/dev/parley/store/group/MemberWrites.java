@@ -466,6 +466,7 @@ public final class MemberWrites {
     if (!postponed.containsKey(chat)) {
       batch.delete(Column.REPLAYS, chat.view());
     }
+    batch.anyFileChanged();
     batch.write();
     batch.forgetMessages(chat);
     roster.changed(chat, true);

@@ -3,6 +3,7 @@ package dev.parley.store.purge;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
@@ -17,6 +18,7 @@ import dev.parley.store.purge.Sweep.Row;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
@@ -110,6 +112,7 @@ final class Eraser {
             row.key()[GroupKeys.FORM] == GroupKeys.OP ? GroupRows.decode(row.value()) : null;
         case IDENTITY -> RecordCodec.decode(Domain.IDENTITY, row.value());
         case READS -> RecordCodec.decode(Domain.READS, row.value());
+        case FILES -> FileRows.decode(row.value());
         default -> null;
       };
     } catch (Malformed damaged) {
@@ -131,8 +134,12 @@ final class Eraser {
       inbox.purged(message, row.key());
       chats.add(message.chat());
     }
-    batch.delete(row.column(), row.key());
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());
+    if (record instanceof FileRecord && seen != null) {
+      new FileRows(database).delete(batch, record.key(), IndexEntry.of(seen));
+      return;
+    }
+    batch.delete(row.column(), row.key());
     if (seen != null) {
       batch.unindex(record.domain(), record.key(), IndexEntry.of(seen));
     }

@@ -1,6 +1,7 @@
 package dev.parley.store.purge;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
@@ -42,7 +43,10 @@ public final class Purges {
   static final long STRANGERS_AHEAD_MS = 60_000;
 
   private final List<MemberOp> ops;
-  private final Set<Hash> messages = new HashSet<>();
+
+  /** The ids of messages and of files. */
+  private final Set<Hash> named = new HashSet<>();
+
   private final Set<Hash> chats = new HashSet<>();
 
   /** For each author, the signed time of the latest purge that names it. */
@@ -58,7 +62,7 @@ public final class Purges {
     long strangers = NEVER;
     for (MemberOp op : ops) {
       long signed = op.signed().originTs();
-      messages.addAll(op.terms().ids(Term.RECORDS));
+      named.addAll(op.terms().ids(Term.RECORDS));
       chats.addAll(op.terms().ids(Term.CHATS));
       chats.remove(op.chat());
       op.terms().addresses(Term.AUTHORS).forEach(key -> authors.merge(key, signed, Math::max));
@@ -81,7 +85,11 @@ public final class Purges {
       return takesOp(op, context);
     }
     if (record instanceof Message message
-        && (messages.contains(message.key()) || chats.contains(message.chat()))) {
+        && (named.contains(message.key()) || chats.contains(message.chat()))) {
+      return true;
+    }
+    if (record instanceof FileRecord file
+        && (named.contains(file.fileId()) || chats.contains(file.chat()))) {
       return true;
     }
     if (record instanceof ReadMark mark && chats.contains(mark.chat())) {
@@ -113,8 +121,8 @@ public final class Purges {
     return ops;
   }
 
-  Set<Hash> messages() {
-    return messages;
+  Set<Hash> named() {
+    return named;
   }
 
   Set<Hash> chats() {

@@ -41,7 +41,7 @@ final class Sweep {
   Sweep(Database database, Purges purges) {
     this.database = database;
     this.purges = purges;
-    purges.messages().forEach(this::addMessage);
+    purges.named().forEach(this::addMessage);
     purges.chats().forEach(chat -> parts.add(new Part(Column.MEMBERS, chat.view())));
     purges.chats().forEach(this::addMessagesOf);
     if (purges.takesStrangers()) {
@@ -51,6 +51,7 @@ final class Sweep {
       parts.add(new Part(Column.IDENTITY, ALL));
       parts.add(new Part(Column.MESSAGES, ALL));
     }
+    parts.add(new Part(Column.FILES, ALL));
     if (purges.takesByAuthor() || !purges.chats().isEmpty()) {
       parts.add(new Part(Column.READS, ALL));
       // Last, as it deletes only what no record needs.
@@ -68,7 +69,6 @@ final class Sweep {
   private void addMessagesOf(Hash chat) {
     for (byte[] place : List.of(MessageKeys.dialog(chat), MessageKeys.group(chat))) {
       parts.add(new Part(Column.MESSAGES, place));
-      parts.add(new Part(Column.MESSAGES, MessageKeys.parts(place)));
     }
   }
 

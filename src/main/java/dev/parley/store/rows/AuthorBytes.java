@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import org.rocksdb.RocksIterator;
 
 /**
- * Reads how many bytes each author stores, in records of all kinds and from all nodes. {@link
- * Batch} keeps the sums up to date. Any thread may use it.
+ * Reads how many bytes each author stores, in files and in records of all kinds, from all nodes.
+ * {@link Batch} keeps the sums up to date. Any thread may use it.
  */
 public final class AuthorBytes {
 

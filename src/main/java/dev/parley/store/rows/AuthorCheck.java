@@ -1,6 +1,7 @@
 package dev.parley.store.rows;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
 import dev.parley.store.db.Database;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -31,6 +32,12 @@ public final class AuthorCheck {
   public void record(IndexEntry entry) {
     add(entry.author(), entry.bytes());
     total += entry.bytes();
+  }
+
+  /** Call it for the first record of each file. */
+  public void file(FileRecord first) {
+    add(first.author(), first.size());
+    total += first.size();
   }
 
   /** Call it for each row of the column. */

@@ -1,15 +1,19 @@
 package dev.parley.store.rows;
 
+import dev.parley.bus.FilesChanged;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -29,6 +33,9 @@ public final class Batch implements AutoCloseable {
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<RecordChange> changes = new ArrayList<>();
+  private final Set<FileRef> files = new LinkedHashSet<>();
+  private boolean anyFile;
+  private Consumer<FilesChanged> filesListener = changed -> {};
   private List<SignedRecord> committing = new ArrayList<>();
   private List<SignedRecord> committed = new ArrayList<>();
 
@@ -107,6 +114,25 @@ public final class Batch implements AutoCloseable {
     authors.add(seen.author(), -seen.bytes());
   }
 
+  /** Changes the bytes that an author stores outside of records. */
+  void charge(Address author, long bytes) {
+    authors.add(author, bytes);
+  }
+
+  /** Sets who is told of the changed files after each write. */
+  public void onFilesChanged(Consumer<FilesChanged> listener) {
+    filesListener = listener;
+  }
+
+  void fileChanged(FileRef ref) {
+    files.add(ref);
+  }
+
+  /** Notes that the batch may make any file live, or not live. */
+  public void anyFileChanged() {
+    anyFile = true;
+  }
+
   /** The bytes that an author stores, with the changes of this batch. */
   public long bytesOf(Address author) {
     return authors.bytesOf(author);
@@ -121,6 +147,9 @@ public final class Batch implements AutoCloseable {
         recentMessages.forget(committing);
         committed.addAll(committing);
       }
+      if (anyFile || !files.isEmpty()) {
+        filesListener.accept(new FilesChanged(anyFile ? List.of() : List.copyOf(files)));
+      }
     } finally {
       clear();
     }
@@ -132,6 +161,8 @@ public final class Batch implements AutoCloseable {
     touched.clear();
     changes.clear();
     authors.clear();
+    files.clear();
+    anyFile = false;
     committing = new ArrayList<>();
   }
 

@@ -36,11 +36,16 @@ public enum Column implements Family {
   ARRIVALS(0),
   /** How many bytes each author stores: see {@link AuthorKeys}. */
   AUTHORS(0),
+  /** The records of files, encoded: see {@link FileRows}. */
+  FILES(FileRows.PREFIX),
+  /** {@code key[32]} to an {@link IndexEntry} with the key of the row in {@link #FILES}. */
+  SEEN_FILE(2),
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
   /** The database of the network's records. A new format needs a migration in the last list. */
-  public static final DatabaseLayout LAYOUT = new DatabaseLayout(8, List.of(values()), List.of());
+  public static final DatabaseLayout LAYOUT =
+      new DatabaseLayout(9, List.of(values()), List.of(ToFormat9.MIGRATION));
 
   private final int prefixLength;
 
@@ -65,6 +70,7 @@ public enum Column implements Family {
       case MEMBERS -> SEEN_MEMBER;
       case IDENTITY -> SEEN_IDENTITY;
       case READS -> SEEN_READ;
+      case FILES -> SEEN_FILE;
     };
   }
 }

@@ -62,6 +62,19 @@ public final class GroupRows {
     return group;
   }
 
+  /** Why a user may not write in a chat of this kind now; null if the user may. */
+  public Refusal refusalToWrite(Hash chat, ChatKind kind, Address user) {
+    Group group = group(chat);
+    if (group == null || group.kind() != kind) {
+      return Refusal.NOT_MEMBER;
+    }
+    MemberRow author = member(chat, user);
+    if (!author.isMember()) {
+      return Refusal.NOT_MEMBER;
+    }
+    return kind == ChatKind.CHANNEL && !author.isAdmin() ? Refusal.NOT_ADMIN : null;
+  }
+
   /** A user's current role, with the grants that it is based on. */
   public MemberRow member(Hash chat, Address user) {
     byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  * Keys of messages: {@code place[33] hlc[8] msg_id[32]}. The id is in the key, because computing it
  * by hashing would take much of the CPU time of a page of messages. Dialogs and groups have
  * separate places, because anyone can sign a message to a "group" with the id of somebody else's
- * dialog. The parts of files have a place of their own, so that lists and counts never read them.
+ * dialog.
  */
 public final class MessageKeys {
 
@@ -24,7 +24,6 @@ public final class MessageKeys {
 
   private static final byte DIALOG = 0;
   private static final byte GROUP = 1;
-  private static final byte PARTS = 2;
 
   private MessageKeys() {}
 
@@ -38,15 +37,7 @@ public final class MessageKeys {
   }
 
   public static byte[] place(Message message) {
-    byte[] place = message.kind() == ChatKind.DM ? dialog(message.chat()) : group(message.chat());
-    return message.isPart() ? parts(place) : place;
-  }
-
-  /** The place of the parts of files that belong to the messages at a place. */
-  public static byte[] parts(byte[] place) {
-    byte[] parts = place.clone();
-    parts[0] += PARTS;
-    return parts;
+    return message.kind() == ChatKind.DM ? dialog(message.chat()) : group(message.chat());
   }
 
   public static boolean isDialog(byte[] keyOrPlace) {

@@ -2,10 +2,12 @@ package dev.parley.store.rows;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,12 +50,22 @@ public final class Visibility implements AutoCloseable {
 
   /** Whether members see a message of a group or channel, given the ops received so far. */
   public static boolean isVisible(Database database, Message message) {
-    Group group = new GroupRows(database).group(message.chat());
+    return isVisible(database, message.chat(), message.kind(), message);
+  }
+
+  /** The same for the record of a file. */
+  public static boolean isVisible(Database database, FileRecord file) {
+    return isVisible(database, file.chat(), file.kind(), file);
+  }
+
+  private static boolean isVisible(
+      Database database, Hash chat, ChatKind kind, SignedRecord record) {
+    Group group = new GroupRows(database).group(chat);
     if (group == null) {
       return false;
     }
-    try (Visibility visibility = new Visibility(database, group, message.chat())) {
-      return visibility.allows(message.kind(), message.author(), message.hlc());
+    try (Visibility visibility = new Visibility(database, group, chat)) {
+      return visibility.allows(kind, record.author(), record.hlc());
     }
   }
 

@@ -267,9 +267,18 @@ class HealthMonitorTest {
     monitor.observe(
         new Observation(
             now,
-            new StoreStats(List.of(1L, 0L, 0L, 0L), GB, 0, 0, 0, refusal.isEmpty(), warnings),
+            new StoreStats(List.of(1L, 0L, 0L, 0L, 0L), GB, 0, 0, 0, refusal.isEmpty(), warnings),
             new StoreCondition(
-                refusal, free, 2 * GB, GB / 4, 30, messages, 0, 0, 0, TableCheck.NONE),
+                refusal,
+                free,
+                2 * GB,
+                GB / 4,
+                StoreCondition.Limits.NONE,
+                messages,
+                0,
+                0,
+                0,
+                TableCheck.NONE),
             new NetworkState(
                 List.of(address),
                 catchingUp,

@@ -4,6 +4,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
@@ -51,6 +52,13 @@ final class Users {
       case IDENTITY -> new JsonObject().put("blob", "7b7d");
       case READS ->
           new JsonObject().put("chat_id", dialog().toHex()).put("position", "" + POSITION);
+      case FILES ->
+          new JsonObject()
+              .put("chat_id", dialog().toHex())
+              .put("kind", ChatKind.DM.ordinal())
+              .put("peer", bob.address().toString())
+              .put("file_id", dialog().toHex())
+              .put("size", 1_040);
     };
   }
 
@@ -76,6 +84,7 @@ final class Users {
               signed);
       case IDENTITY -> Identity.of(NONCE, signed);
       case READS -> ReadMark.of(dialog(), POSITION, signed);
+      case FILES -> FileRecord.dialog(ann.address(), dialog(), 1_040, signed);
     };
   }
 

@@ -87,7 +87,7 @@ class RangeDigestsTest {
       while (store.writes.expire(1_000) > 0) {
         assertThat(store.verify()).isEmpty();
       }
-      items.headMap(Range.ofMs(0, store.retention.cutoffMs()).to()).clear();
+      items.headMap(Range.ofMs(0, store.retention.cutoffMs(Domain.MESSAGES)).to()).clear();
       assertDigests(List.of(Range.ALL));
     }
     assertThat(items).isEmpty();

@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.bus.Roster;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.NetworkSettings;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.rows.Keys;
@@ -16,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How long a private node keeps messages: the longest time that the roster's setting had at this
- * node in the last week. So admins can take back a time that is too short before anything is lost.
- * Any thread may ask; only the writer's thread reports changes.
+ * How long a private node keeps messages, or files: the longest time that the roster's setting had
+ * at this node in the last week. So admins can take back a time that is too short before anything
+ * is lost. Any thread may ask; only the writer's thread reports changes.
  */
-final class MessageDays {
+final class RetentionDays {
 
   /** Longer than any clock can count. */
   static final long FOREVER = 1L << 30;
@@ -28,8 +29,7 @@ final class MessageDays {
   /** How long a time stays in force after it was made shorter. */
   static final long GRACE_MS = 7 * Hlc.DAY_MS;
 
-  private static final Logger LOG = LoggerFactory.getLogger(MessageDays.class);
-  private static final byte[] KEY = "message days".getBytes(StandardCharsets.US_ASCII);
+  private static final Logger LOG = LoggerFactory.getLogger(RetentionDays.class);
 
   /** The end of a grace period is rounded up to this, which bounds their number. */
   private static final long STEP_MS = 3_600_000;
@@ -38,6 +38,8 @@ final class MessageDays {
   private record Period(long days, long untilMs) {}
 
   private final Database database;
+  private final Domain domain;
+  private final byte[] key;
   private final LongSupplier nowMs;
 
   /** The earlier settings, the longest first, and then the present one. Empty if none is known. */
@@ -48,10 +50,12 @@ final class MessageDays {
   /**
    * @param nowMs a clock that does not jump ahead: see {@link ExpiryClock}
    */
-  MessageDays(Database database, LongSupplier nowMs) {
+  RetentionDays(Database database, Domain domain, LongSupplier nowMs) {
+    this.domain = domain;
+    this.key = (domain.kind() + " days").getBytes(StandardCharsets.US_ASCII);
     this.database = database;
     this.nowMs = nowMs;
-    periods = decode(database.metadata(KEY));
+    periods = decode(database.metadata(key));
   }
 
   /** The days in force now. Without the roster nothing may expire. */
@@ -71,7 +75,8 @@ final class MessageDays {
   /** Call it at the start, and after each change of the roster. */
   void update(Roster roster) {
     if (roster.root() != null) {
-      long days = roster.settings().messageDays();
+      NetworkSettings settings = roster.settings();
+      long days = domain == Domain.FILES ? settings.fileDays() : settings.messageDays();
       change(days <= 0 || days > FOREVER ? FOREVER : days);
     }
     hasRoster = roster.root() != null;
@@ -82,7 +87,7 @@ final class MessageDays {
     if (!before.isEmpty() && before.get(before.size() - 1).days() == days) {
       return;
     }
-    if (before.isEmpty() && hasMessages()) {
+    if (before.isEmpty() && hasRecords()) {
       // The directory has just become private, or was repaired: no admin has chosen for these yet.
       before = List.of(new Period(FOREVER, Long.MAX_VALUE));
     }
@@ -100,16 +105,16 @@ final class MessageDays {
     after.add(new Period(days, Long.MAX_VALUE));
     periods = List.copyOf(after);
     try {
-      database.metadata(KEY, encode(after));
+      database.metadata(key, encode(after));
     } catch (RocksDBException e) {
       // The next start finds that the roster differs from what is stored, and begins a new week.
-      LOG.warn("cannot store how long messages are kept: {}", e.getMessage());
+      LOG.warn("cannot store how long {}s are kept: {}", domain.kind(), e.getMessage());
     }
   }
 
-  private boolean hasMessages() {
+  private boolean hasRecords() {
     try {
-      return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE) != 0;
+      return Keys.newest(database, domain, Long.MAX_VALUE) != 0;
     } catch (StoreException damaged) {
       return true;
     }
