@@ -51,6 +51,7 @@ class LayersTest {
           Map.entry("replica", "protocol crypto bus"),
           Map.entry("gossip", "protocol bus libp2p replica"),
           Map.entry("sync", "protocol bus libp2p replica"),
+          Map.entry("transfer", "protocol bus libp2p replica"),
           Map.entry("roster", "protocol crypto bus libp2p replica"),
           Map.entry("http", "protocol crypto bus"),
           Map.entry("direct", "protocol crypto"),
@@ -58,7 +59,8 @@ class LayersTest {
           Map.entry("demos", "protocol crypto bus store libp2p client shell node"),
           Map.entry("shell", "protocol crypto store http client node"),
           Map.entry(
-              "node", "protocol crypto bus store libp2p replica gossip sync roster http client"),
+              "node",
+              "protocol crypto bus store libp2p replica gossip sync transfer roster http client"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(

@@ -20,12 +20,20 @@ public record NetworkState(
     List<Contact> contacts,
     Gossip gossip,
     Sync sync,
-    Discovery discovery) {
+    Discovery discovery,
+    Files files) {
 
   /** The state of a node without peers. */
   public static final NetworkState ALONE =
       new NetworkState(
-          List.of(), false, List.of(), List.of(), Gossip.NONE, Sync.NONE, Discovery.NONE);
+          List.of(),
+          false,
+          List.of(),
+          List.of(),
+          Gossip.NONE,
+          Sync.NONE,
+          Discovery.NONE,
+          Files.NONE);
 
   public NetworkState {
     addresses = List.copyOf(addresses);
@@ -162,6 +170,21 @@ public record NetworkState(
       long signatureChecks) {
 
     public static final Sync NONE = new Sync(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+  }
+
+  /**
+   * The bytes of files. The last three are counters since the start.
+   *
+   * @param missing live files of which this node lacks pieces; their upload may still be running
+   * @param missingBytes the size of those pieces
+   * @param fetchedBytes of the lists and pieces that peers have sent
+   * @param servedBytes of those that this node has sent to peers
+   * @param wrongPieces lists and pieces from peers that failed the check
+   */
+  public record Files(
+      long missing, long missingBytes, long fetchedBytes, long servedBytes, long wrongPieces) {
+
+    public static final Files NONE = new Files(0, 0, 0, 0, 0);
   }
 
   /**

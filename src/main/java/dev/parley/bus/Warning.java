@@ -41,7 +41,9 @@ public record Warning(Code code, String detail) {
     /** A bootstrap address belongs to a peer with another id. */
     WRONG_PEER,
     /** Sync fails again and again, in this node or with all peers. */
-    SYNC_FAILING;
+    SYNC_FAILING,
+    /** Files are missing, and the disk is too full to fetch them. */
+    FILES_PAUSED;
 
     private final String text = name().toLowerCase(Locale.ROOT);
 

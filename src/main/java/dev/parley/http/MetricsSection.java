@@ -113,6 +113,13 @@ public final class MetricsSection implements GeneratedSection {
             .toList();
     Peer peer = new Peer("", "", 0, true, "", 0, null, 0, List.of(), 0, equal, "");
     return new NetworkState(
-        List.of(), false, List.of(peer), List.of(), Gossip.NONE, Sync.NONE, Discovery.NONE);
+        List.of(),
+        false,
+        List.of(peer),
+        List.of(),
+        Gossip.NONE,
+        Sync.NONE,
+        Discovery.NONE,
+        NetworkState.Files.NONE);
   }
 }

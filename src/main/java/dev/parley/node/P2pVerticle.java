@@ -28,6 +28,9 @@ import dev.parley.roster.RosterOptions;
 import dev.parley.roster.RosterStore;
 import dev.parley.sync.SyncOptions;
 import dev.parley.sync.SyncVerticle;
+import dev.parley.transfer.BusFiles;
+import dev.parley.transfer.FileTransfer;
+import dev.parley.transfer.TransferVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.net.URI;
@@ -39,7 +42,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the libp2p host and finds peers. Its children {@link GossipVerticle} and {@link
- * SyncVerticle} exchange records with them, on the event loop of the host.
+ * SyncVerticle} exchange records with them, and {@link TransferVerticle} files, on the event loop
+ * of the host.
  */
 final class P2pVerticle extends VerticleBase {
 
@@ -56,6 +60,7 @@ final class P2pVerticle extends VerticleBase {
   private OperatorPeers operatorPeers;
   private Host host;
   private Peers peers;
+  private FileTransfer transfer;
 
   /** Both are null unless the node is private. */
   private PrivatePeers privatePeers;
@@ -116,12 +121,8 @@ final class P2pVerticle extends VerticleBase {
     starting.addListener(
         new RefusedPeersLog(starting.loop(), options.network().rules(), LOG::info));
     BusStore store = new BusStore(vertx, addresses, options.clock(), membership.isPrivate());
-    PeerByteLimit limit =
-        membership.access() == Access.OPEN
-            ? options.network().byteLimit(starting)
-            : PeerByteLimit.none();
     RecordVerifier verifier =
-        new RecordVerifier(store, new Signatures(Secp256k1.load()), workers, limit);
+        new RecordVerifier(store, new Signatures(Secp256k1.load()), workers, byteLimit(starting));
     peers =
         Peers.prepare(
             starting,
@@ -129,12 +130,20 @@ final class P2pVerticle extends VerticleBase {
             GossipOptions.ANONYMOUS.withScores(
                 options.network().scoring(GossipOptions.ANONYMOUS.scores())),
             SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
+    BusFiles files = new BusFiles(vertx, addresses);
+    transfer = new FileTransfer(starting, files, byteLimit(starting), peers.sync()::isCatchingUp);
     if (membership.isPrivate()) {
       privatePeers =
           new PrivatePeers(
               starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
       peers.sync().beforeEachSession(privatePeers::compareRoster);
     }
+  }
+
+  private PeerByteLimit byteLimit(Host starting) {
+    return membership.access() == Access.OPEN
+        ? options.network().byteLimit(starting)
+        : PeerByteLimit.none();
   }
 
   private void acceptWebSockets(Host starting) {
@@ -176,7 +185,8 @@ final class P2pVerticle extends VerticleBase {
     return Future.all(
             followRoster(),
             vertx.deployVerticle(new GossipVerticle(peers.gossip(), host.loop(), addresses)),
-            vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())))
+            vertx.deployVerticle(new SyncVerticle(peers.sync(), host.loop())),
+            vertx.deployVerticle(new TransferVerticle(transfer, host.loop(), addresses)))
         .compose(deployed -> answerQueries());
   }
 
@@ -191,7 +201,7 @@ final class P2pVerticle extends VerticleBase {
         vertx
             .eventBus()
             .<NetworkQuery>consumer(addresses.network())
-            .handler(query -> query.reply(peers.state(known())))
+            .handler(query -> query.reply(peers.state(known(), transfer.state())))
             .completion(),
         vertx
             .eventBus()
@@ -220,7 +230,9 @@ final class P2pVerticle extends VerticleBase {
     if (privatePeers != null && privatePeers.isRemoved()) {
       return List.of();
     }
-    return Stream.concat(discovery.warnings().stream(), peers.sync().warnings().stream()).toList();
+    return Stream.of(discovery.warnings(), peers.sync().warnings(), transfer.warnings())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** The settings don't show everything: remembered and added peers lead to strangers too. */

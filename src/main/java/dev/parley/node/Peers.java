@@ -72,7 +72,7 @@ public final class Peers {
   }
 
   /** The state of the network as this node sees it. */
-  public NetworkState state(NetworkState.Discovery discovery) {
+  public NetworkState state(NetworkState.Discovery discovery, NetworkState.Files files) {
     Comparator<Multiaddr> widestFirst =
         Comparator.comparing((Multiaddr address) -> Reach.of(address.withoutPeer())).reversed();
     List<String> addresses =
@@ -84,7 +84,8 @@ public final class Peers {
         contacts.list(),
         gossip.state(),
         sync.state(),
-        discovery);
+        discovery,
+        files);
   }
 
   private List<NetworkState.Peer> peerStates() {

@@ -53,7 +53,7 @@ public final class PeerByteLimit {
   }
 
   /** Returns what takes the bytes that were stored; it also works after the peer has left. */
-  LongConsumer accountOf(String peer) {
+  public LongConsumer accountOf(String peer) {
     if (kibPerSecond == 0) {
       return bytes -> {};
     }

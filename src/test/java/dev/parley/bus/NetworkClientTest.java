@@ -157,7 +157,8 @@ class NetworkClientTest {
         List.of(),
         NetworkState.Gossip.NONE,
         NetworkState.Sync.NONE,
-        NetworkState.Discovery.NONE);
+        NetworkState.Discovery.NONE,
+        NetworkState.Files.NONE);
   }
 
   private static Hash hash(int number) {

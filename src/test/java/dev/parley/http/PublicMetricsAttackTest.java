@@ -42,7 +42,8 @@ class PublicMetricsAttackTest {
             NetworkState.Gossip.NONE,
             NetworkState.Sync.NONE,
             new NetworkState.Discovery(
-                0, 0, "off", "unknown", false, warnings, List.of(), List.of()));
+                0, 0, "off", "unknown", false, warnings, List.of(), List.of()),
+            NetworkState.Files.NONE);
     try (TestNode node = TestNode.with(new FaultyStore(), TestNode.optionsWithMetrics())) {
       node.network().says(state);
 

@@ -320,7 +320,8 @@ class PrivatePeersTest {
     network.untilEqual(first, hostile);
     network.cluster.run(2_000);
 
-    NetworkState.Contact contact = first.peers.state(NetworkState.Discovery.NONE).contacts().get(0);
+    NetworkState.Contact contact =
+        first.peers.state(NetworkState.Discovery.NONE, NetworkState.Files.NONE).contacts().get(0);
     assertThat(contact.bytes() - before.bytes()).isBetween(46_000L, 47_500L);
     assertThat(contact.strangerBytes()).isBetween(36_000L, 37_000L);
   }

@@ -91,7 +91,8 @@ class IntegrityVerticleTest {
               List.of(),
               NetworkState.Gossip.NONE,
               NetworkState.Sync.NONE,
-              NetworkState.Discovery.NONE);
+              NetworkState.Discovery.NONE,
+              NetworkState.Files.NONE);
       vertx.eventBus().consumer(addresses.network(), asked -> asked.reply(state));
       look(vertx, store.database);
       await().until(() -> store.database.damage().isComplete());

@@ -235,6 +235,15 @@ final class NetworkView {
                 number(sync, "refused"),
                 number(sync, "bytes"),
                 number(sync, "round_trips")));
+    JsonObject files = network.getJsonObject("files");
+    line(
+        "files   %s incomplete, %sB missing; %sB in, %sB out, %s wrong pieces"
+            .formatted(
+                number(files, "missing"),
+                number(files, "missing_bytes"),
+                number(files, "fetched_bytes"),
+                number(files, "served_bytes"),
+                number(files, "wrong_pieces")));
     JsonObject discovery = network.getJsonObject("discovery");
     line(
         "known   %s peers, %s in the routing table; kademlia: %s"

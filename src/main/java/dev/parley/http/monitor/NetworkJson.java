@@ -39,6 +39,7 @@ public final class NetworkJson {
     json.endArray();
     gossip(json.name("gossip").object(), state.gossip()).end();
     sync(json.name("sync").object(), state.sync()).end();
+    files(json.name("files").object(), state.files()).end();
     NetworkState.Discovery discovery = state.discovery();
     json.name("discovery").object().field("known", discovery.known());
     json.field("routing_table", discovery.routingTable());
@@ -95,6 +96,14 @@ public final class NetworkJson {
     json.field("reconnects", gossip.reconnects());
     json.field("commit_p50_us", gossip.commitP50Micros());
     return json.field("commit_p99_us", gossip.commitP99Micros());
+  }
+
+  private static JsonWriter files(JsonWriter json, NetworkState.Files files) {
+    json.field("missing", files.missing());
+    json.field("missing_bytes", files.missingBytes());
+    json.field("fetched_bytes", files.fetchedBytes());
+    json.field("served_bytes", files.servedBytes());
+    return json.field("wrong_pieces", files.wrongPieces());
   }
 
   private static JsonWriter sync(JsonWriter json, NetworkState.Sync sync) {

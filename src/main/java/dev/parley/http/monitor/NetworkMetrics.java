@@ -44,6 +44,7 @@ public final class NetworkMetrics {
     peers();
     gossip();
     sync();
+    files();
   }
 
   /** Sets the state for the next scrape. Blocks for a moment: not for event loops. */
@@ -187,6 +188,28 @@ public final class NetworkMetrics {
     peersIn("equal", NetworkMetrics::isEqual);
     peersIn("different", peer -> !peer.domains().isEmpty() && !isEqual(peer));
     peersIn("unknown", peer -> peer.domains().isEmpty());
+  }
+
+  private void files() {
+    gauge(
+        "parley.transfer.missing.files",
+        "Live files of which this node lacks pieces, also those that are still being uploaded",
+        Tags.empty(),
+        all -> all.files().missing());
+    gauge(
+        "parley.transfer.missing.bytes",
+        "Size of the pieces that this node lacks",
+        Tags.empty(),
+        all -> all.files().missingBytes());
+    String bytes = "parley.transfer.bytes";
+    String moved = "Bytes of files that this node fetched from peers, and served to them";
+    counter(bytes, moved, Tags.of("direction", "fetched"), all -> all.files().fetchedBytes());
+    counter(bytes, moved, Tags.of("direction", "served"), all -> all.files().servedBytes());
+    counter(
+        "parley.transfer.wrong.pieces",
+        "Pieces from peers that failed the check; no honest node sends one",
+        Tags.empty(),
+        all -> all.files().wrongPieces());
   }
 
   private void missing(Domain domain, String side, ToLongFunction<DomainState> count) {

@@ -153,6 +153,12 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
         "Look at the health and the log of the node that is named: its disk may be full or damaged."
             + " Records that can be read are still synced.",
         "run/problems#sync-keeps-failing"),
+    FILES_PAUSED(
+        Level.WARNING,
+        "Files are not fetched from other nodes",
+        "Free space or enlarge the disk, until a tenth of it is free. The node then fetches the"
+            + " missing files by itself.",
+        "run/problems#files-are-missing"),
     PEERS_DIFFER(
         Level.WARNING,
         "No peer holds the same records",

@@ -96,6 +96,10 @@ class NodeApiTest {
             "{\"sessions\":30,\"failures\":4,\"equal\":118,\"missing_here\":2,"
                 + "\"missing_there\":5,\"stored\":6,\"refused\":7,\"pushed\":8,\"bytes\":51200,"
                 + "\"round_trips\":61,\"signature_checks\":92}");
+    assertThat(network.getJsonObject("files").encode())
+        .isEqualTo(
+            "{\"missing\":2,\"missing_bytes\":3000000,\"fetched_bytes\":700000,"
+                + "\"served_bytes\":50000,\"wrong_pieces\":1}");
     assertThat(network.getJsonObject("discovery").encode())
         .isEqualTo(
             "{\"known\":4,\"routing_table\":3,\"mode\":\"server\",\"reachability\":\"reachable\"}");

@@ -287,14 +287,8 @@ class HealthMonitorTest {
                 NetworkState.Gossip.NONE,
                 NetworkState.Sync.NONE,
                 new NetworkState.Discovery(
-                    1,
-                    1,
-                    "server",
-                    reachability,
-                    openToStrangers,
-                    List.of(),
-                    List.of(),
-                    List.of())),
+                    1, 1, "server", reachability, openToStrangers, List.of(), List.of(), List.of()),
+                NetworkState.Files.NONE),
             true,
             incidents));
   }

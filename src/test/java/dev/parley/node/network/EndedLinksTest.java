@@ -99,7 +99,14 @@ class EndedLinksTest {
     NetworkState alone = NetworkState.ALONE;
     NetworkState behind =
         new NetworkState(
-            List.of(), true, List.of(), List.of(), alone.gossip(), alone.sync(), alone.discovery());
+            List.of(),
+            true,
+            List.of(),
+            List.of(),
+            alone.gossip(),
+            alone.sync(),
+            alone.discovery(),
+            NetworkState.Files.NONE);
     vertx.eventBus().consumer(network.first().addresses().network(), ask -> ask.reply(behind));
 
     assertThat(linksAfter(Duration.ofHours(2))).contains(used);
