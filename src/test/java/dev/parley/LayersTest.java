@@ -48,6 +48,7 @@ class LayersTest {
           Map.entry("store", "protocol bus"),
           Map.entry("export", "protocol bus"),
           Map.entry("libp2p", ""),
+          Map.entry("files", "protocol bus store"),
           Map.entry("replica", "protocol crypto bus"),
           Map.entry("gossip", "protocol bus libp2p replica"),
           Map.entry("sync", "protocol bus libp2p replica"),
@@ -60,12 +61,12 @@ class LayersTest {
           Map.entry("shell", "protocol crypto store http client node"),
           Map.entry(
               "node",
-              "protocol crypto bus store libp2p replica gossip sync transfer roster http client"),
+              "protocol crypto bus store files libp2p replica gossip sync transfer roster http client"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(
               "cli",
-              "protocol crypto bus store export libp2p sync http direct client node shell load demos"));
+              "protocol crypto bus store files export libp2p sync http direct client node shell load demos"));
 
   /**
    * Sub-packages, lowest first. Each uses only those before it, and not the package that contains

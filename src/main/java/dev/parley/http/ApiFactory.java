@@ -7,6 +7,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.SignalClient;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
+import dev.parley.bus.files.FilesClient;
 import dev.parley.crypto.Signatures;
 import dev.parley.http.api.FileRecordsApi;
 import dev.parley.http.api.GroupKindCache;
@@ -15,6 +16,7 @@ import dev.parley.http.api.GroupsApi;
 import dev.parley.http.api.MessagesApi;
 import dev.parley.http.api.NodeApi;
 import dev.parley.http.api.OpsBody;
+import dev.parley.http.api.PiecesApi;
 import dev.parley.http.api.RecordSubmitter;
 import dev.parley.http.api.RecordsApi;
 import dev.parley.http.api.ReplayWaiter;
@@ -328,6 +330,8 @@ final class ApiFactory {
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }
+    new PiecesApi(authenticator, reader, new FilesClient(vertx, addresses, inFlight))
+        .addTo(actions);
     new RecordsApi(authenticator, reader).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
   }

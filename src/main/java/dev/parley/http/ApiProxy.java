@@ -36,7 +36,12 @@ final class ApiProxy {
   private static final int SILENCE_MS = 60_000;
 
   private static final Set<String> DATA =
-      Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
+      Set.of(
+          "application/json",
+          "application/problem+json",
+          "application/octet-stream",
+          "text/event-stream",
+          "text/plain");
 
   /** The request headers to forward. The page code is left out: it must stay on this machine. */
   private static final List<String> SENT =
@@ -115,6 +120,10 @@ final class ApiProxy {
   }
 
   private static void answer(HttpExchange exchange, HttpClientResponse answer) {
+    if (answer.statusCode() == 204) {
+      exchange.end(204, null);
+      return;
+    }
     if (!isData(answer)) {
       answer.request().reset();
       refuse(exchange, "the server is not a Parley node");

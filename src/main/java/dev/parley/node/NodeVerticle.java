@@ -8,6 +8,8 @@ import dev.parley.bus.Warning;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FilesVerticle;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.HttpsPortUnavailable;
@@ -76,6 +78,7 @@ final class NodeVerticle extends VerticleBase {
   private volatile MembershipVerticle founder;
   private volatile String founderDeployment;
   private volatile Store store;
+  private volatile String filesDeployment;
   private volatile BackupSchedule backups;
   private volatile P2pVerticle p2p;
   private volatile String p2pDeployment;
@@ -174,6 +177,7 @@ final class NodeVerticle extends VerticleBase {
           .eventually(() -> undeploy(p2pDeployment))
           .eventually(() -> undeploy(founderDeployment))
           .eventually(this::stopBackups)
+          .eventually(() -> undeploy(filesDeployment))
           .eventually(this::stopStore)
           .onComplete(done);
     }
@@ -208,9 +212,16 @@ final class NodeVerticle extends VerticleBase {
               return vertx.executeBlocking(() -> openStore(setup));
             })
         .compose(opened -> opened.deploy(vertx, Addresses.of(peerId)))
+        .compose(deployed -> vertx.deployVerticle(files()))
+        .onSuccess(deployment -> filesDeployment = deployment)
         .compose(deployed -> vertx.deployVerticle(founder))
         .onSuccess(deployment -> founderDeployment = deployment)
         .mapEmpty();
+  }
+
+  private FilesVerticle files() {
+    FileDirectory directory = FileDirectory.in(options.data());
+    return FilesVerticle.of(Addresses.of(peerId), directory, store, options.store());
   }
 
   /** A process without the store opens no port until it knows who may use the node. */

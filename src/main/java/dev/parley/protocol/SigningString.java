@@ -36,8 +36,13 @@ public final class SigningString {
   /** The text that {@code user} signs for a read request. */
   public static byte[] ofRequest(
       String method, String pathAndQuery, Address user, long ts, String node, byte[] body) {
-    String digest = Bytes.of(Blake3.hash(body)).toHex();
-    return lines(method, pathAndQuery, user, ts, node, digest);
+    return ofHashedRequest(method, pathAndQuery, user, ts, node, Hash.of(Blake3.hash(body)));
+  }
+
+  /** The same for a body whose hash is known. */
+  public static byte[] ofHashedRequest(
+      String method, String pathAndQuery, Address user, long ts, String node, Hash body) {
+    return lines(method, pathAndQuery, user, ts, node, body.toHex());
   }
 
   private static byte[] lines(

@@ -18,6 +18,7 @@ import dev.parley.store.db.Workers;
 import dev.parley.store.events.EventVerticle;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.purge.PurgeFilter;
+import dev.parley.store.purge.PurgedFiles;
 import dev.parley.store.purge.PurgedRows;
 import dev.parley.store.purge.Purger;
 import dev.parley.store.purge.Swept;
@@ -175,6 +176,16 @@ public final class Store implements AutoCloseable {
    */
   public void keepPurged(UndoFiles files, Predicate<SignedRecord> signatures) {
     undo = new Purger.Undo(files, signatures);
+  }
+
+  /** The files whose purge can be undone; null if the store keeps no copies. */
+  public PurgedFiles purgedFiles() {
+    return undo == null ? null : new PurgedFiles(undo.files());
+  }
+
+  /** Whether no record is known to be lost or unreadable, and no purge is under way. */
+  public boolean isSettled() {
+    return database.damage().isSound() && !purged.isHiding();
   }
 
   /** Deploys the writer and the readers. */

@@ -56,6 +56,7 @@ public final class ApiDescription {
       boolean storesRecord =
           !path.startsWith("/operator")
               && !path.startsWith("/push")
+              && !path.startsWith("/files/")
               && !path.endsWith("/signal")
               && !Set.of("/identities", "/guests").contains(path);
       return isSigned() && !method.equals("get") && storesRecord;

@@ -9,6 +9,8 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.Submission;
 import dev.parley.crypto.SigningKey;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FilesVerticle;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.JoinListener;
@@ -69,6 +71,8 @@ public final class TestNode implements AutoCloseable {
   private final Vertx vertx;
   private BlockedLoops loops;
   private Store store;
+  private FileDirectory files;
+  private String filesDeployment;
   private HttpService server;
   private String baseUrl;
   private HttpClient client = TestUser.HTTP;
@@ -100,6 +104,9 @@ public final class TestNode implements AutoCloseable {
     TestNode node = new TestNode(operators);
     node.store = Store.open(store, InstantSource.system());
     await(node.store.deploy(node.vertx, node.addresses()));
+    node.files = FileDirectory.in(store.directory());
+    FilesVerticle files = FilesVerticle.of(node.addresses(), node.files, node.store, store);
+    node.filesDeployment = await(node.vertx.deployVerticle(files));
     node.open(options);
     return node;
   }
@@ -214,6 +221,11 @@ public final class TestNode implements AutoCloseable {
     assertThat(outcomes.outcomes()).allMatch(outcome -> outcome.status() == Outcome.Status.STORED);
   }
 
+  /** Where the bytes of files are. */
+  public FileDirectory files() {
+    return files;
+  }
+
   public Vertx vertx() {
     return vertx;
   }
@@ -267,6 +279,7 @@ public final class TestNode implements AutoCloseable {
   public void close() {
     await(server.close());
     if (store != null) {
+      await(vertx.undeploy(filesDeployment));
       await(store.undeploy(vertx));
       store.close();
     }

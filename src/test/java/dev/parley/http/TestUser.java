@@ -166,6 +166,34 @@ public final class TestUser {
     return call(method, path, body, requestHeaders(method, path, body == null ? "" : body, ++ts));
   }
 
+  /** Uploads a piece or a list. */
+  public Reply put(String path, byte[] bytes) {
+    return put(path, bytes, bytes);
+  }
+
+  /** The same with a signature of other bytes. */
+  public Reply put(String path, byte[] bytes, byte[] signed) {
+    HttpRequest.Builder request = binary("PUT", path, signed);
+    request.header("Content-Type", "application/octet-stream");
+    return exchange(
+        node.client(), request.PUT(HttpRequest.BodyPublishers.ofByteArray(bytes)).build());
+  }
+
+  /** Downloads a piece or a list, and offers to take it compressed. */
+  public HttpResponse<byte[]> download(String path) {
+    HttpRequest request =
+        binary("GET", path, new byte[0]).header("Accept-Encoding", "gzip").build();
+    return node.client().sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).join();
+  }
+
+  private HttpRequest.Builder binary(String method, String path, byte[] body) {
+    byte[] text = SigningString.ofRequest(method, path, address(), ++ts, node.id.toString(), body);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(node.url(path))).timeout(Duration.ofSeconds(30));
+    headers(ts, key.sign(version, text)).forEach(request::header);
+    return request;
+  }
+
   public Reply ops(Hash chat, JsonObject... ops) {
     String body = new JsonObject().put("ops", new JsonArray(java.util.List.of(ops))).encode();
     return ops(chat, body, "");
@@ -188,7 +216,8 @@ public final class TestUser {
       request.method(method, HttpRequest.BodyPublishers.noBody());
     } else {
       if (!headers.containsKey("Content-Type")) {
-        request.header("Content-Type", "application/json");
+        boolean isBinary = path.startsWith("/files/");
+        request.header("Content-Type", isBinary ? "application/octet-stream" : "application/json");
       }
       request.method(method, HttpRequest.BodyPublishers.ofString(body));
     }

@@ -1,5 +1,7 @@
 package dev.parley.cli.node;
 
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FileInspection;
 import dev.parley.node.ExtensionProvider;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Argument;
@@ -29,7 +31,8 @@ public final class RepairCommand extends Command implements Callable<Integer> {
   public RepairCommand() {
     super(
         "Build a new database from all readable data of a damaged one, which is kept.",
-        "The node must be stopped. When it runs again, it gets missing records from its peers.");
+        "Also drop damaged pieces of files.",
+        "The node must be stopped. When it runs again, it gets what is missing from its peers.");
   }
 
   @Override
@@ -51,6 +54,7 @@ public final class RepairCommand extends Command implements Callable<Integer> {
           out().flush();
         };
     Store.repair(ParleyOptions.storeIn(data.get()), rebuild.get(), lines);
+    new FileInspection(FileDirectory.in(data.get())).repair(lines);
     extensions.forEach(extension -> extension.repair(data.get(), rebuild.get(), lines));
     return 0;
   }

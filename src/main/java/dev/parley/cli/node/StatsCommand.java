@@ -6,6 +6,9 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.crypto.SigningKey;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FileInspection;
+import dev.parley.files.Usage;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.Domain;
 import dev.parley.shell.Argument;
@@ -17,6 +20,7 @@ import dev.parley.store.StoreInspection;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -42,13 +46,13 @@ public final class StatsCommand extends Command implements Callable<Integer> {
 
   public StatsCommand() {
     super(
-        "Show statistics of a data directory: records, digests, bytes.",
+        "Show statistics of a data directory: records, digests, files, bytes.",
         "The node may be running.",
         "With --node, show the network state of a running node: peers, mesh, sync.");
   }
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws InterruptedException, IOException {
     if (node.get() == null && (watch.get() != null || operator.hasUserKey())) {
       throw wrongUsage("use --watch and --key with --node");
     }
@@ -108,18 +112,27 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     out().flush();
   }
 
-  private void ofData() {
-    StoreOptions options =
-        ParleyOptions.storeIn(operator.data() == null ? Path.of("data") : operator.data());
+  private void ofData() throws IOException {
+    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    StoreOptions options = ParleyOptions.storeIn(data);
     StoreInspection inspection = StoreInspection.of(options);
+    FileInspection files = new FileInspection(FileDirectory.in(data));
+    Usage usage = files.usage();
+    // A damaged database may not be able to list its files.
+    long missing = inspection.stats().warnings().isEmpty() ? files.missingBytes(options) : -1;
+    JsonObject ofFiles = new JsonObject().put("count", usage.files()).put("bytes", usage.bytes());
+    ofFiles.put("held_bytes", usage.heldBytes());
+    if (missing >= 0) {
+      ofFiles.put("missing_bytes", missing);
+    }
     if (json.get()) {
-      out().println(object(inspection).encode());
+      out().println(object(inspection).put("files", ofFiles).encode());
     } else {
-      print(inspection);
+      print(inspection, ofFiles);
     }
   }
 
-  private void print(StoreInspection inspection) {
+  private void print(StoreInspection inspection, JsonObject files) {
     StoreStats stats = inspection.stats();
     for (Domain domain : Domain.values()) {
       out()
@@ -135,6 +148,9 @@ public final class StatsCommand extends Command implements Callable<Integer> {
     if (messages > 0) {
       out().printf("per message    bytes=%d%n", stats.diskBytes() / messages);
     }
+    out().print("files on disk ");
+    files.forEach(field -> out().print(" " + field.getKey() + "=" + field.getValue()));
+    out().println();
     stats.warnings().forEach(warning -> out().println("warning: " + warning.detail()));
   }
 

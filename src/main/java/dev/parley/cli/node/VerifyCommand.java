@@ -4,15 +4,19 @@ import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FileInspection;
 import dev.parley.node.ParleyOptions;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.store.Verifier;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 
 /** {@code parley verify}: checks a data directory, two running nodes, or a node's web client. */
 public final class VerifyCommand extends Command implements Callable<Integer> {
@@ -34,7 +38,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
 
   public VerifyCommand() {
     super(
-        "Check all indexes and digests of a data directory, and list every error.",
+        "Check all indexes, digests and files of a data directory, and list every error.",
         "The node may be running; later changes are ignored.",
         "With --node and --against, compare two running nodes and list each record that differs.",
         "Private nodes compare only for an operator of --node: add --data or --key.",
@@ -42,7 +46,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     boolean ofNodes = node.get() != null || against.get() != null;
     boolean ofData = operator.data() != null && !ofNodes || signatures.get();
     if (ofNodes && (node.get() == null || against.get() == null || ofData || client.get() != null)
@@ -79,25 +83,36 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
     }
   }
 
-  private boolean verify() {
+  private boolean verify() throws IOException {
+    Path data = operator.data() == null ? Path.of("data") : operator.data();
     Signatures verifier = new Signatures(Secp256k1.load());
+    BiConsumer<Object, Object> report =
+        (place, problem) ->
+            out().println(json.get() ? disagreement(place, problem) : place + " " + problem);
     Verifier.Summary summary =
         Verifier.verify(
-            ParleyOptions.storeIn(operator.data() == null ? Path.of("data") : operator.data()),
+            ParleyOptions.storeIn(data),
             record -> !signatures.get() || verifier.verify(record),
-            (place, problem) ->
-                out().println(json.get() ? disagreement(place, problem) : place + " " + problem));
+            report::accept);
+    FileInspection.Summary files =
+        new FileInspection(FileDirectory.in(data)).verify(report::accept);
+    long disagreements = summary.disagreements() + files.damaged();
     if (json.get()) {
       JsonObject line = new JsonObject().put("records", summary.records());
       line.put("derived_rows", summary.derivedRows());
-      out().println(line.put("disagreements", summary.disagreements()).encode());
+      line.put("files", files.files()).put("file_bytes", files.bytes());
+      out().println(line.put("disagreements", disagreements).encode());
     } else {
       out()
           .printf(
-              "records=%d derived_rows=%d disagreements=%d%n",
-              summary.records(), summary.derivedRows(), summary.disagreements());
+              "records=%d derived_rows=%d files=%d file_bytes=%d disagreements=%d%n",
+              summary.records(),
+              summary.derivedRows(),
+              files.files(),
+              files.bytes(),
+              disagreements);
     }
-    return summary.disagreements() == 0;
+    return disagreements == 0;
   }
 
   private static String disagreement(Object place, Object problem) {

@@ -3,6 +3,7 @@ package dev.parley.http.monitor;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
+import dev.parley.bus.files.FileStats;
 import dev.parley.http.server.HttpMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
@@ -15,11 +16,18 @@ public final class MetricsScraper {
   private final PrometheusMeterRegistry registry;
   private final HttpMetrics http;
   private final NetworkMetrics network;
+  private final FileMetrics files;
 
   public MetricsScraper(PrometheusMeterRegistry registry, HttpMetrics http, InstantSource clock) {
     this.registry = registry;
     this.http = http;
     this.network = new NetworkMetrics(registry, clock);
+    this.files = new FileMetrics(registry);
+  }
+
+  /** Sets the statistics of files for the next scrape. */
+  void files(FileStats stats) {
+    files.update(stats);
   }
 
   /**

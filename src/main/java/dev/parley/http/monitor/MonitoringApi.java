@@ -6,6 +6,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.bus.files.FilesClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Cors;
 import dev.parley.http.server.Endpoint;
@@ -26,11 +27,14 @@ import java.util.function.Consumer;
 /** Endpoints for monitoring: health and metrics. */
 public final class MonitoringApi {
 
+  private static final int MAX_FILE_QUERIES = 100;
+
   private final Vertx vertx;
   private final NodeDescription node;
   private final MetricsScraper scraper;
   private final ReaderClient reader;
   private final NetworkClient network;
+  private final FilesClient files;
   private final BooleanSupplier serves;
 
   /**
@@ -48,6 +52,7 @@ public final class MonitoringApi {
     this.scraper = scraper;
     this.reader = reader;
     this.network = network;
+    this.files = new FilesClient(vertx, node.addresses(), MAX_FILE_QUERIES);
     this.serves = serves;
   }
 
@@ -130,8 +135,10 @@ public final class MonitoringApi {
     Future<NetworkState> networkState = network.state();
     Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
     Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
+    // Without an answer, the last values stay.
+    Future<?> ofFiles = files.stats().onSuccess(scraper::files).otherwiseEmpty();
     Future<String> text =
-        Future.all(stats, condition, networkState)
+        Future.all(stats, condition, networkState, ofFiles)
             .compose(
                 known ->
                     vertx.executeBlocking(

@@ -39,6 +39,14 @@ public final class Authenticator {
   }
 
   /**
+   * Throws unless the user signed the request for a piece or a list. Only the IP address pays for
+   * it, so that a large file does not use up the tokens for its user's messages.
+   */
+  public void requirePieceRequest(HttpCall call) {
+    verifyRequest(call);
+  }
+
+  /**
    * Throws unless the user signed the call, and has no other effect.
    *
    * @param endpoint if a record is signed, only its endpoint can build it from the request. It then
@@ -62,13 +70,13 @@ public final class Authenticator {
   private byte[] verifyRequest(HttpCall call) {
     Credentials claimed = call.credentials();
     byte[] text =
-        SigningString.ofRequest(
+        SigningString.ofHashedRequest(
             call.request().method().name(),
             call.exchange().routed().signedTarget(),
             claimed.user(),
             claimed.ts(),
             claimed.node().toString(),
-            call.body());
+            call.bodyHash());
     if (!signatures.signedBy(claimed.user(), claimed.version(), text, claimed.signature())) {
       throw HttpError.because(
           ErrorCode.BAD_SIGNATURE, "X-Sig does not sign this request by X-User");

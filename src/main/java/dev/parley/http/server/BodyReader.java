@@ -1,11 +1,13 @@
 package dev.parley.http.server;
 
+import dev.parley.protocol.Pieces;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RequestBody;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -16,24 +18,31 @@ import java.util.stream.Stream;
  */
 public final class BodyReader {
 
+  static final String BINARY = "application/octet-stream";
+
   /** Each time this many bytes have arrived, it counts as progress of the sender. */
   private static final int PROGRESS_BYTES = 16 * 1024;
 
   private final Vertx vertx;
-  private final int maxBytes;
+  private final int maxJsonBytes;
   private final long timeoutMs;
 
   BodyReader(Vertx vertx, HttpLimits limits) {
     this.vertx = vertx;
-    this.maxBytes = limits.bodyBytes();
+    this.maxJsonBytes = limits.bodyBytes();
     this.timeoutMs = limits.request().toMillis();
   }
 
+  /** A full list is as long as a full piece. */
+  private int maxBytes(Endpoint endpoint) {
+    return endpoint.takesBytes() ? Pieces.PIECE_BYTES : maxJsonBytes;
+  }
+
   /** The declared length of the body, or the limit if it comes in chunks. */
-  long expectedLength(HttpServerRequest request) {
+  long expectedLength(HttpServerRequest request, Endpoint endpoint) {
     long declared = declaredLength(request);
     // HTTP/2 needs no header to send a body of unknown length.
-    return declared == 0 && (hasBody(request) || !isHttp1(request)) ? maxBytes : declared;
+    return declared == 0 && (hasBody(request) || !isHttp1(request)) ? maxBytes(endpoint) : declared;
   }
 
   static boolean isHttp1(HttpServerRequest request) {
@@ -57,22 +66,24 @@ public final class BodyReader {
     return declaredLength(request) > 0 || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
   }
 
-  /** Throws unless the body is declared to be JSON and within the limit. */
-  void requireAcceptable(HttpServerRequest request) {
-    if (!isJson(request.headers().get(HttpHeaders.CONTENT_TYPE))) {
-      throw HttpError.because(
-          ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be application/json");
+  /** Throws unless the body is declared to have the endpoint's type, and is within its limit. */
+  void requireAcceptable(HttpServerRequest request, Endpoint endpoint) {
+    String type = request.headers().get(HttpHeaders.CONTENT_TYPE);
+    if (endpoint.takesBytes() ? !BINARY.equalsIgnoreCase(type) : !isJson(type)) {
+      String expected = endpoint.takesBytes() ? BINARY : "application/json";
+      throw HttpError.because(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "Content-Type must be " + expected);
     }
-    if (declaredLength(request) > maxBytes) {
-      throw tooLarge();
+    if (declaredLength(request) > maxBytes(endpoint)) {
+      throw tooLarge(maxBytes(endpoint));
     }
   }
 
   /** Reads the body of a request, and passes it on when it is complete. */
-  void read(HttpExchange exchange, Consumer<byte[]> whenComplete) {
+  void read(HttpExchange exchange, Endpoint endpoint, Consumer<byte[]> whenComplete) {
     HttpServerRequest request = exchange.request();
     if (exchange.isMounted() && request.isEnded()) {
-      whenComplete.accept(readByApplication(exchange.routed().routing().body()));
+      whenComplete.accept(
+          readByApplication(exchange.routed().routing().body(), maxBytes(endpoint)));
       return;
     }
     if ("100-continue".equalsIgnoreCase(request.headers().get(HttpHeaders.EXPECT))) {
@@ -85,24 +96,24 @@ public final class BodyReader {
                 exchange.fail(
                     HttpError.because(
                         ErrorCode.OVERLOADED, "others wait for memory: send faster")));
-    Body body = new Body(exchange, whenComplete);
+    Body body = new Body(exchange, endpoint, whenComplete);
     request.handler(body::add);
     request.endHandler(end -> body.complete());
     request.exceptionHandler(gone -> exchange.abandon());
     if (!exchange.ownsConnection()) {
       // Such a connection has no RequestTimeoutHandler.
-      long timer = vertx.setTimer(timeoutMs, late -> body.expire());
-      exchange.onClose(() -> vertx.cancelTimer(timer));
+      body.startTimer();
+      exchange.onClose(body::cancelTimer);
     }
   }
 
   /** The body that a {@code BodyHandler} of the application has read. */
-  private byte[] readByApplication(RequestBody body) {
+  private static byte[] readByApplication(RequestBody body, int maxBytes) {
     if (!body.available()) {
       throw lost();
     }
     if (body.length() > maxBytes) {
-      throw tooLarge();
+      throw tooLarge(maxBytes);
     }
     return body.buffer() == null ? new byte[0] : body.buffer().getBytes();
   }
@@ -114,7 +125,7 @@ public final class BodyReader {
             + " must pause the request while they wait, or come after a BodyHandler");
   }
 
-  private HttpError tooLarge() {
+  private static HttpError tooLarge(int maxBytes) {
     return HttpError.because(ErrorCode.TOO_LARGE, "a body may have at most " + maxBytes + " bytes");
   }
 
@@ -136,15 +147,44 @@ public final class BodyReader {
 
     private final HttpExchange exchange;
     private final Consumer<byte[]> whenComplete;
+    private final int maxBytes;
+
+    /** Where a piece or a list is collected; null for JSON. */
+    private byte[] binary;
+
+    private long timer = -1;
     private Buffer content;
     private int size;
     private int chunks;
     private int progress;
     private boolean isComplete;
 
-    Body(HttpExchange exchange, Consumer<byte[]> whenComplete) {
+    Body(HttpExchange exchange, Endpoint endpoint, Consumer<byte[]> whenComplete) {
       this.exchange = exchange;
       this.whenComplete = whenComplete;
+      if (endpoint.takesBytes()) {
+        maxBytes = (int) expectedLength(exchange.request(), endpoint);
+        binary = new byte[maxBytes];
+      } else {
+        maxBytes = maxJsonBytes;
+      }
+    }
+
+    void startTimer() {
+      timer = vertx.setTimer(timeoutMs, late -> expire());
+    }
+
+    void cancelTimer() {
+      vertx.cancelTimer(timer);
+    }
+
+    /** A piece takes long on a slow line, so the time limit is for each part of it. */
+    private void extendTime() {
+      if (exchange.ownsConnection()) {
+        RequestTimeoutHandler.extend(exchange.request().connection());
+      } else if (vertx.cancelTimer(timer)) {
+        startTimer();
+      }
     }
 
     void add(Buffer chunk) {
@@ -153,15 +193,21 @@ public final class BodyReader {
       }
       if (size + chunk.length() > maxBytes) {
         content = null;
-        exchange.fail(tooLarge());
+        binary = null;
+        exchange.fail(tooLarge(maxBytes));
         return;
       }
       size += chunk.length();
       if (size - progress >= PROGRESS_BYTES) {
         progress = size;
         exchange.memory().progress();
+        if (binary != null) {
+          extendTime();
+        }
       }
-      if (content == null) {
+      if (binary != null) {
+        chunk.getBytes(binary, size - chunk.length());
+      } else if (content == null) {
         // Most bodies come in one chunk, which is not copied.
         content = chunk;
       } else {
@@ -173,6 +219,7 @@ public final class BodyReader {
     void expire() {
       if (!isComplete) {
         content = null;
+        binary = null;
         exchange.fail(RequestTimeoutHandler.error());
       }
     }
@@ -183,10 +230,18 @@ public final class BodyReader {
         exchange.fail(lost());
       } else if (!exchange.hasEnded()) {
         exchange.memory().endTransfer();
-        byte[] complete = content == null ? new byte[0] : content.getBytes();
+        byte[] complete = bytes();
         content = null;
+        binary = null;
         whenComplete.accept(complete);
       }
+    }
+
+    private byte[] bytes() {
+      if (binary != null) {
+        return size == binary.length ? binary : Arrays.copyOf(binary, size);
+      }
+      return content == null ? new byte[0] : content.getBytes();
     }
   }
 }

@@ -21,6 +21,11 @@ public enum Endpoint {
   SIGNAL_DIALOG(HttpMethod.POST, "/dialogs/{peer}/signal", Access.RECORD),
   SIGNAL_GROUP(HttpMethod.POST, "/groups/{chat_id}/signal", Access.RECORD),
   CONVERSATIONS(HttpMethod.GET, "/conversations", Access.REQUEST, "limit", "after", "only"),
+  READ_PIECE(HttpMethod.GET, "/files/{author}/{file_id}/pieces/{index}", Access.REQUEST),
+  PUT_PIECE(HttpMethod.PUT, "/files/{author}/{file_id}/pieces/{index}", Access.REQUEST),
+  READ_LIST(HttpMethod.GET, "/files/{author}/{file_id}/list", Access.REQUEST),
+  PUT_LIST(HttpMethod.PUT, "/files/{author}/{file_id}/list", Access.REQUEST),
+  FILE_STATE(HttpMethod.GET, "/files/{author}/{file_id}", Access.REQUEST),
   OPS(HttpMethod.POST, "/groups/{chat_id}/ops", Access.REQUEST, "wait"),
   READ_OPS(HttpMethod.GET, "/groups/{chat_id}/ops", Access.REQUEST, "limit", "after"),
   LEAVE(HttpMethod.DELETE, "/groups/{chat_id}/membership", Access.RECORD, "wait", "prev"),
@@ -134,6 +139,11 @@ public enum Endpoint {
 
   boolean takesBody() {
     return isSigned() && (method == HttpMethod.POST || method == HttpMethod.PUT);
+  }
+
+  /** Whether the body is a piece or a list, and not JSON. */
+  public boolean takesBytes() {
+    return this == PUT_PIECE || this == PUT_LIST;
   }
 
   boolean storesRecords() {

@@ -1,9 +1,13 @@
 package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
+import dev.parley.netty.Buffers;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -28,6 +32,8 @@ public record HttpCall(
 
   private static final CharSequence JSON = HttpHeaders.createOptimized("application/json");
 
+  private static final CharSequence BINARY = HttpHeaders.createOptimized(BodyReader.BINARY);
+
   /** Shorter responses fit into a few packets anyway. */
   private static final int MIN_GZIP_BYTES = 4_096;
 
@@ -41,6 +47,12 @@ public record HttpCall(
 
   public HttpServerResponse response() {
     return exchange.response();
+  }
+
+  /** The BLAKE3 hash of the body, which a request's signature covers. */
+  public Hash bodyHash() {
+    Hash known = exchange.bodyHash();
+    return known == null ? Hash.of(Blake3.hash(body)) : known;
   }
 
   public Address addressParameter(String field) {
@@ -95,6 +107,19 @@ public record HttpCall(
     } else {
       end(status, Buffer.buffer(content));
     }
+  }
+
+  /** Responds with encrypted bytes, which no compression would shorten. */
+  public void answer(Bytes content) {
+    response().putHeader(HttpHeaders.CONTENT_TYPE, BINARY);
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    end(200, Buffers.wrap(Unpooled.wrappedBuffer(content.view())));
+  }
+
+  /** Responds with 204. */
+  public void answerNothing() {
+    response().putHeader(HttpHeaders.CACHE_CONTROL, HttpExchange.NO_STORE);
+    end(204, null);
   }
 
   /** Responds with an error whose JSON has additional fields. */

@@ -2,6 +2,7 @@ package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +37,7 @@ public final class HttpExchange {
   private MemoryBudget.Lease memory;
   private Runnable onEnd;
   private Consumer<ErrorCode> onError;
+  private Hash bodyHash;
   private boolean verifiesOnly;
   private boolean ended;
 
@@ -127,6 +129,15 @@ public final class HttpExchange {
   /** Sets the action that runs if the response is an error. */
   public void onError(Consumer<ErrorCode> action) {
     this.onError = action;
+  }
+
+  /** The hash of a long body, which a worker has computed; null for any other. */
+  Hash bodyHash() {
+    return bodyHash;
+  }
+
+  void bodyHash(Hash hash) {
+    this.bodyHash = hash;
   }
 
   /** See {@link Authenticator#verifyOnly}. */

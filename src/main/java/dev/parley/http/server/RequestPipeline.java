@@ -3,6 +3,7 @@ package dev.parley.http.server;
 import dev.parley.http.server.Endpoint.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Pieces;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
@@ -211,9 +212,23 @@ public final class RequestPipeline {
     if (!claimed.isFresh() && !(endpoint.access() == Access.RECORD && claimed.isLate())) {
       throw claimed.stale();
     }
-    if (endpoint.takesBody()) {
-      bodies.requireAcceptable(request);
-      long length = bodies.expectedLength(request);
+    if (endpoint.takesBytes()) {
+      bodies.requireAcceptable(request, endpoint);
+      withMemory(
+          exchange,
+          endpoint,
+          ip,
+          claimed.user(),
+          // It is read into one array, which is passed on.
+          bodies.expectedLength(request, endpoint) + MemoryBudget.MIN_BYTES,
+          () ->
+              bodies.read(
+                  exchange,
+                  endpoint,
+                  body -> hash(new HttpCall(exchange, endpoint, parameter, claimed, body))));
+    } else if (endpoint.takesBody()) {
+      bodies.requireAcceptable(request, endpoint);
+      long length = bodies.expectedLength(request, endpoint);
       withMemory(
           exchange,
           endpoint,
@@ -224,6 +239,7 @@ public final class RequestPipeline {
           () ->
               bodies.read(
                   exchange,
+                  endpoint,
                   body -> perform(new HttpCall(exchange, endpoint, parameter, claimed, body))));
     } else if (BodyReader.hasBody(request)) {
       throw HttpError.invalid("body", "must be empty");
@@ -234,9 +250,20 @@ public final class RequestPipeline {
     }
   }
 
+  /** Hashes on a worker, one body at a time for each event loop. */
+  private void hash(HttpCall call) {
+    call.then(
+        context.executeBlocking(call::bodyHash),
+        hash -> {
+          call.exchange().bodyHash(hash);
+          perform(call);
+        });
+  }
+
   private static long responseBytes(Endpoint endpoint) {
     return switch (endpoint) {
       case READ_DIALOG, READ_GROUP, READ_OPS, CONVERSATIONS, INVITATIONS -> LONG_RESPONSE_BYTES;
+      case READ_PIECE, READ_LIST -> Pieces.PIECE_BYTES;
       case IDENTITY, LEAVE, EVENTS -> 0;
       default -> SHORT_RESPONSE_BYTES;
     };
@@ -261,7 +288,7 @@ public final class RequestPipeline {
       next.run();
       return;
     }
-    long unread = body ? unreadBytes(exchange.request()) : 0;
+    long unread = body ? unreadBytes(exchange.request(), endpoint) : 0;
     if (unread > 0 && unreadBytes >= limits.memoryBytes() / 4) {
       throw noMemory();
     }
@@ -286,8 +313,8 @@ public final class RequestPipeline {
   }
 
   /** HTTP/2 cannot stop reading one request: its client may fill the window of the stream. */
-  private long unreadBytes(HttpServerRequest request) {
-    long length = bodies.expectedLength(request);
+  private long unreadBytes(HttpServerRequest request, Endpoint endpoint) {
+    long length = bodies.expectedLength(request, endpoint);
     return BodyReader.isHttp1(request) || length <= MemoryBudget.MIN_BYTES
         ? 0
         : Math.min(length, Http2Limits.STREAM_WINDOW_BYTES);

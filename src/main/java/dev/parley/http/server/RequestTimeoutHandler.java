@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.vertx.core.http.HttpConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
@@ -50,6 +51,14 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
     ConnectionSettings.addFirstPlain(pipeline, watch.new Bytes());
     Channels.addBeforeVertx(pipeline, watch.new Messages());
     return watch;
+  }
+
+  /** Gives the request that is arriving on a connection its full time again. */
+  static void extend(HttpConnection connection) {
+    Bytes handler = Channels.of(connection).pipeline().get(Bytes.class);
+    if (handler != null) {
+      handler.extend();
+    }
   }
 
   @Override
@@ -109,6 +118,10 @@ public final class RequestTimeoutHandler implements ConnectionActivity {
 
   /** The handler before the decoder; it sees plain bytes. */
   private final class Bytes extends ChannelInboundHandlerAdapter {
+
+    void extend() {
+      lastStart = System.nanoTime();
+    }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {

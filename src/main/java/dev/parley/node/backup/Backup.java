@@ -90,7 +90,7 @@ public record Backup(Path folder, int number) {
         : new BackupException("backup " + name() + " was deleted meanwhile");
   }
 
-  private BackupException damaged(String defect) {
+  BackupException damaged(String defect) {
     return new BackupException.Damaged("backup " + name() + " is damaged: " + defect);
   }
 }

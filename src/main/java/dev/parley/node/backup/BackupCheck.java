@@ -1,5 +1,7 @@
 package dev.parley.node.backup;
 
+import dev.parley.files.FileCheck;
+import dev.parley.node.backup.Attachments.Listed;
 import dev.parley.node.backup.Manifest.Entry;
 import dev.parley.node.backup.Transfer.Content;
 import java.io.IOException;
@@ -16,6 +18,9 @@ import java.util.Map;
 public final class BackupCheck {
 
   private final Map<Object, Content> known = new HashMap<>();
+
+  /** The files of users that were found sound, by their inodes. */
+  private final Map<Object, Listed> sound = new HashMap<>();
 
   /** What is wrong with a backup, one sentence for each file; empty if it is sound. */
   public List<String> problems(Backup backup, Progress progress) {
@@ -37,12 +42,42 @@ public final class BackupCheck {
         problems.add(e.getMessage());
       }
     }
+    try {
+      manifest.attachments().forEach(backup, file -> check(backup, file, transfer, problems));
+    } catch (IOException e) {
+      problems.add(backup.unreadable(e).getMessage());
+    } catch (BackupException e) {
+      problems.add(e.getMessage());
+    }
     return problems;
   }
 
+  private void check(Backup backup, Listed file, Transfer transfer, List<String> problems) {
+    try {
+      Object inode = inodeOf(file.in(backup));
+      if (file.equals(sound.get(inode))) {
+        transfer.advance(file.bytes());
+        return;
+      }
+      file.require(backup, FileCheck.of(file.in(backup), file.ref(), transfer::advance));
+      if (inode != null) {
+        sound.put(inode, file);
+      }
+    } catch (IOException e) {
+      problems.add(backup.unreadable(e).getMessage());
+    } catch (BackupException e) {
+      problems.add(e.getMessage());
+    }
+  }
+
+  /** Null if the system has none. */
+  private static Object inodeOf(Path file) throws IOException {
+    return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+        .fileKey();
+  }
+
   private Content content(Path file, Transfer transfer) throws IOException {
-    Object inode =
-        Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS).fileKey();
+    Object inode = inodeOf(file);
     Content content = known.get(inode);
     if (content != null) {
       transfer.advance(content.size());

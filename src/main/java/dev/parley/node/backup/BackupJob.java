@@ -112,11 +112,24 @@ public record BackupJob(
     Directories.delete(target.unfinished());
     try {
       Draft draft = new Draft(target, transfer, reserveBytes(), previous, notes);
-      copyAll(draft, transfer, notes);
+      Path files = copyAll(draft, transfer, notes);
+      AttachmentsBackup ofUsers =
+          files == null
+              ? null
+              : new AttachmentsBackup(files, target.unfinished(), previous, draft, transfer, notes);
+      Attachments attachments = ofUsers == null ? Attachments.NONE : ofUsers.run();
+      long newBytes = draft.newBytes() + (ofUsers == null ? 0 : ofUsers.newBytes());
       Manifest manifest =
-          new Manifest(node, time, Parley.version(), Owner.of(data).name(), keep, draft.files());
+          new Manifest(
+              node,
+              time,
+              Parley.version(),
+              Owner.of(data).name(),
+              keep,
+              draft.files(),
+              attachments);
       Backup backup = publish(manifest, notes);
-      return new Result(backup, manifest, draft.newBytes(), prune(keep, notes), notes);
+      return new Result(backup, manifest, newBytes, prune(keep, notes), notes);
     } catch (IOException | RuntimeException failure) {
       try {
         Directories.delete(target.unfinished());
@@ -135,7 +148,8 @@ public record BackupJob(
         : 0;
   }
 
-  private void copyAll(Draft draft, Transfer transfer, List<String> notes) throws IOException {
+  /** Copies all but the files of users, and returns their directory; null if there is none. */
+  private Path copyAll(Draft draft, Transfer transfer, List<String> notes) throws IOException {
     Path records = ParleyOptions.database(data);
     Map<String, Path> databases = new DataFiles(data, keyFile, new ArrayList<>()).databases();
     if (!databases.containsKey(records.getFileName().toString())) {
@@ -149,9 +163,11 @@ public record BackupJob(
       new DatabaseBackup(database.getKey(), database.getValue(), draft, transfer).run();
     }
     // Listed again, so that these files are not older than the databases.
-    for (Map.Entry<String, Path> file : new DataFiles(data, keyFile, notes).files().entrySet()) {
+    DataFiles others = new DataFiles(data, keyFile, notes);
+    for (Map.Entry<String, Path> file : others.files().entrySet()) {
       copyIfPresent(file.getKey(), file.getValue(), draft);
     }
+    return others.attachments();
   }
 
   /** The node replaces these files by renaming, so an open one does not change. */

@@ -1,5 +1,6 @@
 package dev.parley.node.backup;
 
+import dev.parley.files.FileDirectory;
 import dev.parley.store.db.PinnedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ final class DataFiles {
   private final Set<Path> visited = new HashSet<>();
   private final Owner owner;
   private final List<String> notes;
+  private Path attachments;
 
   /**
    * @param notes receives a sentence for each link that is not followed
@@ -51,6 +53,11 @@ final class DataFiles {
   /** The directories of the databases, by their paths in the backup. */
   Map<String, Path> databases() {
     return databases;
+  }
+
+  /** The directory with the files of users; null if there is none. */
+  Path attachments() {
+    return attachments;
   }
 
   /** All other files, by their paths in the backup. */
@@ -83,6 +90,8 @@ final class DataFiles {
   private void add(String name, Path path) throws IOException {
     if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
       files.put(name, path);
+    } else if (name.equals(FileDirectory.NAME) && Files.isDirectory(path)) {
+      attachments = path;
     } else if (PinnedFiles.isDatabase(path)) {
       databases.put(name, path);
     } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {

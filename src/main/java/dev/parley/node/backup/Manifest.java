@@ -23,9 +23,16 @@ import java.util.Objects;
  * @param version the version of the program that made it
  * @param owner the user and group of the data directory
  * @param keep how many backups were to be kept
+ * @param files all but those of users, which {@code attachments} describes
  */
 public record Manifest(
-    String node, Instant time, String version, String owner, int keep, List<Entry> files) {
+    String node,
+    Instant time,
+    String version,
+    String owner,
+    int keep,
+    List<Entry> files,
+    Attachments attachments) {
 
   /**
    * A file of the backup.
@@ -50,7 +57,7 @@ public record Manifest(
 
   /** The size of the restored data directory. */
   public long bytes() {
-    return files.stream().mapToLong(Entry::size).sum();
+    return files.stream().mapToLong(Entry::size).sum() + attachments.bytes();
   }
 
   static Path in(Path folder) {
@@ -89,7 +96,16 @@ public record Manifest(
         Objects.requireNonNull(json.getString("version")),
         Objects.requireNonNull(json.getString("owner")),
         Math.max(1, json.getInteger("keep")),
-        json.getJsonArray("files").stream().map(file -> entry((JsonObject) file)).toList());
+        json.getJsonArray("files").stream().map(file -> entry((JsonObject) file)).toList(),
+        attachments(json.getJsonObject("attachments")));
+  }
+
+  private static Attachments attachments(JsonObject json) {
+    if (json == null) {
+      return Attachments.NONE;
+    }
+    String sha256 = Objects.requireNonNull(json.getString("sha256"));
+    return new Attachments(json.getLong("count"), json.getLong("bytes"), sha256);
   }
 
   private static Entry entry(JsonObject json) {
@@ -112,6 +128,11 @@ public record Manifest(
     }
     JsonObject json = new JsonObject().put("node", node).put("time", time.toString());
     json.put("version", version).put("owner", owner).put("keep", keep).put("files", entries);
+    if (attachments.count() > 0) {
+      JsonObject index = new JsonObject().put("count", attachments.count());
+      index.put("bytes", attachments.bytes()).put("sha256", attachments.sha256());
+      json.put("attachments", index);
+    }
     byte[] bytes = (json.encodePrettily() + "\n").getBytes(StandardCharsets.UTF_8);
     PrivateFiles.write(in(folder), bytes);
     PrivateFiles.write(folder.resolve(CHECKSUM), checksum(bytes));

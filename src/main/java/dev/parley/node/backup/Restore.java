@@ -2,6 +2,7 @@ package dev.parley.node.backup;
 
 import dev.parley.base.DiskSpace;
 import dev.parley.base.Sizes;
+import dev.parley.files.FileDirectory;
 import dev.parley.node.backup.Manifest.Entry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -141,6 +142,15 @@ public final class Restore {
         backup.require(entry, transfer.copy(from, from.size(), files.resolve(entry.path())));
       }
     }
+    FileDirectory restored = FileDirectory.in(files);
+    manifest
+        .attachments()
+        .forEach(
+            backup,
+            file -> {
+              Path to = restored.file(file.ref());
+              file.require(backup, Attachments.copy(file.in(backup), file.ref(), to, transfer));
+            });
     LastBackup.write(files, manifest.time());
     Directories.syncAll(files);
   }

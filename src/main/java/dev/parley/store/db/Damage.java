@@ -41,6 +41,7 @@ public final class Damage {
 
   private final boolean readOnly;
   private TableCheck check = TableCheck.NONE;
+  private volatile boolean sound = true;
 
   private Damage(Path directory, boolean readOnly) {
     this.directory = directory;
@@ -66,6 +67,7 @@ public final class Damage {
     } else if (words.length == 3 && words[0].equals(TABLE)) {
       tables.put(words[2], words[1]);
     }
+    sound = missing == null && tables.isEmpty();
   }
 
   /** Records that acknowledged records are missing. */
@@ -77,6 +79,11 @@ public final class Damage {
   /** Whether no acknowledged record is missing. */
   public synchronized boolean isComplete() {
     return missing == null;
+  }
+
+  /** Whether no damage is known. It takes no lock, so an event loop may ask. */
+  public boolean isSound() {
+    return sound;
   }
 
   /** Ends the warning: a peer has the same records, or the operator accepts the loss. */
@@ -145,6 +152,7 @@ public final class Damage {
   }
 
   private void save() {
+    sound = missing == null && tables.isEmpty();
     if (readOnly) {
       return;
     }

@@ -364,7 +364,14 @@ class BackupTest {
     for (String path : List.of("../../evil", "/tmp/evil", "db/../../evil", "..\\evil")) {
       Backup forged = Backup.in(target, 9, Instant.EPOCH);
       Directories.delete(forged.folder());
-      new Manifest("node", Instant.EPOCH, "1", "", 1, List.of(new Entry(path, 0, "", 0)))
+      new Manifest(
+              "node",
+              Instant.EPOCH,
+              "1",
+              "",
+              1,
+              List.of(new Entry(path, 0, "", 0)),
+              Attachments.NONE)
           .write(forged.folder());
 
       assertThatThrownBy(() -> restore(forged)).hasMessageContaining("outside of the data");
