@@ -297,7 +297,9 @@
     const node = (await (await send(new URL(`${prefix}/node`, url))).json()).peer_id;
     const method = request.method;
     const parts = pathOf(url).split('/').slice(1);
-    let text = await request.text();
+    // A piece or a list is sent as it is.
+    const bytes = method === 'PUT' && parts[0] === 'files' ? new Uint8Array(await request.arrayBuffer()) : null;
+    let text = bytes ? `(${bytes.length} bytes)` : await request.text();
     let record = null;
     // For a group that the node does not show, the typed `prev` stays.
     const group = async (typed = url.searchParams.get('prev')?.split(',')) => {
@@ -331,7 +333,7 @@
     }
     const signature = record
       ? sign(node, 'RECORD', ...record)
-      : sign(node, method, pathOf(url) + url.search, utf8(text));
+      : sign(node, method, pathOf(url) + url.search, bytes ?? utf8(text));
     const headers = {
       'X-User': address,
       'X-Ts': signature.ts,
@@ -339,7 +341,10 @@
       'X-Sig': signature.sig,
       'X-Sig-Version': 1,
     };
-    if (text) headers['Content-Type'] = request.headers.get('Content-Type') ?? 'application/json';
+    if (text)
+      headers['Content-Type'] = bytes
+        ? 'application/octet-stream'
+        : (request.headers.get('Content-Type') ?? 'application/json');
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}`);
     show(
       'Request',
@@ -347,7 +352,7 @@
       'What was signed',
       signature.text,
     );
-    return new Request(url, { method, headers, body: text || undefined });
+    return new Request(url, { method, headers, body: bytes ?? (text || undefined) });
   }
 
   // What the page shows.

@@ -36,12 +36,10 @@ final class ApiProxy {
   private static final int SILENCE_MS = 60_000;
 
   private static final Set<String> DATA =
-      Set.of(
-          "application/json",
-          "application/problem+json",
-          "application/octet-stream",
-          "text/event-stream",
-          "text/plain");
+      Set.of("application/json", "application/problem+json", "text/event-stream", "text/plain");
+
+  /** A browser would offer to save this type, so only a signed request for a file may get it. */
+  private static final String PIECE = "application/octet-stream";
 
   /** The request headers to forward. The page code is left out: it must stay on this machine. */
   private static final List<String> SENT =
@@ -124,7 +122,7 @@ final class ApiProxy {
       exchange.end(204, null);
       return;
     }
-    if (!isData(answer)) {
+    if (!isData(answer) && !isPiece(exchange.request(), answer)) {
       answer.request().reset();
       refuse(exchange, "the server is not a Parley node");
       return;
@@ -152,6 +150,13 @@ final class ApiProxy {
     return (status == 200 || status == 201 || status == 202 || status >= 400)
         && type != null
         && DATA.contains(type.split(";", 2)[0].trim());
+  }
+
+  private static boolean isPiece(HttpServerRequest request, HttpClientResponse answer) {
+    return request.path().startsWith("/files/")
+        && Credentials.areIn(request.headers())
+        && answer.statusCode() == 200
+        && PIECE.equals(answer.getHeader(HttpHeaders.CONTENT_TYPE));
   }
 
   /** Aborts the connection if the response was truncated, so that it does not look complete. */

@@ -75,6 +75,19 @@ class HostileNodeAttackTest {
   }
 
   @Test
+  void a_link_to_a_piece_starts_no_download() {
+    int port =
+        before(
+            request ->
+                request
+                    .response()
+                    .putHeader("Content-Type", "application/octet-stream")
+                    .end(SCRIPT));
+
+    assertThat(get(port, "/files/a/b/pieces/0")).startsWith("HTTP/1.1 502").doesNotContain("alert");
+  }
+
+  @Test
   void a_redirect_is_not_followed() {
     int port =
         before(

@@ -31,7 +31,7 @@ public record Credentials(
   private static final CharSequence X_SIG_VERSION = HttpHeaders.createOptimized("X-Sig-Version");
 
   /** Whether a request has a signature header. Used for endpoints where signing is optional. */
-  static boolean areIn(MultiMap headers) {
+  public static boolean areIn(MultiMap headers) {
     return headers.contains(X_SIG);
   }
 

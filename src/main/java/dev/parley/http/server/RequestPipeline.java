@@ -255,8 +255,10 @@ public final class RequestPipeline {
     call.then(
         context.executeBlocking(call::bodyHash),
         hash -> {
-          call.exchange().bodyHash(hash);
-          perform(call);
+          if (!call.exchange().hasEnded()) {
+            call.exchange().bodyHash(hash);
+            perform(call);
+          }
         });
   }
 

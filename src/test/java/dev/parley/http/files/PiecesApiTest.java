@@ -3,8 +3,10 @@ package dev.parley.http.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.files.SampleFile;
+import dev.parley.http.RawConnection;
 import dev.parley.http.TestNode;
 import dev.parley.http.WebClientVerticle;
+import dev.parley.http.server.HttpLimits;
 import dev.parley.protocol.Pieces;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -13,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -126,6 +129,32 @@ class PiecesApiTest {
 
     assertRoundTripAt("http://127.0.0.1:" + port + "/chat", HttpClient.Version.HTTP_2);
     assertRoundTripAt("http://127.0.0.1:" + port + "/read", HttpClient.Version.HTTP_1_1);
+  }
+
+  @Test
+  void a_piece_may_take_longer_than_a_request_as_long_as_it_keeps_arriving(@TempDir Path data)
+      throws InterruptedException {
+    Duration limit = Duration.ofSeconds(2);
+    HttpLimits limits = HttpLimits.defaults().withTimes(Duration.ofSeconds(30), limit);
+    try (TestNode strict = TestNode.withStore(data, TestNode.options().withLimits(limits));
+        RawConnection slow = new RawConnection(strict.port())) {
+      String part = "x".repeat(Pieces.PIECE_BYTES / 16);
+      FileUser cleo = new FileUser(strict);
+      String path = FileUser.path(cleo.file(1)) + "/list";
+      slow.write("PUT " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: 262144\r\n");
+      cleo.user
+          .requestHeaders("PUT", path, part.repeat(16), cleo.user.ts)
+          .forEach((name, value) -> slow.write(name + ": " + value + "\r\n"));
+      slow.write("Content-Type: application/octet-stream\r\n\r\n");
+
+      for (int i = 0; i < 16; i++) {
+        Thread.sleep(limit.toMillis() / 12);
+        slow.write(part);
+      }
+
+      // The whole body was read, and has the right signature.
+      assertThat(slow.readAnswer()).contains("no_file");
+    }
   }
 
   private void assertRoundTripAt(String url, HttpClient.Version version) {
