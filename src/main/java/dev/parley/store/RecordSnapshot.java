@@ -46,7 +46,7 @@ public final class RecordSnapshot implements AutoCloseable {
 
   /**
    * Passes on all records that are not purged, each after those that it depends on: the roster, the
-   * other ops, identities, read positions, messages.
+   * other ops, identities, read positions, files, messages.
    */
   public void forEach(Consumer<SignedRecord> action) {
     Purges purges = new Purges(new RosterRows(database).purges());

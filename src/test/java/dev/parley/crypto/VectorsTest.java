@@ -10,12 +10,14 @@ import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
@@ -43,7 +45,11 @@ class VectorsTest {
   private final SigningKey other = key(1);
 
   static Stream<JsonNode> records() {
-    return elements(PROTOCOL.get("records"));
+    return Stream.concat(elements(PROTOCOL.get("records")), file_records());
+  }
+
+  static Stream<JsonNode> file_records() {
+    return elements(PROTOCOL.get("file_records"));
   }
 
   static Stream<JsonNode> requests() {
@@ -137,6 +143,15 @@ class VectorsTest {
     assertThat(signatures.signedBy(other.address(), version, text, signature)).isFalse();
   }
 
+  @ParameterizedTest
+  @MethodSource("file_records")
+  void the_record_of_a_file_has_one_encoding(JsonNode vector) {
+    SignedRecord record = record(vector).stamped(vector.get("hlc").asLong());
+
+    assertThat(RecordCodec.encode(record)).isEqualTo(hex(vector.get("cbor")));
+    assertThat(RecordCodec.decode(Domain.FILES, hex(vector.get("cbor")))).isEqualTo(record);
+  }
+
   private SignedRecord record(JsonNode vector) {
     Signed signed =
         new Signed(
@@ -150,6 +165,7 @@ class VectorsTest {
     SignedRecord record =
         switch (vector.get("kind").asText()) {
           case "message" -> message(fields, signed);
+          case "file" -> file(fields, signed);
           case "identity" -> Identity.of(Bytes.of(hex(fields.get("blob_hex"))), signed);
           default ->
               ReadMark.of(
@@ -169,6 +185,16 @@ class VectorsTest {
         fields.get("msg_type").asInt(),
         fields.path("text").asText().getBytes(StandardCharsets.UTF_8),
         Bytes.of(hex(fields.path("control_hex"))),
+        signed);
+  }
+
+  private static FileRecord file(JsonNode fields, Signed signed) {
+    return FileRecord.of(
+        Hash.parse(fields.get("chat_id").asText()),
+        ChatKind.of(fields.get("kind").asInt()),
+        fields.has("peer") ? Address.parse(fields.get("peer").asText()) : null,
+        Hash.parse(fields.get("file_id").asText()),
+        fields.get("size").asLong(),
         signed);
   }
 

@@ -5,6 +5,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -12,6 +13,7 @@ import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Pieces;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
@@ -52,9 +54,11 @@ public final class SampleRecords {
         add(create, Records.user(2), Role.INVITATION, terms),
         wallet.record(ts, signed -> Identity.of(control, signed)).stamped(Hlc.of(ts, 0)),
         sign(signed -> ReadMark.of(hello.chat(), hello.hlc(), signed)),
+        sign(signed -> FileRecord.dialog(friend, hello.key(), Pieces.MAX_SIZE, signed)),
+        sign(signed -> FileRecord.group(group, ChatKind.GROUP, group, 0, signed)),
         hello,
         sign(signed -> Message.group(group, ChatKind.GROUP, 0, "to all", control, signed)),
-        sign(signed -> Message.group(group, ChatKind.GROUP, Message.PART, "", control, signed)),
+        sign(signed -> Message.group(group, ChatKind.GROUP, 4, "", control, signed)),
         largest());
   }
 

@@ -67,6 +67,7 @@ class RecordGossipTest {
     first.write(alice.create("a group", now()));
     first.write(alice.identity("key", now()));
     first.write(alice.read(chat, 7, now()));
+    first.write(alice.file(bob.address(), chat, 1_040, now()));
     network.run(1_000);
     for (Domain domain : Domain.values()) {
       assertThat(first.export(domain)).hasSize(1);

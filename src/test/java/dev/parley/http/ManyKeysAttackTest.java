@@ -8,6 +8,7 @@ import dev.parley.http.TestUser.Reply;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
+import dev.parley.store.Records;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -44,6 +45,23 @@ class ManyKeysAttackTest {
     assertThat(last.json().getString("detail")).contains("too many bytes");
     assertThat(operator.get("/network/storage").json().getLong("total")).isBetween(1L, 200_000L);
     assertThat(new TestUser(node).send(operator.address(), "short").status()).isEqualTo(202);
+  }
+
+  @Test
+  void an_ip_address_may_announce_only_so_many_bytes_of_files_but_still_writes() {
+    start(Access.OPEN);
+    TestUser mallory = new TestUser(node);
+    Address to = operator.address();
+    assertThat(mallory.announce(to, Records.fileId(1), 90_000).status()).isEqualTo(202);
+    mallory.ts--;
+    assertThat(mallory.announce(to, Records.fileId(1), 90_000).status()).isEqualTo(200);
+    assertThat(mallory.announce(to, Records.fileId(1), 90_001).code()).isEqualTo("exists");
+    assertThat(new TestUser(node).announce(to, Records.fileId(2), 90_000).status()).isEqualTo(202);
+
+    assertThat(new TestUser(node).announce(to, Records.fileId(3), 90_000).code())
+        .isEqualTo("rate_limited");
+    assertThat(mallory.announce(to, Records.fileId(1), 0).status()).isEqualTo(202);
+    assertThat(mallory.send(to, LARGE).status()).isEqualTo(202);
   }
 
   @Test
@@ -113,6 +131,8 @@ class ManyKeysAttackTest {
     Reply refused = operator.send(SigningKey.random().address(), LARGE);
     assertThat(refused.status()).isEqualTo(507);
     assertThat(refused.code()).isEqualTo("disk_low");
+    assertThat(operator.announce(Records.user(1), Records.fileId(1), 1).code())
+        .isEqualTo("disk_low");
     assertThat(operator.send(SigningKey.random().address(), "short").status()).isEqualTo(202);
     assertThat(operator.get("/operator").body()).contains("disk_low");
     assertThat(operator.get("/node").json().getLong("message_days")).isEqualTo(30);

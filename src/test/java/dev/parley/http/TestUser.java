@@ -4,6 +4,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
@@ -112,6 +113,19 @@ public final class TestUser {
     Message message = Message.group(chat, kind, 0, text, Bytes.EMPTY, unsigned(++ts));
     String body = new JsonObject().put("text", text).encode();
     return post("/groups/" + chat + "/messages", body, headers(message));
+  }
+
+  public Reply announce(Address peer, Hash fileId, long size) {
+    return announce("/dialogs/" + peer, FileRecord.dialog(peer, fileId, size, unsigned(++ts)));
+  }
+
+  public Reply announce(Hash chat, ChatKind kind, Hash fileId, long size) {
+    return announce("/groups/" + chat, FileRecord.group(chat, kind, fileId, size, unsigned(++ts)));
+  }
+
+  private Reply announce(String chatPath, FileRecord file) {
+    JsonObject body = JsonObject.of("file_id", file.fileId().toHex(), "size", file.size());
+    return post(chatPath + "/files", body.encode(), headers(file));
   }
 
   public Reply mark(Address peer, long position) {

@@ -213,8 +213,7 @@ class EventHistoriesTest {
     try (RocksIterator rows = store.database.scan(Column.MESSAGES)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
         Message message = MessageValue.decode(rows.key(), rows.value());
-        if (!message.isPart()
-            && (message.kind() == ChatKind.DM || Visibility.isVisible(store.database, message))) {
+        if (message.kind() == ChatKind.DM || Visibility.isVisible(store.database, message)) {
           readable.computeIfAbsent(message.chat(), absent -> new HashSet<>()).add(message.key());
         }
       }

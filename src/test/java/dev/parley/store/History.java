@@ -116,7 +116,7 @@ public final class History {
                     message,
                     (one, other) -> one.hlc() <= other.hlc() ? one : other));
     return kept.values().stream()
-        .filter(message -> message.kind() == kind && !message.isPart() && mayWrite(message))
+        .filter(message -> message.kind() == kind && mayWrite(message))
         .sorted(Comparator.comparingLong(Message::hlc).thenComparing(Message::key))
         .toList();
   }

@@ -82,6 +82,23 @@ class MessageDaysTest {
   }
 
   @Test
+  void files_have_their_own_days_and_their_own_week() throws RocksDBException {
+    found();
+    long ts = NOW - 10 * DAY_MS;
+    store.replica(Records.file(root, user(2), 1, 1_040, ts).stamped(Hlc.of(ts, 0)));
+    store.replica(message(10));
+    configure(Term.FILE_DAYS, 3);
+    pass(6 * DAY_MS);
+    restart();
+    assertThat(store.retention.days(Domain.FILES)).isEqualTo(30);
+    assertThat(store.writes.expire(9)).isZero();
+    pass(DAY_MS + 2 * HOUR_MS);
+    assertThat(store.writes.expire(9)).isOne();
+    assertThat(store.trees.of(Domain.FILES).count()).isZero();
+    assertThat(store.retention.days(Domain.MESSAGES)).isEqualTo(365);
+  }
+
+  @Test
   void each_time_has_its_own_week() {
     found();
     configure(0);
@@ -143,6 +160,10 @@ class MessageDaysTest {
   }
 
   private void configure(long days) {
+    configure(Term.MESSAGE_DAYS, days);
+  }
+
+  private void configure(Term term, long days) {
     MemberOp op =
         MemberOp.of(
             create.chat(),
@@ -153,7 +174,7 @@ class MessageDaysTest {
             Bytes.EMPTY,
             "",
             List.of(Records.HEADS),
-            Terms.NONE.with(Term.MESSAGE_DAYS, days),
+            Terms.NONE.with(term, days),
             Records.signed(root, ++store.nowMs));
     assertThat(store.local(op).status()).isEqualTo(Status.STORED);
   }

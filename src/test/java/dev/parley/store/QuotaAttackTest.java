@@ -91,14 +91,6 @@ class QuotaAttackTest {
   }
 
   @Test
-  void small_parts_of_a_file_are_refused_too() {
-    fillQuota(mallory);
-    Message part =
-        Message.dialog(ben, Message.PART, "", Bytes.of(new byte[9]), Records.signed(mallory, NOW));
-    assertThat(store.local(part).refusal()).isEqualTo(Refusal.QUOTA_EXCEEDED);
-  }
-
-  @Test
   void a_text_that_is_encrypted_for_the_largest_group_is_short() {
     fillQuota(mallory);
     int slots = 256 * (20 + 4 + 32 + 16);

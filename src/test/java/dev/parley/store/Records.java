@@ -1,8 +1,10 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -70,6 +72,14 @@ public final class Records {
 
   public static Message toGroup(Address from, Hash chat, ChatKind kind, String text, long ts) {
     return Message.group(chat, kind, 0, text, Bytes.EMPTY, signed(from, ts));
+  }
+
+  public static Hash fileId(int number) {
+    return Hash.of(Blake3.hash(new byte[] {(byte) (number >> 8), (byte) number}));
+  }
+
+  public static FileRecord file(Address from, Address to, int number, long size, long ts) {
+    return FileRecord.dialog(to, fileId(number), size, signed(from, ts));
   }
 
   /** Stands for the heads of the group: {@link TestStore} puts them in. */

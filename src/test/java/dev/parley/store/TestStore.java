@@ -2,9 +2,11 @@ package dev.parley.store;
 
 import dev.parley.bus.Conversation;
 import dev.parley.bus.ConversationsPage;
+import dev.parley.bus.LiveFile;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.MessageRange;
 import dev.parley.bus.MessagesPage;
+import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
@@ -12,6 +14,7 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
@@ -191,6 +194,15 @@ public final class TestStore implements AutoCloseable {
   private List<Message> messages(Address reader, Hash chat, Address peer) {
     MessageRange all = MessageRange.latest(500);
     return ((MessagesPage) reads.answer(new Query.Messages(reader, chat, peer, all))).messages();
+  }
+
+  /** A live file as a reader finds it, or null. */
+  LiveFile file(FileRef ref, Address reader) {
+    return ((OptionalAnswer.File) reads.answer(new Query.FileOf(ref, reader))).file();
+  }
+
+  long bytesOf(Address author) {
+    return (Long) reads.answer(new Query.StoredBy(author));
   }
 
   /** The first page of an inbox. */

@@ -50,7 +50,8 @@ class ComparisonTest {
     assertThat(differences).isEmpty();
     assertThat(result.totals().get(0).left()).isEqualTo(500);
     assertThat(result.totals().get(0).right()).isEqualTo(500);
-    assertThat(annChannel.requests).isEqualTo(2 + Domain.values().length);
+    // Two greetings, one digest for each domain, and two requests for the cutoff of files.
+    assertThat(annChannel.requests).isEqualTo(2 + Domain.values().length + 2);
   }
 
   @Test

@@ -6,12 +6,14 @@ import dev.parley.bus.SyncQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.sync.Range;
 import dev.parley.replica.WorkerPool;
+import dev.parley.store.Records;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
@@ -166,6 +168,39 @@ class RangeSyncTest {
         .run();
     assertThat(other.export(Domain.MESSAGES)).isEqualTo(keeper.export(Domain.MESSAGES));
     assertThat(sync().equal()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void files_are_compared_from_the_later_of_their_own_cutoffs(boolean askerKeepsLonger) {
+    MemoryReplica keeper = askerKeepsLonger ? ann : bob;
+    MemoryReplica other = askerKeepsLonger ? bob : ann;
+    keeper.cutoffMs = NOW - HOUR;
+    other.cutoffMs = NOW - HOUR;
+    other.fileCutoffMs = NOW - 10 * Hlc.DAY_MS;
+    keeper.add(file(NOW - 20 * Hlc.DAY_MS));
+    assertThat(syncFiles().equal()).isTrue();
+
+    other.add(file(NOW - 5 * Hlc.DAY_MS));
+    keeper.add(file(NOW - 6 * Hlc.DAY_MS));
+    other.add(file(NOW - 7 * Hlc.DAY_MS));
+    SyncReport report = syncFiles();
+    assertThat(report.missing() + report.surplus()).isEqualTo(3);
+    assertThat(keeper.size(Domain.FILES)).isEqualTo(4);
+    assertThat(other.size(Domain.FILES)).isEqualTo(3);
+    assertThat(syncFiles().equal()).isTrue();
+  }
+
+  private SyncReport syncFiles() {
+    channel = new CountedChannel(TestSessions.server(bob, random));
+    return new RangeSync(
+            ann, channel, Domain.FILES, random, WorkerPool.INLINE, SessionStats.Listener.NONE)
+        .run()
+        .result();
+  }
+
+  private static FileRecord file(long ms) {
+    return Records.file(Records.user(1), Records.user(2), 1, 1_040, ms).stamped(Hlc.of(ms, 0));
   }
 
   @Test

@@ -46,7 +46,8 @@ class SyncCodecTest {
         new SyncRequest.Digests(Domain.MESSAGES, List.of(Range.ALL)),
         new SyncRequest.Sketch(Domain.MESSAGES, Range.ofMs(5, 90_000).split(), 64, 128),
         new SyncRequest.Fetch(Domain.MESSAGES, List.of(Range.ofMs(0, 0)), Bytes.of(new byte[24])),
-        new SyncRequest.Scan(Domain.MESSAGES, Range.ALL.after(BigInteger.TEN)));
+        new SyncRequest.Scan(Domain.MESSAGES, Range.ALL.after(BigInteger.TEN)),
+        new SyncRequest.Cutoff(Domain.FILES));
   }
 
   /** An answer to each of the requests, and an error. */
@@ -64,6 +65,7 @@ class SyncCodecTest {
             new SyncAnswer.Sketch(new byte[26]),
             new SyncAnswer.Records(List.of(RECORD), true),
             new SyncAnswer.Records(List.of(), false),
+            new SyncAnswer.Cutoff(1_700_000_000_000L),
             new SyncAnswer.Error("malformed", "what was that?"));
     List<SyncRequest<?>> requests = requests();
     return IntStream.range(0, answers.size())

@@ -13,6 +13,7 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RawCbor;
 import dev.parley.protocol.RecordCodec;
+import dev.parley.store.Records;
 import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ class SyncTest {
     first.write(alice.create("a group", network.nowMs()));
     first.write(alice.identity("key", network.nowMs()));
     first.write(alice.read(Ids.dmChat(alice.address(), bob.address()), 7, network.nowMs()));
+    first.write(alice.file(bob.address(), Records.fileId(1), 1_040, network.nowMs()));
     network.run(MINUTE).connectAll().run(GREETING);
     for (Domain domain : Domain.values()) {
       assertThat(second.export(domain)).hasSize(1).isEqualTo(first.export(domain));

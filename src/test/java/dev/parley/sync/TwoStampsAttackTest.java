@@ -138,6 +138,7 @@ class TwoStampsAttackTest {
     copies.add(stamps(alice.remove(alice.group(), bob.address(), ts, add)));
     copies.add(stamps(alice.identity("key", ts)));
     copies.add(stamps(alice.read(chat, 7, ts)));
+    copies.add(stamps(alice.file(bob.address(), chat, 1_040, ts)));
     return copies;
   }
 

@@ -140,17 +140,13 @@ class MessagesApiTest {
   }
 
   @Test
-  void parts_of_files_are_listed_only_when_asked_for() {
-    alice.control(bob.address(), Message.PART, new byte[] {1});
-    alice.send(bob.address(), "the file");
+  void no_type_is_hidden_and_there_is_no_filter_for_one() {
+    alice.control(bob.address(), 4, new byte[] {1});
 
     assertThat(messages(bob, alice.address(), ""))
-        .extracting(message -> message.getString("text"))
-        .containsExactly("the file");
-    assertThat(messages(bob, alice.address(), "?only=parts"))
-        .extracting(message -> message.getString("control"))
-        .containsExactly("AQ==");
-    assertThat(read(bob, alice.address(), "?only=files").field()).isEqualTo("only");
+        .extracting(message -> message.getInteger("msg_type"))
+        .containsExactly(4);
+    assertThat(read(bob, alice.address(), "?only=parts").field()).isEqualTo("only");
   }
 
   @Test

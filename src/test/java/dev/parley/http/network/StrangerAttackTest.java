@@ -97,6 +97,8 @@ class StrangerAttackTest {
                   Message.group(
                       chat.id(), chat.kind(), 5, "", Bytes.of(large), user.unsigned(++user.ts))));
       case MARK_GROUP -> user.markGroup(chat.id(), 1);
+      case FILE_TO_DIALOG -> user.announce(peer, chat.id(), 1_040);
+      case FILE_TO_GROUP -> user.announce(chat.id(), chat.kind(), chat.id(), 1_040);
       case SIGNAL_DIALOG -> user.signal(peer);
       case SIGNAL_GROUP -> user.signalGroup(chat.id());
       case LEAVE -> user.leave(chat.id(), chat.kind());

@@ -85,7 +85,7 @@ class ForeignGossipIT {
         JsNode there = JsNode.join(stack)) {
       here.meet(node);
       there.meet(node);
-      for (Domain domain : Domain.values()) {
+      for (Domain domain : Users.DOMAINS) {
         here.announce(domain, here.write(users.ann, domain, users.fields(domain), 0));
 
         assertThat(there.records(domain, 1)).isEqualTo(here.records(domain, 1));

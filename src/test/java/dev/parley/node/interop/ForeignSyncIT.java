@@ -214,7 +214,7 @@ class ForeignSyncIT {
   void records_of_every_kind_go_both_ways(JsStack stack, String version) {
     try (JsNode foreigner = JsNode.join(stack)) {
       foreigner.dial(node);
-      for (Domain domain : Domain.values()) {
+      for (Domain domain : Users.DOMAINS) {
         foreigner.write(users.ann, domain, users.fields(domain), HOUR);
         node.hold(users.bob, HOUR, signed -> users.content(domain, signed));
 

@@ -4,7 +4,6 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
@@ -16,10 +15,15 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.json.JsonObject;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Two people, and what Ann writes to Bob: as a foreigner is told to, and as a node does it. */
 final class Users {
+
+  /** The domains of p2p-mes alone, which the foreign nodes have. */
+  static final Set<Domain> DOMAINS = EnumSet.range(Domain.MESSAGES, Domain.READS);
 
   private static final Bytes NONCE = Bytes.of(new byte[16]);
   private static final long POSITION = 115_816_896_929_660_933L;
@@ -52,13 +56,7 @@ final class Users {
       case IDENTITY -> new JsonObject().put("blob", "7b7d");
       case READS ->
           new JsonObject().put("chat_id", dialog().toHex()).put("position", "" + POSITION);
-      case FILES ->
-          new JsonObject()
-              .put("chat_id", dialog().toHex())
-              .put("kind", ChatKind.DM.ordinal())
-              .put("peer", bob.address().toString())
-              .put("file_id", dialog().toHex())
-              .put("size", 1_040);
+      case FILES -> throw new IllegalArgumentException("p2p-mes has no files");
     };
   }
 
@@ -84,7 +82,7 @@ final class Users {
               signed);
       case IDENTITY -> Identity.of(NONCE, signed);
       case READS -> ReadMark.of(dialog(), POSITION, signed);
-      case FILES -> FileRecord.dialog(ann.address(), dialog(), 1_040, signed);
+      case FILES -> throw new IllegalArgumentException("p2p-mes has no files");
     };
   }
 
