@@ -40,7 +40,7 @@ export function Sound(props: FileProps): JSX.Element {
         <SeekBar player={player} levels={readLevels(preview)} />
         <small class="sound-facts">
           <span dir="auto">
-            {progress ?? (name && !position ? [times, bytes(size)].filter(Boolean).join(', ') : times)}
+            {progress ?? (name && !position ? [times, bytes(size)].filter(Boolean).join(' · ') : times)}
           </span>
           {!name && isStarted && (
             <button

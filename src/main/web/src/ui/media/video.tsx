@@ -19,7 +19,7 @@ export function Video(props: FileProps): JSX.Element {
   const isOpen = player.isOpen.value;
   const failure = player.failure.value;
   const label = name || t('media.video');
-  const facts = milliseconds > 1 ? `${playLength(milliseconds / 1000)}, ${bytes(size)}` : bytes(size);
+  const facts = milliseconds > 1 ? `${playLength(milliseconds / 1000)} · ${bytes(size)}` : bytes(size);
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     // The button and the video take turns.
@@ -60,7 +60,9 @@ export function Video(props: FileProps): JSX.Element {
           onClick={press}
         >
           <Icon name={player.isActive ? 'close' : 'play'} />
-          <span class="video-facts">{progress ?? facts}</span>
+          <span class="video-facts">
+            <bdi>{progress ?? facts}</bdi>
+          </span>
         </button>
       )}
       {failure && <PlayFailure {...props} failure={failure} />}
