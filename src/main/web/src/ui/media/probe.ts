@@ -6,7 +6,7 @@ import { thumbHashOf } from '../files/thumb-hash';
 const HEAD_BYTES = 64;
 const TIMEOUT_MS = 10_000;
 const MAX_SIDE = 0xffff;
-const MAX_MILLISECONDS = 0xffff_ffff;
+const MAX_MS = 0xffff_ffff;
 /** Beyond the end of any file. */
 const FAR_SECONDS = 1e7;
 
@@ -44,7 +44,7 @@ async function measure(video: HTMLVideoElement, declaredType: string): Promise<F
   // A recording may not state its duration. The browser learns it at the end.
   if (!Number.isFinite(video.duration)) await seek(FAR_SECONDS);
   const seconds = Number.isFinite(video.duration) ? video.duration : 0;
-  const milliseconds = Math.max(1, Math.min(MAX_MILLISECONDS, Math.round(1000 * seconds)));
+  const milliseconds = Math.max(1, Math.min(MAX_MS, Math.round(1000 * seconds)));
   if (width === 0 || height === 0 || declaredType.startsWith('audio/')) {
     // Of a video whose codec it lacks, a browser plays only the sound. A sound in WebM or Ogg is declared as video.
     const lacksCodec = /^video\/(?!webm|ogg)/.test(declaredType);

@@ -5,7 +5,7 @@ import { BARS, writeLevels } from './levels';
 /** Current browsers all play Opus in WebM. Safari before 18.4 records only MP4, which they all play too. */
 const TYPES = ['audio/webm;codecs=opus', 'audio/mp4;codecs=mp4a.40.2', 'audio/mp4'];
 const BITS_PER_SECOND = 32_000;
-const LONGEST_MS = 60 * 60_000;
+const MAX_MINUTES = 60;
 const SAMPLE_MS = 100;
 
 /** `insecure`: browsers give no microphone to a page that came over plain HTTP from another machine. */
@@ -35,7 +35,7 @@ export class Recorder {
 
   /** @param largestBytes the size limit of a file; a recording stops well before it */
   constructor(largestBytes: number) {
-    this.longestMs = Math.min(LONGEST_MS, (1000 * largestBytes) / (BITS_PER_SECOND / 8) / 2);
+    this.longestMs = Math.min(MAX_MINUTES * 60_000, (1000 * largestBytes) / (BITS_PER_SECOND / 8) / 2);
   }
 
   async start(): Promise<void> {
