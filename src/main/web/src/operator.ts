@@ -126,7 +126,7 @@ export interface StoreCheck {
   readonly damaged: readonly string[];
 }
 
-export type Domain = 'message' | 'member' | 'identity' | 'read';
+export type Domain = 'message' | 'member' | 'identity' | 'read' | 'file';
 
 export interface Comparison {
   readonly equal: boolean;

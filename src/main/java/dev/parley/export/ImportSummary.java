@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param stored records that were new
  * @param known records that the node had, or of which it has a newer version
- * @param expired messages that are older than the node keeps them
+ * @param expired messages and files that are older than the node keeps them
  * @param purged records that a purge of the network takes
  * @param refused lines that are no valid record
  * @param refusals the first of these

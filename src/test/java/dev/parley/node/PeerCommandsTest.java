@@ -107,7 +107,7 @@ class PeerCommandsTest {
     PeerDifferences found = ask(one, new PeerCommand.Compare(other.peerId().toString()));
 
     assertThat(found.complete()).isTrue();
-    assertThat(found.domains()).hasSize(4);
+    assertThat(found.domains()).hasSameSizeAs(Domain.values());
     DayCounts day = new DayCounts((int) Duration.ofMillis(hourAgo).toDays(), 1, 2);
     assertThat(found.domains().get(0))
         .isEqualTo(new DomainDifference(Domain.MESSAGES, 1, 2, List.of(day)));

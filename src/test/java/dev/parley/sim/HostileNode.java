@@ -30,15 +30,17 @@ final class HostileNode {
   private final Random random;
   private final LyingStore lies;
   private final Topic commands;
+  private final Topic files;
   private boolean calm;
 
-  private HostileNode(World world, SimMachine machine, Host host, LyingStore lies, Topic commands) {
+  private HostileNode(World world, SimMachine machine, Host host, LyingStore lies, PubSub pubsub) {
     this.world = world;
     this.machine = machine;
     this.host = host;
     this.random = host.loop().random();
     this.lies = lies;
-    this.commands = commands;
+    this.commands = pubsub.join(RecordGossip.COMMANDS);
+    this.files = pubsub.join(RecordGossip.FILES);
   }
 
   static HostileNode prepare(
@@ -47,8 +49,7 @@ final class HostileNode {
     new Sync(host, new RecordVerifier(lies, signatures, workers), SyncOptions.DEFAULT);
     PubSub pubsub =
         GossipSub.start(host, GossipOptions.ANONYMOUS.withMessageId(RecordGossip::messageId));
-    HostileNode hostility =
-        new HostileNode(world, machine, host, lies, pubsub.join(RecordGossip.COMMANDS));
+    HostileNode hostility = new HostileNode(world, machine, host, lies, pubsub);
     hostility.next();
     return hostility;
   }
@@ -84,7 +85,7 @@ final class HostileNode {
       encoded = lies.damaged(domain, RecordCodec.encode(record));
       world.chronicle.fault("forgery", machine + " forges " + domain.kind());
     }
-    commands.publish(Buffer.buffer(message(domain, encoded)));
+    (domain == Domain.FILES ? files : commands).publish(Buffer.buffer(message(domain, encoded)));
   }
 
   private static byte[] message(Domain domain, byte[] record) {

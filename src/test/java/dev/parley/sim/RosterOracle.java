@@ -61,6 +61,10 @@ final class RosterOracle {
     if (record instanceof Message && purge.terms().ids(Term.RECORDS).contains(record.key())) {
       return true;
     }
+    if (record instanceof FileRecord file
+        && purge.terms().ids(Term.RECORDS).contains(file.fileId())) {
+      return true;
+    }
     long laterMs = record.signed().originTs() - purge.signed().originTs();
     if (laterMs > (namesAsStranger(purge, record.author()) ? 60_000 : 0)) {
       return false;

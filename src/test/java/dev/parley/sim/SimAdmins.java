@@ -4,6 +4,8 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
@@ -148,10 +150,19 @@ final class SimAdmins {
     }
     List<Message> some = Stream.generate(() -> (Message) world.oneOf(held)).limit(5).toList();
     return switch (choice) {
-      case 0 -> Terms.NONE.with(Term.RECORDS, some.stream().map(Message::key).toList());
+      case 0 -> Terms.NONE.with(Term.RECORDS, withOneFile(machine, some));
       case 1 -> Terms.NONE.with(Term.CHATS, List.of(some.get(0).chat(), roster.id()));
       default -> Terms.NONE.with(Term.AUTHORS, some.get(0).author());
     };
+  }
+
+  private List<Hash> withOneFile(SimMachine machine, List<Message> messages) {
+    List<Hash> ids = new ArrayList<>(messages.stream().map(Message::key).toList());
+    List<SignedRecord> files = StoreSnapshot.records(machine.store(), Domain.FILES, 0);
+    if (!files.isEmpty()) {
+      ids.add(((FileRecord) world.oneOf(files)).fileId());
+    }
+    return ids;
   }
 
   /** A former admin signs as if he had not heard of his removal. */

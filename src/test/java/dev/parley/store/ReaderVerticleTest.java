@@ -80,7 +80,7 @@ class ReaderVerticleTest {
     assertThat(await(client.identityOf(new Query.IdentityOf(alice))).blob().at(0))
         .isEqualTo((byte) 9);
     StoreStats stats = await(client.stats());
-    assertThat(stats.records()).containsExactly(1L, 1L, 1L, 0L);
+    assertThat(stats.records()).containsExactly(1L, 1L, 1L, 0L, 0L);
   }
 
   @Test

@@ -171,7 +171,7 @@ public final class Records {
     int number = random.nextInt(2);
     ChatKind kind = number == 0 ? ChatKind.GROUP : ChatKind.CHANNEL;
     Hash chat = group(user(number), number, kind);
-    return switch (random.nextInt(6)) {
+    return switch (random.nextInt(7)) {
       case 0 -> dialog(author, other, "m" + random.nextInt(50), ts).stamped(stamp(random));
       case 1 -> toGroup(author, chat, kind, "g" + random.nextInt(50), ts).stamped(stamp(random));
       case 2 ->
@@ -182,6 +182,10 @@ public final class Records {
                   random.nextBoolean() ? chat : Ids.dmChat(author, other),
                   random.nextInt(5),
                   signed(author, ts))
+              .stamped(stamp(random));
+      case 4 ->
+          FileRecord.group(
+                  chat, kind, fileId(random.nextInt(9)), random.nextInt(4), signed(author, ts))
               .stamped(stamp(random));
       default -> {
         OpType type = random.nextInt(3) == 0 ? OpType.REMOVE : OpType.ADD;

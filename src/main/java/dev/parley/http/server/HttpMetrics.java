@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ public final class HttpMetrics {
 
   /** Shown while the store does not answer. */
   public static final StoreStats NO_STORE =
-      new StoreStats(List.of(0L, 0L, 0L, 0L), 0, 0, 0, 0, false, List.of());
+      new StoreStats(Collections.nCopies(Domain.values().length, 0L), 0, 0, 0, 0, false, List.of());
 
   private final MeterRegistry registry;
   private final Timer[] timers = new Timer[Endpoint.values().length + 1];

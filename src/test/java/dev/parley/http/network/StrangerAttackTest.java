@@ -161,6 +161,8 @@ class StrangerAttackTest {
             "version",
             "access",
             "message_days",
+            "file_days",
+            "largest_file",
             "limits",
             "network");
     assertThat(node.getJsonObject("network").fieldNames()).containsExactly("catching_up");

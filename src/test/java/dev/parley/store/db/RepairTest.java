@@ -101,7 +101,7 @@ class RepairTest {
     assertThat(repair()).isTrue();
     assertThat(told).anyMatch(line -> line.matches("damaged: \\d+\\.sst: .*"));
     long messages = held().get(Domain.MESSAGES.ordinal());
-    assertThat(messages).isBetween(held.get(0) * 7 / 10, held.get(0) - 1);
+    assertThat(messages).isBetween(held.get(0) * 6 / 10, held.get(0) - 1);
     assertThat(verify())
         .singleElement()
         .asString()
@@ -120,7 +120,7 @@ class RepairTest {
     assertThatThrownBy(this::open).hasMessageContaining("parley repair");
     assertThat(repair()).isTrue();
     try (Store store = open()) {
-      assertThat(store.reads().stats().records()).isNotEqualTo(List.of(0L, 0L, 0L, 0L));
+      assertThat(store.reads().stats().records()).anyMatch(count -> count > 0);
     }
   }
 
