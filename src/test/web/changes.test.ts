@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { plain } from 'engine/conversation/markdown';
 import type { Chat, Message, Parley } from 'model';
+import { heldBy, loaded, newFile, NOTHING_HELD } from './files';
 import {
   addressOf,
   afterLongAbsence,
@@ -25,8 +26,6 @@ import {
 import { startProxy } from './proxy';
 
 after(closeAll);
-
-const file = (text: string) => ({ name: 'notes.txt', width: 0, height: 0, bytes: new TextEncoder().encode(text) });
 
 const find = (chat: Chat, text: string): Message | undefined =>
   chat.messages.value.find(({ content }) => content.type === 'text' && content.text === text);
@@ -96,10 +95,10 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
 
   test('a deleted message leaves no trace, also in quotes and after it was fetched again', async () => {
     const { ada, ben, atAda, atBen, id } = await talk();
-    await atAda.send({ text: 'secret one', file: file('secret bytes') });
+    await atAda.send({ text: 'secret one', files: [newFile('secret bytes')] });
     const [own, theirs] = [await idOf(atAda, 'secret one'), await idOf(atBen, 'secret one')];
-    const loaded = atBen.file(theirs);
-    await until(() => loaded.value.state === 'here', 'the file');
+    const file = atBen.file(theirs, 0);
+    await loaded(file);
     await atAda.edit(own, { text: 'secret two' });
     await atBen.send({ text: 'really?', replyTo: theirs });
     await idOf(atAda, 'really?');
@@ -115,13 +114,16 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
     await say(atAda, 'sorry');
 
     assert.ok(outdated.includes(theirs));
-    assert.equal(loaded.value.state, 'failed');
+    assert.equal(file.state.value.state, 'failed');
     assert.doesNotMatch(JSON.stringify([atAda.messages.value, atBen.messages.value]), /secret/);
     await closeTabs(ben);
     const again = await afterLongAbsence(ben);
     await again.open(id);
     assert.deepEqual(texts(again.opened.value!), ['hello', 'deleted', 'really?', 'deleted', 'sorry']);
-    for (const one of [ada, again]) assert.doesNotMatch(await storedIn(one), /secret (one|two|three|bytes)/);
+    for (const one of [ada, again]) {
+      assert.doesNotMatch(await storedIn(one), /secret (one|two|three)/);
+      assert.deepEqual(await heldBy(one), NOTHING_HELD);
+    }
   });
 
   test('a delete whose event was missed erases the message, without the chat being opened', async () => {
@@ -253,24 +255,22 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
 
   test('a forwarded file can be read in its new chat, and stays when the original is deleted', async () => {
     const { ada, ben, atAda, atBen } = await talk();
-    await atAda.send({ text: 'plan', file: file('the plan') });
+    await atAda.send({ text: 'plan', files: [newFile('the plan')] });
     const id = await ben.groups.create('group', 'Notes', []);
     await atBen.forward(await idOf(atBen, 'plan'), [id]);
     await atAda.delete([await idOf(atAda, 'plan')]);
     await until(() => texts(atBen).includes('deleted'), 'the delete');
-    await idOf(await openGroup(ben, id), 'plan');
-    assert.match(await storedIn(ben), /the plan/);
+    await say(await openGroup(ben, id));
+    assert.equal((await heldBy(ben)).files.length, 1);
     await say(atAda, 'done');
-    assert.doesNotMatch(await storedIn(ada), /the plan/);
+    assert.deepEqual(await heldBy(ada), NOTHING_HELD);
 
     const copy = await openGroup(await restored(ben), id);
-    const state = copy.file(await idOf(copy, 'plan'));
-    await until(() => state.value.state === 'here', 'the file');
-    assert.equal(state.value.state === 'here' && (await state.value.file.text()), 'the plan');
+    assert.equal(`${await loaded(copy.file(await idOf(copy, 'plan'), 0))}`, 'the plan');
     assert.deepEqual(find(copy, 'plan')!.content, {
       type: 'text',
       text: 'plan',
-      file: { name: 'notes.txt', size: 8, width: 0, height: 0 },
+      files: [{ name: 'notes.txt', size: 8, width: 0, height: 0, milliseconds: 0, preview: '' }],
       forwarded: true,
     });
   });

@@ -38,7 +38,7 @@ for (const example of vectors('content').messages) {
     assert.equal(content?.type, example.is === 'unknown' ? undefined : type);
     if (!content) return;
     const items = content as Partial<Text>;
-    assert.equal(items.file?.name, example.file);
+    assert.equal(items.files?.[0]!.name, example.file);
     assert.equal(items.replyTo, example.reply_to);
     assert.deepEqual(targetsOf(content), example.targets ?? []);
     assert.equal((content.type === TIMER ? content.seconds : items.timer) ?? 0, example.timer ?? 0);
@@ -62,11 +62,13 @@ test('one emoji is recognized by its form', () => {
   assert.deepEqual(not_emoji.filter(isOneEmoji), []);
 });
 
-test('the longest text with all items can be encrypted', () => {
+test('the longest text with a file and all other items can be encrypted', () => {
   const id = 'ab'.repeat(32);
   const { control } = encodeContent({
     ...{ type: TEXT, text: 'a'.repeat(MAX_TEXT), replyTo: id, timer: 1, markdown: true, forwarded: true },
-    file: { key: id, hash: id, size: 1, since: 1, width: 0, height: 0, name: 'n'.repeat(300) },
+    files: [
+      { key: id, id, size: 1, width: 0, height: 0, milliseconds: 0, preview: 'A'.repeat(43), name: 'n'.repeat(300) },
+    ],
     mentions: Array.from({ length: 2 * MAX_MENTIONS }, (_, start) => ({ start, end: start + 1, user: ALL })),
     previous: { id, ts: 1 },
   });

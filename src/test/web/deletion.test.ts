@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import type { Parley } from 'model';
+import { heldBy, newFile } from './files';
 import { startProxy } from './proxy';
 import {
   addressOf,
@@ -21,8 +22,6 @@ import {
 } from './people';
 
 after(closeAll);
-
-const file = (text: string) => ({ name: 'notes.txt', width: 0, height: 0, bytes: new TextEncoder().encode(text) });
 
 /** Ada and Ben have written to each other. Ada has not read his message. */
 async function talk(node?: string) {
@@ -46,17 +45,17 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     const link = await startProxy(nodes[0]!);
     context.after(() => link.close());
     const { ada, atAda, id } = await talk(link.url);
-    await atAda.send({ text: '', file: file('old bytes') });
-    await atAda.send({ text: '', file: file('shared bytes') });
+    await atAda.send({ text: '', files: [newFile('old bytes')] });
+    await atAda.send({ text: '', files: [newFile('shared bytes')] });
     const other = await openGroup(ada, await ada.groups.create('group', 'Notes', []));
-    await other.send({ text: '', file: file('shared bytes') });
+    await other.send({ text: '', files: [newFile('shared bytes')] });
     await say(other);
     link.setConnected(false);
-    await atAda.send({ text: 'old unsent', file: file('old unsent bytes') });
+    await atAda.send({ text: 'old unsent', files: [newFile('old unsent bytes')] });
     atAda.saveDraft('old draft');
     ada.search('old');
     await until(() => ada.found.value!.messages.length === 2, 'the search');
-    assert.match(await storedIn(ada), /old bytes/);
+    assert.equal((await ada.files.usage()).chats.length, 2);
 
     const deletion = ada.chats.delete(id);
     assert.equal(rowOf(ada, id), undefined);
@@ -67,7 +66,8 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     await until(() => !ada.found.value!.searching, 'the second search');
     assert.deepEqual(ada.found.value!.messages, []);
     assert.doesNotMatch(await storedIn(ada), /old /);
-    assert.match(await storedIn(ada), /shared bytes/);
+    assert.deepEqual((await ada.files.usage()).chats, [{ chat: other.id, bytes: 1040 }]);
+    assert.equal((await heldBy(ada)).pieces, 2);
   });
 
   test('can be undone, and an unsent message waits for the decision', async context => {

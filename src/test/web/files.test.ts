@@ -1,239 +1,427 @@
+/** Files between browsers and a node. PARLEY_FILE_MB sets the size of the one whose connection breaks. */
 import assert from 'node:assert/strict';
-import { after, describe, test } from 'node:test';
+import { after, describe, test, type TestContext } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
+import { signal } from '@preact/signals';
+import { hex, unhex } from 'engine/bytes';
+import { MAX_TEXT } from 'engine/content';
+import { newOutgoing } from 'engine/messages/outgoing';
 import { Api } from 'engine/node/api';
-import { base64, hex, random, unhex } from 'engine/bytes';
-import { encodeFileItem, decodeFileItem, type FileItem, fileName, PART, PART_BYTES, partsOf } from 'engine/content';
-import { openPart, sealPart } from 'engine/e2ee/parts';
-import { dialogId, messageContent } from 'engine/records';
-import { keySigner, newPrivateKey } from 'engine/signing';
-import type { Message as Stored } from 'engine/store/documents';
-import { photosAround } from 'engine/views/photos';
-import type { Chat, FileState, Message, Parley } from 'model';
-import { pictureIn } from '../../main/web/src/picture';
-import { closeAll, dialog, nodes, person, until } from './people';
-import { vectors } from './vectors';
+import { keySigner } from 'engine/signing';
+import { Database } from 'engine/store/database';
+import { type Chat, type Delivery, type Draft, type Parley, Refusal } from 'model';
+import {
+  fileProxy,
+  fileWith,
+  heldBy,
+  isPiece,
+  isStored,
+  loaded,
+  messageWith,
+  newFile,
+  NOTHING_HELD,
+  pattern,
+  picture,
+  refuse,
+  settled,
+  SLICE,
+  talk,
+} from './files';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  nodes,
+  openGroup,
+  person,
+  rowOf,
+  say,
+  storedIn,
+  texts,
+  until,
+} from './people';
 
 after(closeAll);
 
-const examples = vectors('files');
-const key = unhex(examples.key);
-const context = { chat: examples.chat, author: `0x${examples.author}` };
-const pattern = (size: number): Uint8Array => Uint8Array.from({ length: size }, (_, i) => 7 * i + (i >> 8));
+/** Above 8 MiB a file is a bulk transfer. */
+const LARGE = Number(process.env['PARLEY_FILE_MB'] ?? 9) * 1_000_000;
+const PIECE = 262_144;
 
-describe('the published examples of files', () => {
-  for (const { name, size, ts: since, width, height, sha256: hash, control, parts } of examples.files) {
-    test(`"${name}" is encoded and encrypted byte for byte, and its parts decrypt`, () => {
-      const bytes = pattern(size);
-      assert.equal(hex(sha256(bytes)), hash);
-      const file: FileItem = { key: examples.key, hash, size, since, width, height, name };
-      assert.equal(hex(encodeFileItem(file)), control);
-      assert.deepEqual(decodeFileItem(unhex(control)), file);
-      assert.equal(partsOf(file), parts.length);
-      for (const [number, expected] of parts.entries()) {
-        const sealed = sealPart(key, context, bytes, number);
-        assert.equal(sealed.length, expected.bytes);
-        assert.equal(hex(sha256(sealed)), expected.sha256);
-        const opened = openPart(key, context, sealed)!;
-        assert.equal(opened.number, number);
-        const part = bytes.subarray(number * PART_BYTES, (number + 1) * PART_BYTES);
-        assert.deepEqual(opened.bytes.subarray(0, part.length), part);
+const deliveryOf = (chat: Chat, id: string): Delivery | undefined =>
+  chat.messages.value.find(message => message.id === id)?.delivery;
+
+async function failureOf(chat: Chat, id: string) {
+  await until(() => deliveryOf(chat, id)?.state === 'failed', 'the failure');
+  return (deliveryOf(chat, id) as Delivery & { state: 'failed' }).problem;
+}
+
+async function reloaded(one: Parley, chat: string, node?: string) {
+  await closeTabs(one);
+  const again = await browser(node, databaseOf(one));
+  await again.open(chat);
+  return [again, again.opened.value!] as const;
+}
+
+/** Asks the node as this user. Resolves to the code of a refusal, or to `live`. */
+async function stateAtNode(one: Parley, url: string): Promise<string> {
+  const db = await Database.open(databaseOf(one), () => undefined);
+  const { key } = (await db.get('account', 'me'))!.value;
+  db.close();
+  return new Api(nodes[0]!, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
+    () => 'live',
+    e => e.code,
+  );
+}
+
+/** Resolves when a browser has noted so many withdrawals, and the node has answered all of them. */
+async function withdrawals(one: Parley, count: number): Promise<void> {
+  const tabs = new BroadcastChannel(databaseOf(one));
+  const done = signal(0);
+  tabs.onmessage = ({ data: { documents } }) => {
+    if (documents?.type === 'withdrawal') done.value += [...documents.changed.values()].filter(one => !one).length;
+  };
+  await until(() => done.value >= count, 'the withdrawals').finally(() => tabs.close());
+}
+
+/** While `isFull` says so, the browser has no room for a piece. */
+function fillStorage(context: TestContext, one: Parley, isFull: () => boolean): void {
+  const { put } = IDBObjectStore.prototype;
+  context.mock.method(IDBObjectStore.prototype, 'put', function (this: IDBObjectStore, ...args: [unknown]) {
+    if (this.name === 'pieces' && this.transaction.db.name === databaseOf(one) && isFull())
+      throw new DOMException('full', 'QuotaExceededError');
+    return put.apply(this, args);
+  });
+}
+
+describe('sending files', { skip: nodes.length === 0 }, () => {
+  test('an album arrives, and shows in the list, in quotes, in the search and among the attachments', async () => {
+    const { ada, ben, atAda, atBen, id } = await talk();
+    const voice = newFile('OggS', { name: '', milliseconds: 1_500, preview: 'AAEC' });
+    const own = await atAda.send({ text: '', files: [newFile(pattern(SLICE + 1), { name: '../tide.txt' }), voice] });
+    assert.deepEqual(await loaded(atAda.file(own, 0)), pattern(SLICE + 1));
+
+    const { id: theirs, content, encrypted } = await messageWith(atBen, '');
+    const files = [
+      { name: 'tide.txt', size: SLICE + 1, width: 0, height: 0, milliseconds: 0, preview: '' },
+      { name: '', size: 4, width: 0, height: 0, milliseconds: 1_500, preview: 'AAEC' },
+    ];
+    assert.deepEqual([content, encrypted], [{ type: 'text', text: '', files }, true]);
+    assert.deepEqual(await loaded(atBen.file(theirs, 0)), pattern(SLICE + 1));
+    assert.deepEqual(await atBen.file(theirs, 1).format(), { kind: 'playable', type: 'audio/ogg' });
+    await until(() => rowOf(ben, id)!.last!.author.address === addressOf(ada), 'the line');
+    assert.deepEqual(rowOf(ben, id)!.last!.content, content);
+    ben.search('tide');
+    await until(() => ben.found.value!.messages.length === 1, 'the search');
+    await atBen.send({ text: 'thanks', replyTo: theirs });
+    const reply = (await messageWith(atBen, 'thanks')).content;
+    assert.deepEqual(reply.type === 'text' && reply.replyTo!.files, files);
+    const listed = async (kind: 'media' | 'files' | 'voice', before?: string) =>
+      (await atBen.attachments(kind, before)).messages.map(message => message.id);
+    assert.deepEqual(
+      [await listed('media'), await listed('files'), await listed('voice'), await listed('voice', theirs)],
+      [[], [theirs], [theirs], []],
+    );
+  });
+
+  test('an upload and a download resume after broken connections and a reload', async context => {
+    const [up, down] = [await fileProxy(context), await fileProxy(context)];
+    const { ada, ben, atAda, atBen, id } = await talk(up.url, down.url);
+    const [bytes, count] = [pattern(LARGE), Math.ceil(LARGE / SLICE)];
+    const breaks = [1, 2, 3].map(fifths => Math.floor((fifths * count) / 5));
+    const stall = Math.floor((4 * count) / 5);
+    let stalls = true;
+    for (const [link, method] of [[up, 'PUT'] as const, [down, 'GET'] as const])
+      link.answer = request => {
+        if (!isPiece(request, method)) return false;
+        const asked = link.pieces(method).length;
+        if (!breaks.includes(asked)) return stalls && asked >= stall;
+        request.socket.destroy();
+        // The last break also ends the event stream.
+        link.setConnected(asked !== breaks.at(-1));
+        link.setConnected(true);
+        return true;
+      };
+
+    const sent = await atAda.send({ text: 'film', files: [newFile(bytes)] });
+    await until(() => up.pieces('PUT').length >= stall + 2, 'most of the upload', 600_000);
+    const delivery = deliveryOf(atAda, sent);
+    assert.ok(delivery?.state === 'sending' && delivery.done > LARGE / 3 && delivery.of === LARGE);
+    stalls = false;
+    await reloaded(ada, id, up.url);
+    await messageWith(atBen, 'film');
+    stalls = true;
+    (await fileWith(atBen, 'film')).load();
+    await until(() => down.pieces('GET').length >= stall + 2, 'most of the download', 600_000);
+    stalls = false;
+    const [, again] = await reloaded(ben, id, down.url);
+
+    assert.ok(bytes.equals(await loaded(await fileWith(again, 'film'))));
+    const uploaded = up.pieces('PUT').reduce((sum, { bytes }) => sum + bytes, 0);
+    context.diagnostic(`${count} pieces: ${up.pieces('PUT').length} sent, ${down.pieces('GET').length} fetched`);
+    // Three pieces are in flight at each of the four interruptions.
+    assert.ok(uploaded <= (count + 4 * 3) * PIECE, `${uploaded} bytes`);
+    assert.ok(down.pieces('GET').length <= count + 4 * 3);
+  });
+
+  test('texts and pictures pass a large upload, its reply waits, and a cancel withdraws it', async context => {
+    const link = await fileProxy(context);
+    const { ada, atAda, atBen } = await talk(link.url);
+    link.answer = request => isPiece(request, 'PUT') && Number(request.headers['content-length']) === PIECE;
+    const large = await atAda.send({ text: 'film', files: [newFile(new Uint8Array(8_400_000))] });
+    await atAda.send({ text: 'about the film', replyTo: large });
+    await atAda.send({ text: 'before' });
+    await until(() => link.pieces('PUT').length === 3, 'the upload');
+    await atAda.send({ text: 'picture', files: [picture(100)] });
+    await messageWith(atBen, 'picture');
+    assert.deepEqual(texts(atBen), ['hello', 'before', 'picture']);
+    const { url } = link.pieces('PUT')[0]!;
+    assert.equal(await stateAtNode(ada, url), 'live');
+
+    await Promise.all([withdrawals(ada, 1), atAda.discard(large)]);
+
+    assert.equal(await stateAtNode(ada, url), 'no_file');
+    assert.equal((await heldBy(ada)).pieces, 2, 'only the picture and its list');
+    await messageWith(atBen, 'about the film');
+  });
+
+  test('a delete without a connection withdraws the files later, and erases them on both devices', async context => {
+    const link = await fileProxy(context);
+    const { ada, ben, atAda, atBen, id } = await talk(link.url);
+    const own = await atAda.send({ text: 'plans', files: [newFile('secret one'), newFile('secret two')] });
+    const file = await fileWith(atBen, 'plans');
+    await loaded(file);
+    await say(atAda);
+    assert.equal((await heldBy(ben)).pieces, 2);
+
+    link.setConnected(false);
+    await atAda.delete([own]);
+    await closeTabs(ada);
+    link.setConnected(true);
+    await Promise.all([withdrawals(ada, 2), reloaded(ada, id, link.url)]);
+
+    await until(() => texts(atBen).includes('deleted'), 'the delete');
+    for (const { url } of link.pieces('PUT')) assert.equal(await stateAtNode(ada, url), 'no_file');
+    assert.deepEqual([await heldBy(ada), await heldBy(ben)], [NOTHING_HELD, NOTHING_HELD]);
+    assert.deepEqual(file.state.value, { state: 'failed', reason: 'gone' });
+    await assert.rejects(file.read(0, 1), new Refusal({ code: 'file_gone' }));
+  });
+
+  test('what cannot be sent is refused before anything is stored', async () => {
+    const { ada, atAda } = await talk();
+    const refusal = (draft: Draft) => atAda.send(draft).then(assert.fail, (e: Refusal) => e.problem);
+    const album = (count: number) => Array.from({ length: count }, () => newFile('x', { name: 'n'.repeat(146) }));
+    const huge = { ...newFile(''), blob: { size: ada.files.largest.value + 1 } as Blob };
+
+    assert.deepEqual(await refusal({ text: '', files: album(33) }), { code: 'too_many_files', limit: 32 });
+    assert.deepEqual(await refusal({ text: '', files: [newFile('')] }), { code: 'file_unreadable' });
+    assert.deepEqual(await refusal({ text: '', files: [huge] }), { code: 'file_too_large', limit: huge.blob.size - 1 });
+    const tooLong = await refusal({ text: 'a'.repeat(MAX_TEXT), files: album(32) });
+    assert.ok(tooLong.code === 'too_long');
+    assert.deepEqual([texts(atAda), await heldBy(ada)], [['hello'], NOTHING_HELD]);
+
+    const id = await atAda.send({ text: 'a'.repeat(MAX_TEXT - tooLong.bytes + tooLong.limit), files: album(32) });
+    await say(atAda);
+    assert.notEqual(deliveryOf(atAda, id)!.state, 'failed');
+  });
+
+  test('a full node or a full browser fails the message, texts go on, and a retry sends it', async context => {
+    const link = await fileProxy(context);
+    const { ada, atAda, atBen } = await talk(link.url);
+    let isFull = true;
+    fillStorage(context, ada, () => isFull);
+    link.answer = (request, response) => isPiece(request, 'PUT') && refuse(response, 507, 'disk_low');
+
+    const id = await atAda.send({ text: 'plan', files: [newFile('the plan')] });
+    assert.deepEqual(await failureOf(atAda, id), { code: 'file_no_space' });
+    assert.deepEqual(await heldBy(ada), NOTHING_HELD);
+    isFull = false;
+    await atAda.retry(id);
+    assert.deepEqual(await failureOf(atAda, id), { code: 'disk_low' });
+    await say(atAda, 'a text');
+    link.answer = () => false;
+    await atAda.retry(id);
+
+    assert.equal(`${await loaded(await fileWith(atBen, 'plan'))}`, 'the plan');
+    assert.deepEqual(texts(atBen), ['hello', 'a text', 'plan']);
+  });
+
+  test('a message fails if the page was closed before its file was encrypted', async () => {
+    const { ada, atAda, id } = await talk();
+    const blob = Object.assign(new Blob(['slow']), { slice: () => ({ arrayBuffer: () => new Promise(() => 0) }) });
+    const sent = await atAda.send({ text: '', files: [newFile('', { blob })] });
+
+    const [again, chat] = await reloaded(ada, id);
+
+    assert.deepEqual(await failureOf(chat, sent), { code: 'file_lost' });
+    await chat.discard(sent);
+    assert.deepEqual(await heldBy(again), NOTHING_HELD);
+  });
+
+  test('files of an earlier version are shown if the device holds them, and sent anew from the outbox', async () => {
+    const { ada, atBen, id } = await talk();
+    const author = addressOf(ada);
+    await closeTabs(ada);
+    const db = await Database.open(databaseOf(ada), () => undefined);
+    const hashOf = (text: string): string => hex(sha256(Buffer.from(text)));
+    const file = { hash: hashOf('unsent bytes'), name: 'old.txt', size: 12, width: 0, height: 0 };
+    const outgoing = newOutgoing(id, { text: 'unsent', file });
+    await db.change('outgoing', new Map([[outgoing.id, () => outgoing]]));
+    await db.withRows((await db.get('chat', id))!.number, async rows => {
+      for (const [at, text] of ['held', 'expired'].entries()) {
+        const item = `0251${'11'.repeat(32)}${hashOf(text)}00000004${'00'.repeat(12)}61`;
+        const stamp = { id: hashOf(text), author, ts: 1, hlc: `${at + 1}`, encrypted: true };
+        await rows.put({ ...stamp, type: 0, text, control: Buffer.from(item, 'hex').toString('base64') }, undefined);
       }
     });
-  }
+    await db.write(async ({ tx, cipher }) => {
+      for (const text of ['held', 'unsent bytes']) {
+        const sealed = cipher.sealBytes(cipher.slotOf(hashOf(text)), Buffer.from(text));
+        await tx.objectStore('files').add({ tag: cipher.tag('file', hashOf(text)), ...sealed });
+      }
+    });
+    db.close();
 
-  test('a malformed file item is ignored', () => {
-    for (const [reason, control] of examples.not_files) assert.equal(decodeFileItem(unhex(control)), undefined, reason);
+    const [again, chat] = await reloaded(ada, id);
+
+    assert.equal(`${await loaded(await fileWith(atBen, 'unsent'))}`, 'unsent bytes');
+    assert.doesNotMatch(await storedIn(again), /unsent bytes/);
+    assert.equal(`${await loaded(chat.file(hashOf('held'), 0))}`, 'held');
+    assert.deepEqual(await settled(chat.file(hashOf('expired'), 0)), { state: 'failed', reason: 'gone' });
+    await say(chat);
+    await again.files.clear(id);
+    assert.deepEqual(await again.files.usage(), { total: 0, chats: [] });
+    assert.doesNotMatch(await storedIn(again), /^file /m);
+  });
+});
+
+describe('receiving files', { skip: nodes.length === 0 }, () => {
+  test('a reader downloads each picture once: by itself, for several readers, and after a reload', async context => {
+    const link = await fileProxy(context);
+    const { ben, atAda, atBen, id } = await talk(undefined, link.url);
+    const sizes = [10, SLICE + 10, 2 * SLICE];
+    await atAda.send({ text: 'album', files: [...sizes.map(size => picture(size)), newFile('not fetched')] });
+    const pictures = await Promise.all(sizes.map((_, index) => fileWith(atBen, 'album', index)));
+    await Promise.all([loaded(pictures[1]!), pictures[1]!.read(0, SLICE + 1), pictures[1]!.format()]);
+    await until(() => isStored(pictures[0]!) && isStored(pictures[2]!), 'the other pictures');
+
+    const [, again] = await reloaded(ben, id, link.url);
+    for (const [index, size] of sizes.entries())
+      assert.deepEqual(await loaded(await fileWith(again, 'album', index)), pattern(size));
+
+    assert.equal(link.pieces('GET').length, 1 + 2 + 2);
+    assert.equal(link.requests.value.length, 5 + sizes.length);
   });
 
-  test('foreign and altered parts do not decrypt', () => {
-    for (const [reason, control] of examples.refused_parts)
-      assert.equal(openPart(key, context, unhex(control)), undefined, reason);
+  test('the pictures of a stranger are fetched only when the chat is accepted', async context => {
+    const link = await fileProxy(context);
+    const [ada, ben, cy] = await Promise.all([person('Ada'), person('Ben', link.url), person('Cy')]);
+    await (await dialog(ada, ben)).send({ text: 'request', files: [picture(10)] });
+    await until(() => ben.requests.value[0]?.last, 'the request');
+    const withCy = await dialog(ben, cy);
+    await say(withCy, 'hello');
+    await (await dialog(cy, ben)).send({ text: 'later', files: [picture(20)] });
+    const later = await fileWith(withCy, 'later');
+    await until(() => isStored(later), 'the picture of an accepted chat');
+    assert.ok(link.requests.value.every(({ url }) => url.includes(addressOf(cy))));
+
+    const file = await fileWith(await dialog(ben, ada), 'request');
+    await ben.people.accept(ben.opened.value!.id);
+    await until(() => isStored(file), 'the picture of the request');
   });
 
-  test('file names lose paths and characters that hide or reverse text', () => {
-    for (const [name, shown] of examples.names) assert.equal(fileName(name), shown);
-  });
+  test('a range needs only its pieces, and a download waits for a piece, can be cancelled and resumes', async context => {
+    const link = await fileProxy(context);
+    const { atAda, atBen } = await talk(undefined, link.url);
+    const bytes = pattern(4 * SLICE + 5);
+    await atAda.send({ text: 'film', files: [newFile(bytes)] });
+    const file = await fileWith(atBen, 'film');
+    const asked = () => link.pieces('GET').map(({ url }) => Number(url.split('/').at(-1)));
 
-  test('a name that is too long keeps its end', () => {
-    const file = { ...decodeFileItem(unhex(examples.files[0].control))!, name: `${'⚓'.repeat(100)}.tar.gz` };
-    const { name } = decodeFileItem(encodeFileItem(file))!;
-    assert.match(name, /^⚓{50,60}\.tar\.gz$/);
-  });
-});
+    for (const [from, to] of [
+      [3 * SLICE - 2, 3 * SLICE + 2],
+      [2 * SLICE, 3 * SLICE],
+      [4 * SLICE + 1, 9 * SLICE],
+      [9 * SLICE, 10 * SLICE],
+    ] as const)
+      assert.deepEqual(Buffer.from(await file.read(from, to)), bytes.subarray(from, to));
+    assert.deepEqual(asked().sort(), [2, 3, 4]);
 
-test('the type and size of a picture are read from its header', () => {
-  for (const { name, bytes, type, width, height } of examples.pictures) {
-    const found = type ? { type, width, height } : undefined;
-    assert.deepEqual(pictureIn(unhex(bytes)), found, name);
-  }
-});
-
-const bytesOf = async (state: FileState): Promise<Uint8Array> => {
-  assert.equal(state.state, 'here');
-  return new Uint8Array(await (state as FileState & { state: 'here' }).file.arrayBuffer());
-};
-
-test('a file arrives complete, and its parts are not shown as messages', async () => {
-  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-  const chat = await dialog(ada, ben);
-  const bytes = pattern(130_000);
-  await chat.send({ text: 'the tide table', file: { name: '../tide.txt', bytes, width: 0, height: 0 } });
-  await until(() => ben.requests.value[0]?.last, 'the message');
-  const [request] = ben.requests.value;
-  assert.equal(request!.unread, 1);
-  const file = { name: 'tide.txt', size: 130_000, width: 0, height: 0 };
-  assert.deepEqual(request!.last!.content, { type: 'text', text: 'the tide table', file });
-
-  const received = await dialog(ben, ada);
-  assert.equal(received.messages.value.length, 1);
-  assert.ok(received.messages.value[0]!.encrypted);
-  const state = received.file(received.messages.value[0]!.id);
-  await until(() => state.value.state === 'here', 'the file');
-  assert.deepEqual(await bytesOf(state.value), bytes);
-  assert.equal((state.value as { file: Blob }).file.type, 'application/octet-stream');
-  const own = chat.file(chat.messages.value[0]!.id);
-  await until(() => own.value.state === 'here', 'the file of this device');
-});
-
-test('photos outside the window are listed, loaded and shown, also the user’s own', async () => {
-  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-  const first = await dialog(ada, ben);
-  const send = (name: string, side: number) =>
-    first.send({ text: '', file: { name, bytes: pattern(100 + side), width: side, height: side } });
-  const old = await send('old.png', 1);
-  await send('notes.txt', 0);
-  for (let i = 0; i < 50; i++) await first.send({ text: `message ${i}` });
-  const recent = await send('recent.png', 2);
-  const ids = async (chat: Chat, around: string) => (await chat.photos(around)).map(({ id }) => id);
-  const isSent = ({ delivery }: Message) => delivery?.state !== 'waiting' && delivery?.state !== 'sending';
-  await until(() => first.messages.value.every(isSent), 'all messages');
-
-  ada.close();
-  const chat = await dialog(ada, ben);
-  const isInWindow = () => chat.messages.value.some(({ id }) => id === old);
-  assert.ok(!isInWindow());
-  assert.deepEqual(await ids(chat, recent), [old, recent]);
-  const state = chat.file(old);
-  await until(() => state.value.state === 'here', 'the old photo');
-  assert.deepEqual(await bytesOf(state.value), pattern(101));
-  await chat.show(old);
-  assert.ok(isInWindow());
-});
-
-test('a flood of photos is listed only as far as 1000 on each side', async () => {
-  const file = { ...decodeFileItem(unhex(examples.files[0].control))!, width: 1, height: 1 };
-  const control = base64(encodeFileItem(file));
-  async function* pages() {
-    for (let page = 7; page >= 0; page--)
-      yield Array.from({ length: 500 }, (_, i) => ({ id: `${500 * page + i}`, control }) as Stored);
-  }
-  const range = async (around: string | undefined, isVisible = (_: Stored) => true) => {
-    const photos = await photosAround(pages(), around, isVisible);
-    return [photos[0]?.id, photos.at(-1)?.id, photos.length];
-  };
-  assert.deepEqual(await range('1700'), ['700', '2700', 2001]);
-  assert.deepEqual(await range('3'), ['0', '1003', 1004]);
-  assert.deepEqual(await range(undefined), ['3000', '3999', 1000]);
-  assert.deepEqual(await range('7', ({ id }) => id.length === 1), ['0', '9', 10]);
-});
-
-/** Somebody who sends whatever he likes, unencrypted. */
-class Attacker {
-  private readonly api = new Api(nodes[0]!, keySigner(newPrivateKey()));
-
-  constructor(private readonly victim: string) {}
-
-  get address(): string {
-    return this.api.signer.address;
-  }
-
-  private get context() {
-    return { chat: dialogId(this.address, this.victim), author: this.address };
-  }
-
-  private async send(type: number, text: string, control: Uint8Array): Promise<void> {
-    const message = { msg_type: type, text, control };
-    const content = messageContent({ ...message, chat_id: this.context.chat, kind: 'dm', peer: this.victim });
-    const path = `/dialogs/${this.victim}/${type === 0 ? 'messages' : 'control'}`;
-    const body = { msg_type: type, ...(type === 0 && { text }), control: base64(control) };
-    await this.api.write(await this.api.prepare('POST', path, body, 'message', content));
-  }
-
-  announce(bytes: Uint8Array, about: Partial<FileItem> = {}): FileItem {
-    const hash = hex(sha256(bytes));
-    return {
-      key: hex(random(32)),
-      hash,
-      size: bytes.length,
-      since: Date.now(),
-      width: 0,
-      height: 0,
-      name: 'a',
-      ...about,
-    };
-  }
-
-  bring = (file: FileItem): Promise<void> => this.send(0, '', encodeFileItem(file));
-  part = (file: FileItem, bytes: Uint8Array, number: number, author = this.address): Promise<void> =>
-    this.send(PART, '', sealPart(unhex(file.key), { ...this.context, author }, bytes, number));
-}
-
-async function opened(ben: Parley, attacker: Attacker, messages: number): Promise<Chat> {
-  await ben.open(await ben.people.dialog(attacker.address));
-  const chat = ben.opened.value!;
-  await until(() => chat.messages.value.length === messages, 'the messages');
-  return chat;
-}
-
-test('an incomplete, altered or foreign file is not shown as loaded', async () => {
-  const ben = await person('Ben');
-  const attacker = new Attacker(ben.me.value!.address);
-  const bytes = pattern(130_000);
-  const late = attacker.announce(bytes, { name: 'late' });
-  const wrong = attacker.announce(bytes, { name: 'wrong', hash: '00'.repeat(32) });
-  const foreign = attacker.announce(bytes, { name: 'foreign' });
-  for (const number of [0, 2]) await attacker.part(late, bytes, number);
-  for (const number of [0, 1, 2, 7]) await attacker.part(wrong, bytes, number);
-  for (const number of [0, 1, 2]) await attacker.part(foreign, bytes, number, ben.me.value!.address);
-  for (const file of [late, wrong, foreign]) await attacker.bring(file);
-  const chat = await opened(ben, attacker, 3);
-  const [first, second, third] = chat.messages.value.map(({ id }) => chat.file(id));
-  await until(() => first!.value.state === 'arriving', 'a part of the first');
-  assert.deepEqual(first!.value, { state: 'arriving', parts: 2, of: 3 });
-  await until(() => second!.value.state === 'failed', 'the second');
-  assert.deepEqual(second!.value, { state: 'failed', reason: 'damaged' });
-  await until(() => third!.value.state === 'arriving', 'nothing of the third');
-  assert.deepEqual(third!.value, { state: 'arriving', parts: 0, of: 3 });
-  await attacker.part(late, bytes, 1);
-  await until(() => first!.value.state === 'here', 'the rest');
-  assert.deepEqual(await bytesOf(first!.value), bytes);
-});
-
-test('announced files are not fetched before they are shown', async () => {
-  const ben = await person('Ben');
-  const attacker = new Attacker(ben.me.value!.address);
-  const asked: string[] = [];
-  const { fetch } = globalThis;
-  globalThis.fetch = (input, init) => {
-    asked.push(String(input));
-    return fetch(input, init);
-  };
-  try {
-    for (let i = 0; i < 40; i++)
-      await attacker.bring(
-        attacker.announce(new Uint8Array([i]), { size: 2 * 1024 * 1024, width: 4000, height: 4000 }),
-      );
-    await opened(ben, attacker, 40);
-    assert.ok(asked.length > 40);
-    // People of earlier tests still ask for their own files.
-    const ofThisChat = asked.filter(address => address.includes(attacker.address));
-    assert.ok(ofThisChat.some(address => address.includes('/messages?')));
+    link.answer = ({ url }, response) => url!.endsWith('/pieces/1') && refuse(response, 404, 'piece_missing');
+    file.load();
+    await until(() => file.state.value.state === 'arriving' && file.state.value.done === 3 * SLICE + 5, 'the wait');
+    file.cancel();
+    assert.deepEqual(file.state.value, { state: 'absent', stored: false });
+    link.answer = () => false;
+    assert.deepEqual(await loaded(file), bytes);
     assert.deepEqual(
-      ofThisChat.filter(address => address.includes('only=parts')),
-      [],
+      asked()
+        .filter(index => index !== 1)
+        .sort(),
+      [0, 2, 3, 4],
     );
-  } finally {
-    globalThis.fetch = fetch;
-  }
+  });
+
+  test('the budget deletes the least recently used files, and never one that is not sent', async context => {
+    const link = await fileProxy(context);
+    const { ben, atAda, atBen, id } = await talk(undefined, link.url);
+    const SIZE = 10 * 1024 + 16;
+    ben.change({ fileBudget: 2.5 * SIZE });
+    link.answer = request => isPiece(request, 'PUT');
+    await atBen.send({ text: 'unsent', files: [newFile(pattern(40_000))] });
+    await until(() => link.pieces('PUT').length === 1, 'the upload');
+    const send = async (text: string, file = newFile(pattern(10 * 1024))) => (
+      await atAda.send({ text, files: [file] }),
+      fileWith(atBen, text)
+    );
+    const [one, two, three] = [await send('one'), await send('two'), await send('three')];
+    for (const file of [one, two, three]) await loaded(file);
+    assert.deepEqual(await ben.files.usage(), { total: 2 * SIZE, chats: [{ chat: id, bytes: 2 * SIZE }] });
+    for (const file of [one, two, three]) file.cancel();
+    await until(() => isStored(two) && isStored(three), 'the later files');
+
+    assert.equal((await loaded(await send('too large', newFile(pattern(30_000))))).length, 30_000);
+    const [noRoom, small] = [await send('no room', picture(10 * 1024)), await send('small', picture(10))];
+    await until(() => isStored(small), 'the picture that fits');
+    assert.deepEqual([one, two, three, noRoom].map(isStored), [false, true, true, false]);
+
+    await ben.files.clear();
+    await until(() => !isStored(two), 'that the file is gone');
+    assert.deepEqual(
+      (await heldBy(ben)).files.map(({ bytes }) => bytes),
+      [40 * 1024 + 16],
+    );
+  });
+
+  test('a small file is shown although the browser has no room for it', async context => {
+    const { ben, atAda, atBen } = await talk();
+    fillStorage(context, ben, () => true);
+    await atAda.send({ text: 'picture', files: [picture(10)] });
+
+    assert.deepEqual(await loaded(await fileWith(atBen, 'picture')), pattern(10));
+    assert.deepEqual([await heldBy(ben), ben.problems.value], [NOTHING_HELD, []]);
+  });
+
+  test('photos outside the window are listed and loaded, also after a passphrase was set', async () => {
+    const ada = await person('Ada');
+    const id = await ada.groups.create('channel', 'Pictures', []);
+    const first = await openGroup(ada, id);
+    const old = await first.send({ text: '', files: [picture(101)] });
+    await say(first);
+    await say(first, ...Array.from({ length: 50 }, (_, i) => `message ${i}`));
+    const recent = await first.send({ text: '', files: [picture(102)] });
+    await say(first);
+    await ada.account.lock('six words');
+
+    const chat = await openGroup(ada, id);
+    assert.ok(!chat.messages.value.some(message => message.id === old));
+    assert.deepEqual(
+      (await chat.photos(recent)).map(message => message.id),
+      [old, recent],
+    );
+    await until(() => isStored(chat.file(old, 0)), 'that the photo is found on the device');
+    assert.deepEqual(await loaded(chat.file(old, 0)), pattern(101));
+  });
 });

@@ -6,6 +6,7 @@ import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import type { WireIdentity, WireMessage } from 'engine/wire';
 import type { Parley } from 'model';
 import type { Admin } from 'network';
+import { fileWith, newFile } from './files';
 import {
   addressOf,
   browser,
@@ -452,11 +453,27 @@ test('a file above the quota fails with the limit, and a text goes on', async co
   await admin.configure({ quota: 100 });
   const chat = await dialog(await colleague('Nora'), ada);
 
-  await chat.send({ text: '', file: { name: 'plan.pdf', bytes: new Uint8Array(50_000), width: 0, height: 0 } });
+  await chat.send({ text: '', files: [newFile(new Uint8Array(50_000))] });
   await say(chat, 'Too large?');
 
   assert.deepEqual(
     chat.messages.value.flatMap(({ delivery }) => (delivery?.state === 'failed' ? delivery.problem : [])),
     [{ code: 'quota_exceeded', limit: 100 }],
   );
+});
+
+test('the purge of a message takes its files', async () => {
+  const nora = await colleague('Nora');
+  await (await dialog(nora, ada)).send({ text: 'forbidden', files: [newFile('one'), newFile('two')] });
+  const chat = await dialog(ada, nora);
+  const [first, second] = [await fileWith(chat, 'forbidden'), await fileWith(chat, 'forbidden', 1)];
+  await first.read(0, 1);
+
+  await admin.purge({ messages: [chat.messages.value.at(-1)!.id] });
+
+  second.load();
+  await until(() => second.state.value.state !== 'loading', 'the answer');
+  // For a while, a file that the node does not know may be one whose record is late.
+  assert.equal(second.state.value.state, 'arriving');
+  second.cancel();
 });

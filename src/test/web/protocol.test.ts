@@ -17,7 +17,7 @@ import { vectors } from './vectors';
 const protocol = vectors('protocol-v1');
 const [author, other] = protocol.keys;
 
-function contentOf(kind: Exclude<RecordKind, 'signal'>, fields: any): Uint8Array {
+function contentOf(kind: Exclude<RecordKind, 'signal' | 'file'>, fields: any): Uint8Array {
   const control = unhex(fields.control_hex ?? '');
   switch (kind) {
     case 'message':

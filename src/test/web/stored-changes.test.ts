@@ -9,6 +9,7 @@ import { Tabs } from 'engine/browser/tabs';
 import { base64 } from 'engine/bytes';
 import { newChat } from 'engine/chats';
 import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT } from 'engine/content';
+import { HeldFiles } from 'engine/files/held-files';
 import type { GroupState } from 'engine/group';
 import type { Groups } from 'engine/groups';
 import { Eraser } from 'engine/messages/eraser';
@@ -21,6 +22,7 @@ import type { Message } from 'engine/store/documents';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
 import { newOutgoing } from 'engine/messages/outgoing';
+import { heldBy, NOTHING_HELD } from './files';
 import { copyOf } from './people';
 
 const DAY = 86_400_000;
@@ -166,6 +168,30 @@ test('the database of an earlier version keeps its messages, and the changes and
   assert.ok((await copyOf(name)).rows.every(({ data }) => data instanceof Uint8Array));
 });
 
+test('the database of version 4 keeps its rows and their keys, and gets the stores for files', async context => {
+  const [first, name] = [await device(context), randomUUID()];
+  await first.messages.add(CHAT, [message(BEN, { type: TEXT, text: 'kept' })]);
+  const now = await openDB(first.name);
+  const stores = [...now.objectStoreNames].filter(store => !['held', 'pieces'].includes(store));
+  const old = await openDB(name, 4, {
+    upgrade(db) {
+      for (const from of stores.map(store => now.transaction(store).store)) {
+        const to = db.createObjectStore(from.name, { keyPath: from.keyPath, autoIncrement: from.autoIncrement });
+        for (const index of from.indexNames) to.createIndex(index, index, { unique: from.index(index).unique });
+      }
+    },
+  });
+  for (const store of stores)
+    for (const key of await now.getAllKeys(store))
+      await old.put(store, await now.get(store, key), store.startsWith('key') ? key : undefined);
+  [now, old].forEach(db => db.close());
+
+  const { rows } = await device(context, { name });
+
+  assert.equal((await rows())[0]!.text, 'kept');
+  assert.deepEqual(await heldBy(name), NOTHING_HELD);
+});
+
 /** What the keys of now open of rows that a browser has left behind in its files. */
 async function readableOf(name: string, leftovers: Awaited<ReturnType<typeof copyOf>>): Promise<string> {
   const { cipher } = await copyOf(name);
@@ -185,21 +211,25 @@ async function renewal(name: string): Promise<void> {
   db.close();
 }
 
-test('no old version of a deleted text, its edits, its preview or its file can be decrypted', async context => {
-  const { name, db, store, messages } = await device(context);
-  const file = { key: '1'.repeat(64), hash: '2'.repeat(64), name: 'a.txt', size: 11, width: 0, height: 0, since: 1 };
-  const text = message(BEN, { type: TEXT, text: 'secret text', file });
+test('no old version of a deleted text, its edits, its preview or the key of its file can be decrypted', async context => {
+  const { name, store, messages } = await device(context);
+  const about = { name: 'a.txt', size: 11, width: 0, height: 0, milliseconds: 0, preview: '' };
+  const item = { ...about, key: '1'.repeat(64), id: '2'.repeat(64) };
+  const text = message(BEN, { type: TEXT, text: 'secret text', files: [item] });
   const [absent, late] = [message(BEN, { type: TEXT, text: 'never' }), message(BEN, { type: TEXT, text: 'late' })];
   const unsent = newOutgoing(CHAT, { text: 'secret unsent' });
   await messages.add(CHAT, [text], chat => ({ ...chat, last: messages.previewOf(CHAT, text) }));
-  await db.addFile(file.hash, Buffer.from('secret file'));
+  const source = { chat: CHAT, author: BEN, item, message: text.id, time: 0 };
+  const storePiece = () => new HeldFiles(store).put(source, 0, new Uint8Array(1040), true);
+  await storePiece();
+  assert.equal((await heldBy(name)).pieces, 1);
   await messages.add(
     CHAT,
     [text, absent, late].map(({ id }) => message(BEN, { type: EDIT, target: id, text: 'secret edit' })),
   );
   await store.tables.outgoing.change(unsent.id, () => unsent);
   const leftovers = await copyOf(name);
-  assert.equal((await readableOf(name, leftovers)).match(/secret/g)!.length, 7);
+  assert.equal((await readableOf(name, leftovers)).match(/secret/g)!.length, 6);
 
   await messages.add(CHAT, [late, message(BEN, { type: DELETE, targets: [text.id, absent.id, late.id] })]);
   await store.tables.outgoing.change(unsent.id, () => undefined);
@@ -207,6 +237,9 @@ test('no old version of a deleted text, its edits, its preview or its file can b
 
   assert.doesNotMatch(await readableOf(name, leftovers), /secret/);
   assert.doesNotMatch(await readableOf(name, await copyOf(name)), /secret/);
+  // A download may end after the delete.
+  await storePiece();
+  assert.deepEqual(await heldBy(name), NOTHING_HELD);
 });
 
 test('keys are renewed at the next start if the page was closed first, and other tabs follow', async context => {

@@ -7,7 +7,7 @@ import { concat, hex, uint, unhex } from 'engine/bytes';
 import {
   type Content,
   decodeContent,
-  decodeFileItem,
+  decodeFiles,
   DELETE,
   EDIT,
   encodeContent,
@@ -50,7 +50,7 @@ function contentOf(message: any): Content {
   return {
     ...{ type, text, timer, markdown, mentions, forwarded },
     replyTo: message.reply_to && idOf(message.reply_to),
-    file: message.file && decodeFileItem(unhex(file.file)),
+    files: message.file && decodeFiles(unhex(file.file)),
     previous: previous && { id: idOf(previous[0]), ts: previous[1] },
   };
 }
@@ -106,7 +106,7 @@ function describe({ message, view, missingBefore }: Row): object {
     reactions: view.reactions.counts.map(({ emoji, count, own }) => [emoji, count, own]),
     text: text?.text,
     reply_to: numberOf(text?.replyTo),
-    file: !!text?.file,
+    file: !!text?.files,
     forwarded: text?.forwarded,
     markdown: text?.markdown,
     mentions: text?.mentions?.map(({ start, end, user }) => [start, end, nameOf(user)]),

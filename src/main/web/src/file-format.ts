@@ -5,6 +5,9 @@ import { pictureIn } from './picture';
 /** How many files one message can have. */
 export const MAX_FILES = 32;
 
+/** How many bytes of a file one piece holds. */
+export const SLICE_BYTES = 262_128;
+
 export type FileKind = 'picture' | 'video' | 'sound' | 'voice' | 'document';
 
 /** How to draw a file before any of it is fetched. Only its `Format` may decide which decoder gets it. */

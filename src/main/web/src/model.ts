@@ -144,6 +144,8 @@ export type Problem =
   /** `limit` is in bytes. */
   | { readonly code: 'file_too_large' | 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
+  /** The page was closed before a file was encrypted, or the browser has deleted it before it was sent. */
+  | { readonly code: 'file_lost' }
   /** A file cannot be loaded or kept, for the reasons that `FileState` has. */
   | { readonly code: 'file_gone' | 'file_damaged' | 'file_no_space' }
   /**
@@ -354,7 +356,10 @@ export interface Chat {
   search(text: string, filter?: SearchFilter): void;
   readonly found: ReadonlySignal<Found | undefined>;
 
-  /** Resolves when the message is stored on this device; its `delivery` shows the further progress. */
+  /**
+   * Resolves when the message is stored on this device; its `delivery` shows the further progress. Its files are
+   * encrypted and uploaded afterwards, and later texts do not wait for that.
+   */
   send(message: Draft): Promise<MessageId>;
   /** By how many bytes a text is too long for one message; 0 if it fits. */
   excess(text: string): number;
@@ -648,6 +653,8 @@ export interface Arrival {
   readonly chat: Conversation;
   readonly message: Message;
 }
+
+export const DEFAULT_FILE_BUDGET = 500_000_000;
 
 export interface Settings {
   /** A language tag, empty for the browser's. */

@@ -1,13 +1,12 @@
 /** What a message says. Beside its text that is in its `control`: items, encoded as type, length and value (TLV). */
-import type { Address, Attachment, MessageId, Time } from '../model';
-import { concat, fromUtf8, hex, Reader, uint, unbase64, unhex, utf8 } from './bytes';
+import { MAX_FILES } from '../file-format';
+import type { Address, MessageId, Time } from '../model';
+import { concat, hex, Reader, uint, unbase64, unhex, utf8 } from './bytes';
 import { isOneEmoji } from './conversation/emoji';
 import { LATEST } from './e2ee/key-messages';
-import { clean } from './names';
+import { decodeFileItem, decodeOldFileItem, encodeFileItem, type FileItem } from './files/item';
 
-const MAX_ITEM = 255;
-
-/** The longest text, in bytes, that can be encrypted whatever items it has. */
+/** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;
 /** Further mentions in a message stay plain text. */
 export const MAX_MENTIONS = 64;
@@ -25,7 +24,7 @@ export const TIMER = 14;
 export const isChange = (type: number): boolean => type === REACTION || type === EDIT || type === DELETE;
 
 /** The types of items. `target` is the message that a text replies to, or that a change changes. */
-const Item = { target: 1, file: 2, timer: 5, mention: 6, markdown: 7, forwarded: 8, previous: 10 } as const;
+const Item = { target: 1, oldFile: 2, file: 3, timer: 5, mention: 6, markdown: 7, forwarded: 8, previous: 10 } as const;
 
 /** The address of `@all`. */
 export const ALL: Address = `0x${'00'.repeat(20)}`;
@@ -54,7 +53,8 @@ export interface Text extends Markup {
   readonly type: typeof TEXT;
   readonly text: string;
   readonly replyTo?: MessageId | undefined;
-  readonly file?: FileItem | undefined;
+  /** Absent rather than empty. */
+  readonly files?: readonly FileItem[] | undefined;
   readonly forwarded?: boolean | undefined;
   /** How many seconds after its signed time it disappears; absent or 0 for never. */
   readonly timer?: number | undefined;
@@ -93,23 +93,6 @@ export interface Fields {
   readonly text: string;
   readonly control: Uint8Array;
 }
-
-/** The type of messages that are parts of files. Nodes do not list them with the others. */
-export const PART = 4;
-export const PART_BYTES = 56 * 1024;
-export const MAX_FILE = 2 * 1024 * 1024;
-
-/** A file as a message describes it. */
-export interface FileItem extends Omit<Attachment, 'milliseconds' | 'preview'> {
-  /** In hex, like the hash. */
-  readonly key: string;
-  /** SHA-256 of the whole file. */
-  readonly hash: string;
-  /** When the first part was signed. */
-  readonly since: Time;
-}
-
-export const partsOf = ({ size }: Pick<Attachment, 'size'>): number => Math.ceil(size / PART_BYTES);
 
 const encode = (type: number, value: Uint8Array): Uint8Array => concat(uint(type, 1), uint(value.length, 1), value);
 
@@ -201,16 +184,22 @@ function decodeMarkup(text: string, control: Uint8Array): Markup {
   return { ...(find(control, Item.markdown, 0) && { markdown: true }), ...(mentions.length > 0 && { mentions }) };
 }
 
+/** The files of a text. Malformed items are left out, and the item of earlier versions counts only without others. */
+export function decodeFiles(control: Uint8Array): FileItem[] {
+  const files = findAll(control, Item.file, MAX_FILES).flatMap(value => decodeFileItem(value) ?? []);
+  return files.length > 0 ? files : findAll(control, Item.oldFile, 1).flatMap(value => decodeOldFileItem(value) ?? []);
+}
+
 function decodeText(text: string, control: Uint8Array): Text | undefined {
   if (control.length === 0) return { type: TEXT, text };
-  const file = decodeFileItem(control);
-  if (!text && !file) return undefined;
+  const files = decodeFiles(control);
+  if (!text && files.length === 0) return undefined;
   const [replyTo, timer, previous] = [decodeReplyTo(control), decodeTimer(control), decodePrevious(control)];
   return {
     type: TEXT,
     text,
     ...(replyTo && { replyTo }),
-    ...(file && { file }),
+    ...(files.length > 0 && { files }),
     ...decodeMarkup(text, control),
     ...(find(control, Item.forwarded, 0) && { forwarded: true }),
     ...(timer && { timer }),
@@ -255,6 +244,10 @@ export const contentIn = ({
   control: string;
 }): Content | undefined => decodeContent({ type, text, control: control ? unbase64(control) : NOTHING });
 
+/** The files of a stored message. */
+export const filesOf = ({ type, control, closed }: { type: number; control: string; closed?: unknown }): FileItem[] =>
+  closed || !control || type !== TEXT ? [] : decodeFiles(unbase64(control));
+
 export function encodeContent(content: Content): Fields {
   const fields = (text: string, ...items: Uint8Array[]): Fields => ({
     type: content.type,
@@ -263,11 +256,11 @@ export function encodeContent(content: Content): Fields {
   });
   switch (content.type) {
     case TEXT: {
-      const { text, replyTo, file, timer, forwarded, previous } = content;
+      const { text, replyTo, files = [], timer, forwarded, previous } = content;
       return fields(
         text,
         encodeReplyTo(replyTo),
-        file ? encodeFileItem(file) : NOTHING,
+        ...files.map(file => encode(Item.file, encodeFileItem(file))),
         timer ? encodeTimer(timer) : NOTHING,
         encodeMarkup(text, content),
         forwarded ? encode(Item.forwarded, NOTHING) : NOTHING,
@@ -289,54 +282,4 @@ export function encodeContent(content: Content): Fields {
 export function targetsOf(content: Content | undefined): readonly MessageId[] {
   if (content?.type === DELETE) return content.targets;
   return content?.type === REACTION || content?.type === EDIT ? [content.target] : [];
-}
-
-const FIXED_BYTES = 80;
-
-/** Sanitizes a file name: removes path separators, reserved characters, and characters that hide or reverse text. */
-export const fileName = (name: string): string =>
-  clean(name.replace(/[/\\:*?"<>|]/g, ' ')).replace(/^[. ]+|[. ]+$/g, '');
-
-/** Encodes a name. A long name is shortened in the middle, to keep its extension. */
-function nameBytes(name: string): Uint8Array {
-  const letters = Array.from(name);
-  while (utf8(letters.join('')).length > MAX_ITEM - FIXED_BYTES) letters.splice(Math.max(0, letters.length - 12), 1);
-  return utf8(letters.join(''));
-}
-
-export const encodeFileItem = ({ key, hash, size, since, width, height, name }: FileItem): Uint8Array =>
-  encode(
-    Item.file,
-    concat(
-      unhex(key),
-      unhex(hash),
-      uint(size, 4),
-      uint(since, 8),
-      uint(Math.min(width, 0xffff), 2),
-      uint(Math.min(height, 0xffff), 2),
-      nameBytes(name),
-    ),
-  );
-
-/** The description of a message's file, without its key and hash. */
-export function attachmentIn(control: string): Attachment | undefined {
-  const file = decodeFileItem(unbase64(control));
-  return (
-    file && { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' }
-  );
-}
-
-/** The file attached to a message; undefined if there is none, or its item is invalid. */
-export function decodeFileItem(control: Uint8Array): FileItem | undefined {
-  const [value] = findAll(control, Item.file, 1);
-  if (!value || value.length < FIXED_BYTES) return undefined;
-  const reader = new Reader(value);
-  const [key, hash, size] = [hex(reader.take(32)), hex(reader.take(32)), reader.uint(4)];
-  const [high, since, width, height] = [reader.uint(2), reader.uint(6), reader.uint(2), reader.uint(2)];
-  if (size === 0 || size > MAX_FILE || high > 0) return undefined;
-  try {
-    return { key, hash, size, since, width, height, name: fileName(fromUtf8(reader.rest())) };
-  } catch {
-    return undefined;
-  }
 }

@@ -1,12 +1,13 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
-import type { Arrival, Connection, Parley, Settings } from '../model';
+import { type Arrival, type Connection, DEFAULT_FILE_BUDGET, type Parley, type Settings } from '../model';
 import { AccountActions } from './actions/account';
 import { ChatActions } from './actions/chats';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
 import { Device } from './device';
+import { MAX_FILE_BYTES } from './files/item';
 import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
 import { networkParts } from './network';
@@ -26,7 +27,7 @@ const DEFAULTS: Settings = {
   recentEmoji: [],
   skinTone: 0,
   serverCopyExplained: false,
-  fileBudget: 500_000_000,
+  fileBudget: DEFAULT_FILE_BUDGET,
 };
 
 /**
@@ -80,9 +81,9 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     account,
     chats: new ChatActions(user),
     files: {
-      largest: computed(() => 2 * 1024 * 1024),
-      usage: async () => ({ total: 0, chats: [] }),
-      clear: async () => undefined,
+      largest: computed(() => user()?.files.largest.value ?? MAX_FILE_BYTES),
+      usage: () => user()!.files.budget.usage(),
+      clear: chat => user()!.files.budget.clear(chat),
     },
     people: new PeopleActions(user, base),
     groups: {

@@ -6,21 +6,24 @@ import { base64, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { isHeld } from './chat-state';
 import type { Chats } from './chats';
-import { DELETE, encodeContent, type FileItem, REACTION, TEXT, TIMER } from './content';
+import { DELETE, encodeContent, filesOf, REACTION, TEXT, TIMER } from './content';
 import { latestTimer } from './conversation/chat-timer';
 import type { Messages } from './messages/messages';
-import { contentToSend, timerOf } from './messages/outgoing';
+import { contentToSend, filesToSend, needsUpload, timerOf } from './messages/outgoing';
 import { messageContent, messageId, pathOf } from './records';
 import type { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
 import type { Edit } from './store/database';
-import type { Chat, Outgoing, OutgoingFile, Signed } from './store/documents';
+import type { Chat, Outgoing, Signed } from './store/documents';
 
 /** The type of records whose encrypted content does not count as unread. */
 const NOT_FOR_READING = 3;
 
 /** How often to check whether the device's clock was corrected. */
 const CLOCK_CHECK_MS = 30_000;
+
+/** After this time the node is asked again whether it has a message's files. */
+const UPLOAD_VALID_MS = 3_600_000;
 
 interface Sent {
   readonly hlc: string;
@@ -49,12 +52,26 @@ export class Outbox {
     return this.session.store.tables.outgoing;
   }
 
-  /** Sends all waiting messages, in the order in which they were written. */
+  /** The ids of the messages that can be sent now. It is reactive. */
+  get ready(): string[] {
+    const { chat } = this.session.store.tables;
+    // A message waits for its files, and its replies and changes wait for it. All others pass it.
+    const waiting = new Set<string | undefined>();
+    return this.table.ids.value.filter(id => {
+      const one = this.table.get(id)!;
+      if (one.problem || isHeld(chat.get(one.chat), one)) return false;
+      if (needsUpload(one) || waiting.has(one.replyTo) || one.targets?.some(target => waiting.has(target)))
+        waiting.add(id);
+      return !waiting.has(id);
+    });
+  }
+
+  /** Sends all messages that are ready, in the order in which they were written. */
   async send(): Promise<Outcome> {
-    for (const id of this.table.ids.peek()) {
-      const outgoing = this.table.at(id).peek();
-      if (!outgoing || outgoing.problem || isHeld(this.session.store.tables.chat.at(outgoing.chat).peek(), outgoing))
-        continue;
+    const tried = new Set<string>();
+    for (let id; (id = this.ready.find(one => !tried.has(one)));) {
+      tried.add(id);
+      const outgoing = this.table.at(id).peek()!;
       try {
         await this.sendOne(outgoing);
       } catch (e) {
@@ -93,11 +110,17 @@ export class Outbox {
     let { signed } = outgoing;
     let hlc = signed && (await this.sendAgain(signed));
     if (!hlc) {
+      if (filesToSend(outgoing) && Date.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
+        return void (await this.table.change(
+          outgoing.id,
+          old => old && { ...old, signed: undefined, uploaded: undefined },
+        ));
+      const withdraws = await this.filesDeletedBy(this.withSentIds(outgoing));
       const fresh = await this.sign(chat, outgoing);
       // If another tab has signed the message first, its version is sent.
       const stored = await this.table.change(
         outgoing.id,
-        old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh } : old),
+        old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh, withdraws } : old),
       );
       if (!stored) return;
       signed = stored.signed!;
@@ -127,10 +150,8 @@ export class Outbox {
     const { type, text, plain, to } = outgoing;
     await this.session.api.node(this.session.api.isClockWrong);
     if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
-    const file = outgoing.file && (await this.sendFile(chat, outgoing.id, outgoing.file, plain));
     const content = contentToSend({
       ...this.withSentIds(outgoing),
-      file: file && { ...file, sent: 0 },
       // A text that was written to disappear does so, even if the timer was turned off since.
       timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat),
     });
@@ -164,11 +185,18 @@ export class Outbox {
     return Math.max(0, ...own.map(({ ts }) => ts));
   }
 
-  /** Sends the parts of a file, which must precede its message. */
-  private async sendFile(chat: Chat, id: string, file: OutgoingFile, plain: boolean): Promise<FileItem> {
-    // A trial encryption, to fail before the upload if the message cannot be encrypted.
-    await this.sealer.seal(chat, { type: 0, text: '', control: new Uint8Array() }, plain);
-    return (await import('./files')).sendParts(this.session, chat, id, file);
+  /** The ids of the user's files that a delete takes with it. They must be read before it erases their messages. */
+  private async filesDeletedBy({
+    chat,
+    type,
+    targets = [],
+    withdraws,
+  }: Outgoing): Promise<readonly string[] | undefined> {
+    if (type !== DELETE || withdraws) return withdraws;
+    const { store, self } = this.session;
+    const found = await Promise.all(targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
+    const files = found.flatMap(message => (message?.author === self ? filesOf(message) : []));
+    return files.flatMap(({ id, isOld }) => (isOld ? [] : id));
   }
 
   /** Moves a sent message from the outbox to the chat's history. */

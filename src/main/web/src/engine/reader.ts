@@ -1,6 +1,5 @@
 /** Verifies and decrypts message records. Only authentic messages from allowed authors pass. */
 import type { ChatId } from '../model';
-import { PART } from './content';
 import { isSealed } from './e2ee/sealed';
 import { mayWrite } from './group';
 import type { Groups } from './groups';
@@ -32,7 +31,7 @@ export class Reader {
   /** Keeps the messages that were signed for this chat, by authors who may write in it. */
   async verify(chat: ChatId, kind: Kind | undefined, wires: readonly WireMessage[]): Promise<WireMessage[]> {
     // Anybody can sign a message to a "group" with the id of a dialog or a channel.
-    const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind && wire.msg_type !== PART);
+    const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind);
     const genuine = await keepValid(here, wire => checkMessage(wire, this.session.self));
     return genuine.length === 0 || kind === 'dm' ? genuine : this.allowed(chat, genuine);
   }

@@ -9,12 +9,14 @@ export type GroupKind = Exclude<(typeof KINDS)[number], 'dm'>;
 /** The kinds of chats that have messages. */
 export type Kind = Exclude<(typeof KINDS)[number], 'network'>;
 
-export type RecordKind = 'message' | 'member' | 'identity' | 'read' | 'signal';
+export type RecordKind = 'message' | 'member' | 'identity' | 'read' | 'file' | 'signal';
 
 /** The subject of a signature: a record, or a request that stores nothing. */
 export type Signable =
   | { readonly record: RecordKind; readonly content: Uint8Array }
-  | { readonly method: string; readonly path: string; readonly body: Uint8Array };
+  | { readonly method: string; readonly path: string; readonly body: Uint8Array }
+  /** `digest` is the hash of the body. */
+  | { readonly method: string; readonly path: string; readonly digest: Uint8Array };
 
 export const hash = (domain: string, ...parts: Uint8Array[]): Uint8Array =>
   blake3(concat(utf8(domain), uint(0, 1), ...parts));
@@ -58,15 +60,12 @@ export const pathOf = ({
 
 const NOBODY = new Uint8Array(20);
 
+/** How the content of a message or of a file's record begins. */
+export const chatContent = ({ chat_id, kind, peer }: Pick<MessageFields, 'chat_id' | 'kind' | 'peer'>): Uint8Array =>
+  concat(unhex(chat_id), uint(KINDS.indexOf(kind), 1), peer ? unhex(peer) : NOBODY);
+
 export function messageContent(message: MessageFields): Uint8Array {
-  return concat(
-    unhex(message.chat_id),
-    uint(KINDS.indexOf(message.kind), 1),
-    message.peer ? unhex(message.peer) : NOBODY,
-    uint(message.msg_type, 1),
-    sized(utf8(message.text)),
-    sized(message.control),
-  );
+  return concat(chatContent(message), uint(message.msg_type, 1), sized(utf8(message.text)), sized(message.control));
 }
 
 export const OPS = ['create', 'add', 'remove', 'set_title', 'configure', 'purge'] as const;
@@ -130,9 +129,9 @@ export const isNewerIdentity = (one: IdentityVersion, other: IdentityVersion): b
 
 /** The seven lines that a user signs. */
 export function signingString(signed: Signable, user: Address, ts: number, node: string): string {
-  const [second, third, hashed] =
-    'record' in signed ? ['RECORD', signed.record, signed.content] : [signed.method, signed.path, signed.body];
-  return ['p2p-mes-1', second, third, user, ts, node, hex(blake3(hashed))].join('\n');
+  const [second, third] = 'record' in signed ? ['RECORD', signed.record] : [signed.method, signed.path];
+  const digest = 'digest' in signed ? signed.digest : blake3('record' in signed ? signed.content : signed.body);
+  return ['p2p-mes-1', second, third, user, ts, node, hex(digest)].join('\n');
 }
 
 /** Unix milliseconds of a hybrid logical timestamp. */

@@ -5,10 +5,10 @@ import { Api } from './node/api';
 import { unbase64, unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
-import { isHeld } from './chat-state';
 import { Chats } from './chats';
 import { Deletions } from './deletions';
 import type { EarlierKeys } from './e2ee/earlier-keys';
+import { Files } from './files/files';
 import { Groups } from './groups';
 import { History } from './history';
 import { nameOf } from './identity';
@@ -57,6 +57,7 @@ export class User {
   readonly conversations: Conversations;
   readonly contacts: Contacts;
   readonly deletions: Deletions;
+  readonly files: Files;
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
   /** Whether the node has said that the user is not in its private network. */
@@ -67,6 +68,7 @@ export class User {
   /** Whether the browser has granted persistent storage. */
   private readonly persists: Signal<boolean> = signal(true);
   private readonly end = new AbortController();
+  private readonly outbox: Outbox;
   private readonly sync: Sync;
   private leads = false;
   private stopWatchingPeople = (): void => undefined;
@@ -92,6 +94,7 @@ export class User {
     this.identity = new OwnIdentity(session, this.people);
     this.contacts = new Contacts(session, this.people);
     this.deletions = new Deletions(session, messages);
+    this.files = new Files(session, this.status, this.end.signal);
     this.conversations = new Conversations(
       session,
       this.people,
@@ -100,10 +103,11 @@ export class User {
       this.contents,
       this.deletions,
       this.typing,
+      this.files,
       this.status,
       new Clock(this.end.signal),
     );
-    const outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats, messages);
+    this.outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats, messages);
     const arrivals = new Arrivals(
       session,
       messages,
@@ -131,7 +135,7 @@ export class User {
         chats: this.chats,
         history: this.history,
         list,
-        outbox,
+        outbox: this.outbox,
         network: this.network,
         newcomers: this.newcomers,
         identity: this.identity,
@@ -211,13 +215,15 @@ export class User {
           import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
         );
       }
-      const waits = tables.outgoing.ids.value
-        .map(id => tables.outgoing.get(id)!)
-        .some(one => !one.problem && !isHeld(tables.chat.get(one.chat), one));
+      const waits = this.outbox.ready.length > 0;
       if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
     });
     const stops = [
       stop,
+      this.files.lead(
+        new Sealer(this.session, this.people, this.groups),
+        id => this.conversations.listOf(id).value === 'accepted',
+      ),
       this.watchGroups(),
       this.watchPeople(() => [...this.contacts.fellows.value]),
       this.watchLinks(),
@@ -317,6 +323,7 @@ export class User {
       history,
       messages: this.messages,
       contents: this.contents,
+      files: this.files,
       actions: async () => new (await import('./actions/messages')).MessageActions(this, id),
       earlierKeys,
       status,

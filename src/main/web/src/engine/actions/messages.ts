@@ -1,11 +1,13 @@
 /** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
-import { type ChatId, type Draft, type FileState, type MessageId, Refusal } from '../../model';
+import { type ChatId, type Draft, type MessageId, type NewFile, Refusal } from '../../model';
 import { utf8 } from '../bytes';
 import { backInList } from '../chat-state';
 import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, TEXT, TIMER } from '../content';
 import { isOneEmoji } from '../conversation/emoji';
 import type { MessageView } from '../conversation/message-view';
+import { attachmentOf } from '../files/item';
 import { markupOf, newOutgoing } from '../messages/outgoing';
+import { idOf } from '../messages/stored';
 import { discard } from '../outbox';
 import type { Message, Outgoing } from '../store/documents';
 import type { User } from '../user';
@@ -85,36 +87,22 @@ export class MessageActions {
     }
   }
 
-  /** The copy has no quote and no mentions, and the timer of its chat. Its file gets a new key in each chat. */
+  /** The copy has no quote and no mentions, and the timer of its chat. Its files get new keys in each chat. */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
-    const { session, conversations } = this.user;
+    const { files, conversations } = this.user;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
-    const { markdown, file } = content;
+    const { markdown } = content;
     // The words under a mention were never shown to the user.
     const text = this.user.contents.withNames({ ...content, markdown: false });
-    const files = file && (await import('../files'));
-    let bytes: Uint8Array | undefined;
-    if (files) {
-      const { author, ts } = isStored(target) ? target : { author: session.self, ts: Date.now() };
-      const source = { chat: this.tables.chat.at(this.chat).peek()!, author, ts, file };
-      let state: FileState | undefined;
-      await files.loadFile(
-        session,
-        source,
-        next => (state = next),
-        () => !state,
-      );
-      const isOffline = state?.state === 'failed' && state.reason === 'offline';
-      if (state?.state !== 'here') throw new Refusal({ code: isOffline ? 'offline' : 'file_unreadable' });
-      bytes = new Uint8Array(await state.file.arrayBuffer());
-    }
+    const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
+    const copies: NewFile[] = [];
+    for (const [index, file] of (content.files ?? []).entries())
+      copies.push({ ...attachmentOf(file), blob: await files.file(this.chat, id, index, stored).blob() });
     for (const chat of to) {
-      const kept =
-        files &&
-        (await files.keepFile(session, { ...file, milliseconds: 0, preview: '', blob: new Blob([bytes as BlobPart]) }));
       const { timer } = conversations.at(chat).peek();
-      await this.enqueue(chat, { text, markup: { markdown }, forwarded: true, file: kept, timer });
+      await files.send(newOutgoing(chat, { text, markup: { markdown }, forwarded: true, timer }), copies);
+      await this.user.chats.accept(chat);
       await this.tables.chat.change(chat, old => old && backInList(old));
     }
   }

@@ -9,11 +9,10 @@ import type { User } from '../user';
 
 const MAX_MESSAGES = 100;
 
-/** The searchable text of a message: its text as it is shown, and its file name. */
+/** The searchable text of a message: its text as it is shown, and the names of its files. */
 function wordsOf(user: User, { content }: MessageView): string | undefined {
   if (content?.type !== TEXT) return undefined;
-  const text = user.contents.withNames(content);
-  return content.file ? `${text} ${content.file.name}` : text;
+  return [user.contents.withNames(content), ...(content.files ?? []).map(({ name }) => name)].join(' ');
 }
 
 /** Adds the newest stored messages that match to `result`, as long as this search is the current one. */

@@ -39,9 +39,9 @@ export class Tabs<T extends TabMessage> {
   }
 
   /** Runs `work` while no other tab runs work of this name. A tab that closes gives way. Without locks it runs at once. */
-  async exclusively(name: string, work: () => Promise<void>): Promise<void> {
+  async exclusively<R>(name: string, work: () => Promise<R>): Promise<R> {
     const locks = globalThis.navigator?.locks;
-    await (locks ? locks.request(`${this.name}-${name}`, work) : work());
+    return locks ? locks.request(`${this.name}-${name}`, work) : work();
   }
 
   close(): void {

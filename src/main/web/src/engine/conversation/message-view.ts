@@ -108,7 +108,7 @@ function latestEdit(message: Posted, text: Text, changes: readonly Posted[], fac
       change.content.target === message.id &&
       change.author === message.author &&
       (change.encrypted || !message.encrypted) &&
-      (change.content.text || text.file) &&
+      (change.content.text || text.files) &&
       (!latest || bySignedTime(change, latest) > 0) &&
       mayWrite(facts, change.author, change.hlc)
     )

@@ -13,7 +13,7 @@ const LONGEST_WAIT_MS = 60_000;
 function needsNewRow(message: Message): boolean {
   if (message.closed) return message.type !== TEXT;
   const content = contentIn(message);
-  return content?.type === TEXT ? Boolean(content.file ?? content.timer) : content?.type === TIMER;
+  return content?.type === TEXT ? Boolean(content.files ?? content.timer) : content?.type === TIMER;
 }
 
 export class Eraser {

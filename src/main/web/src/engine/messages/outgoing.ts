@@ -4,6 +4,7 @@ import { hex, random } from '../bytes';
 import { ALL, type Content, DELETE, EDIT, type Markup, REACTION, TEXT, TIMER } from '../content';
 import { dialogTimer } from '../conversation/chat-timer';
 import type { Posted } from '../conversation/posted';
+import { type FileItem, oldItem } from '../files/item';
 import { hlcAt } from '../records';
 import type { Chat, Outgoing } from '../store/documents';
 
@@ -23,11 +24,32 @@ export const markupOf = ({ markdown, mentions }: Pick<Draft, 'markdown' | 'menti
   mentions: mentions?.map(({ start, end, address = ALL }) => ({ start, end, user: address })),
 });
 
+export const filesToSend = ({ files, file }: Pick<Outgoing, 'files' | 'file'>): readonly FileItem[] | undefined =>
+  files ?? (file && [oldItem(file)]);
+
+export const bytesToSend = (outgoing: Outgoing): number =>
+  (filesToSend(outgoing) ?? []).reduce((sum, { size }) => sum + size, 0);
+
+/** Whether the files of a message have their keys and ids. */
+export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined && files.every(({ id }) => id);
+
+/** Whether a message must wait for its files to reach the node. */
+export const needsUpload = (outgoing: Outgoing): boolean =>
+  filesToSend(outgoing) !== undefined && !outgoing.signed && !outgoing.uploaded;
+
 /** Undefined for the types that have their bytes in `control`. */
 export function contentToSend({ type, text, markup, targets = [], timer, ...more }: Outgoing): Content | undefined {
   switch (type) {
     case TEXT:
-      return { type, text, ...markup, replyTo: more.replyTo, file: more.file, forwarded: more.forwarded, timer };
+      return {
+        type,
+        text,
+        ...markup,
+        replyTo: more.replyTo,
+        files: filesToSend(more),
+        forwarded: more.forwarded,
+        timer,
+      };
     case REACTION:
       return { type, target: targets[0]!, emoji: text };
     case EDIT:

@@ -1,15 +1,19 @@
 /** Connects stored messages to the rules of a conversation. Everything here is pure. */
+import { kindOf } from '../../file-format';
 import type { Address, MessageId, Time } from '../../model';
 import { type Content, contentIn, DELETE, EDIT, type Text, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
 import { plain } from '../conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../conversation/message-view';
 import { bySignedTime, compareIds, type Erased, type Posted } from '../conversation/posted';
+import { attachmentOf, type FileItem } from '../files/item';
 import { clean } from '../names';
 import { compareHlc } from '../records';
 import type { Change, Message, Preview } from '../store/documents';
 
 const PREVIEW_CHARS = 140;
+/** Larger pictures and voice messages are fetched only when the user opens them. */
+const MAX_UNASKED_BYTES = 16 * 1024 * 1024;
 /** Stands for a mention in a preview, since the reader's name for the person can change. */
 export const MENTION_MARK = '\ufffc';
 
@@ -26,6 +30,9 @@ function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: 
 
 /** The stable id of a message on this device, which does not change when it is sent. */
 export const idOf = ({ id, local }: Message): string => local ?? id;
+
+export const isFetchedUnasked = (file: FileItem): boolean =>
+  !file.isOld && file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
 
 export const postedOf = (message: Message): Posted => ({
   ...message,
@@ -111,7 +118,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
   const { id, local, author, hlc, type, closed, encrypted, sealedFor, changes } = message;
   const { state, content, admin, disappearsAt } = view;
   const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
-  const { file } = content?.type === TEXT ? content : {};
+  const { files } = content?.type === TEXT ? content : {};
   return {
     id,
     ...(local && { local }),
@@ -121,9 +128,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
     text,
     encrypted,
     ...(sealedFor && { sealedFor }),
-    ...(file && {
-      file: { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' },
-    }),
+    ...(files && { files: files.map(attachmentOf) }),
     ...(mentioned.length > 0 && { mentioned }),
     ...(content?.type === TIMER && { seconds: content.seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),

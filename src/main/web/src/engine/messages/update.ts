@@ -1,7 +1,7 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../model';
 import { isDeleted, isShown, isUnread } from '../chat-state';
-import { contentIn, DELETE, EDIT, isChange, targetsOf, TEXT, TIMER } from '../content';
+import { contentIn, DELETE, EDIT, filesOf, isChange, targetsOf, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
 import { latestTimer } from '../conversation/chat-timer';
 import { erasedOf, type MessageView } from '../conversation/message-view';
@@ -9,13 +9,26 @@ import { bySignedTime } from '../conversation/posted';
 import { compareHlc, timeOf } from '../records';
 import { append } from '../rules/graph';
 import type { Change, Chat, Message } from '../store/documents';
-import { fileOf, type Rows } from '../store/rows';
+import type { Rows } from '../store/rows';
 import type { Written } from '../store/store';
-import { changeOf, dueOf, firstReceived, idOf, mergeChanges, previewOf, remainsOf, textIn, viewOf } from './stored';
+import {
+  changeOf,
+  dueOf,
+  firstReceived,
+  idOf,
+  isFetchedUnasked,
+  mergeChanges,
+  previewOf,
+  remainsOf,
+  textIn,
+  viewOf,
+} from './stored';
 
 const DAY = 86_400_000;
 /** How many mentions and timers the document of a chat keeps. */
 const KEPT = 16;
+/** How many messages of a chat can wait for the device to fetch their files. */
+const MAX_UNFETCHED = 200;
 /** How many targets of changes are read and written at the same time. */
 const BATCH = 256;
 
@@ -85,6 +98,8 @@ export class Update {
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
     const saved = await this.save(known, { ...message, ...(changes.length > 0 && { changes }) });
     if (saved.erased && waiting.some(({ type }) => type === EDIT)) this.rows.shred(id);
+    if (!saved.local && filesOf(saved).some(isFetchedUnasked))
+      this.chat = { ...this.chat, unfetched: [...(this.chat.unfetched ?? []), id].slice(-MAX_UNFETCHED) };
     this.added.add(saved);
     return true;
   }
@@ -144,8 +159,7 @@ export class Update {
       if (before) this.rows.shred(after.id);
       this.rows.shredCopies(this.chat.id);
     }
-    const file = erased && fileOf(next);
-    if (file) await this.rows.deleteUnusedFile(file);
+    if (erased) await this.rows.deleteFiles(this.chat.id, next);
     this.saved.push({ before, after, view, due });
     return after;
   }

@@ -1,8 +1,10 @@
 /** What the admins of a private network do. The node checks the permissions. */
-import { type Address, Refusal, type Role } from '../../model';
+import { type Address, type MessageId, Refusal, type Role } from '../../model';
 import type { Admin, Leftovers, NetworkNode, NetworkSettings, Overview, Purge, RemoveOptions } from '../../network';
 import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../bytes';
+import { filesOf } from '../content';
+import { isSealed } from '../e2ee/sealed';
 import { roleOf } from '../group';
 import { clean } from '../names';
 import { ApiError } from '../node/api';
@@ -10,7 +12,7 @@ import type { Change, SendOptions } from '../op-sender';
 import type { Chat } from '../store/documents';
 import { MAX_TERMS_BYTES, writeTerms } from '../terms';
 import type { User } from '../user';
-import { isAddress, isHash, require } from '../wire';
+import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../wire';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
 import {
@@ -231,19 +233,35 @@ export class AdminActions implements Admin {
     return this.write(async () => changeAsAdmin(this.session, this.roster, await this.purges(what)));
   }
 
+  /** The files of a message on this device, or of an unencrypted one at the node. Others cannot be known. */
+  private async fileIdsOf(message: MessageId): Promise<string[]> {
+    const { store, api } = this.session;
+    const fetched = async () => {
+      const wire = await api.get<WireMessage>(`/records/${message}`);
+      checkMessage(wire, this.session.self);
+      require(wire.msg_id === message && !isSealed(wire.text, controlOf(wire)), 'a readable message');
+      return { type: wire.msg_type, control: wire.control ?? '' };
+    };
+    const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(() => undefined));
+    return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : id)) : [];
+  }
+
   /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */
   private async purges({ messages = [], chats = [], authors = [], strangers }: Purge): Promise<RosterChange[]> {
     require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
     const unused = await unusedGroupsOf(this.session, authors);
-    const terms = Object.entries({ records: messages, chats: [...chats, ...unused], authors }).flatMap(
-      ([name, ids]) => {
-        const all = ids.map(unhex);
-        const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
-        return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
-          writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
-        );
-      },
-    );
+    const files = await Promise.all(messages.map(id => this.fileIdsOf(id)));
+    const terms = Object.entries({
+      records: [...messages, ...files.flat()],
+      chats: [...chats, ...unused],
+      authors,
+    }).flatMap(([name, ids]) => {
+      const all = ids.map(unhex);
+      const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
+      return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
+        writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
+      );
+    });
     if (strangers) terms.push(writeTerms({ strangers: new Uint8Array() }));
     return terms.map(one => this.own('purge', { terms: one }));
   }

@@ -18,6 +18,7 @@ export interface NodeInfo {
   readonly version: string;
   readonly access?: Access;
   readonly message_days?: number;
+  readonly largest_file?: number;
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
 }
@@ -62,6 +63,12 @@ export interface SignedWrite extends Signature {
   readonly body: string;
   readonly ts: number;
   readonly node: string;
+}
+
+/** The body of a request that is no JSON, with its BLAKE3 hash. */
+interface Binary {
+  readonly bytes: Uint8Array;
+  readonly digest: Uint8Array;
 }
 
 export class Api {
@@ -115,16 +122,25 @@ export class Api {
   }
 
   /** Sends a signed request; resolves when the headers of the response have arrived. */
-  async request(method: 'GET' | 'POST' | 'DELETE', path: string, body = '', init: RequestInit = {}): Promise<Response> {
+  async request(
+    method: 'GET' | SignedWrite['method'],
+    path: string,
+    body: string | Binary = '',
+    init: RequestInit = {},
+  ): Promise<Response> {
     for (let attempt = 0; ; attempt++) {
       const { peer_id: node } = await this.node(attempt > 0);
       const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
       const ts = Math.round(Date.now() + correction);
-      const signature = await this.sign({ method, path, body: utf8(body) }, ts, node);
+      const signature = await this.sign(
+        { method, path, ...(typeof body === 'string' ? { body: utf8(body) } : { digest: body.digest }) },
+        ts,
+        node,
+      );
       try {
         return await this.fetch(path, {
           method,
-          body: body || null,
+          body: typeof body === 'string' ? body || null : (body.bytes as BufferSource),
           ...init,
           headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
         });
@@ -164,14 +180,14 @@ export class Api {
     return this.signer.sign(signingString(signed, this.signer.address, ts, node));
   }
 
-  private headers(signed: Signature & { ts: number; node: string }, body: string): Record<string, string> {
+  private headers(signed: Signature & { ts: number; node: string }, body: string | Binary): Record<string, string> {
     return {
       'X-User': this.signer.address,
       'X-Ts': String(signed.ts),
       'X-Node': signed.node,
       'X-Sig': signed.sig,
       'X-Sig-Version': String(signed.sig_version),
-      ...(body && { 'Content-Type': 'application/json' }),
+      ...(body && { 'Content-Type': typeof body === 'string' ? 'application/json' : 'application/octet-stream' }),
     };
   }
 

@@ -345,7 +345,13 @@ export class Sync {
     // A private node tells only its members about its peers.
     const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
     const messageDays = Number.isInteger(info.message_days) ? info.message_days : undefined;
-    this.change({ catchingUp: info.network.catching_up, messageDays, equal: equalSince(info, Date.now()) });
+    const largestFile = Number.isInteger(info.largest_file) ? info.largest_file : undefined;
+    this.change({
+      catchingUp: info.network.catching_up,
+      messageDays,
+      largestFile,
+      equal: equalSince(info, Date.now()),
+    });
     await this.parts.network.update(info, connecting);
     return info;
   }

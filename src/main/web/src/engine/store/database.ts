@@ -3,16 +3,8 @@ import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
-import {
-  deleteUnusedFile,
-  documentRow,
-  fileRow,
-  isFileUsed,
-  Rows,
-  shredCopies,
-  type Waiting,
-  waitingTag,
-} from './rows';
+import { deleteUnsent, markSent } from './held';
+import { deleteUnusedFile, documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
 import { LAST, orderOf, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
 import { LOCK, Transactions } from './transactions';
 import type { Lock, Vault } from './vault';
@@ -29,8 +21,6 @@ export interface Found<T extends DocumentType> {
 export type Edit<T extends DocumentType> = (old: Documents[T] | undefined) => Documents[T] | undefined;
 
 const PAGE = 500;
-/** Above this number, the oldest files are deleted. */
-const MAX_FILES = 300;
 
 /** Sorts after the messages that are kept aside, too. */
 const VERY_LAST = LAST + LAST;
@@ -108,6 +98,16 @@ export class Database {
     });
   }
 
+  /** For the stores of files, whose code is loaded later. */
+  read<T>(work: (db: IDBPDatabase<Schema>, cipher: RowCipher) => Promise<T>): Promise<T> {
+    return this.transactions.read(cipher => work(this.db, cipher));
+  }
+
+  /** See `read`. */
+  write<T>(work: (write: Write) => Promise<T>): Promise<T> {
+    return this.transactions.write(work);
+  }
+
   /** Reads and writes the messages of a chat, and its document, in one transaction. */
   withRows<T>(chat: number, work: (rows: Rows) => Promise<T>): Promise<T> {
     return this.transactions.write(write => work(new Rows(write, chat)));
@@ -167,22 +167,11 @@ export class Database {
     });
   }
 
-  /** A file by its SHA-256 in hex. */
-  file(hash: string): Promise<Uint8Array | undefined> {
+  /** A message of any chat. */
+  anyMessage(id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
-      const row = await this.db.getFromIndex('files', 'tag', cipher.tag('file', hash));
-      return row && cipher.openBytes(row);
-    });
-  }
-
-  /** @param ifUsed stores it only if a message has it: the message may have been erased during the download */
-  addFile(hash: string, bytes: Uint8Array, ifUsed = false): Promise<void> {
-    return this.transactions.write(async write => {
-      const files = write.tx.objectStore('files');
-      if (await files.index('tag').getKey(write.cipher.tag('file', hash))) return;
-      if (ifUsed && !(await isFileUsed(write, hash))) return;
-      await files.add(fileRow(write.cipher, hash, bytes));
-      if ((await files.count()) > MAX_FILES) await files.delete((await files.openKeyCursor())!.key);
+      const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
+      return row && cipher.open<Message>(row);
     });
   }
 
@@ -206,9 +195,8 @@ export class Database {
     return this.transactions.read(async cipher => messagesIn(cipher, await this.db.getAll('messages', range, limit)));
   }
 
-  /** All messages of a chat, in pages from the newest to the oldest. */
-  async *pagesBack(chat: number): AsyncGenerator<Message[]> {
-    let before = LAST;
+  /** The messages of a chat before a position, in pages from the newest to the oldest. */
+  async *pagesBack(chat: number, before = LAST): AsyncGenerator<Message[]> {
     for (;;) {
       const page = await this.messagesBefore(chat, before, PAGE);
       if (page.length === 0) return;
@@ -254,11 +242,29 @@ async function changeDocument<T extends DocumentType>(
     shredCopies(write, id);
   const row = documentRow(cipher, type, id, value);
   const number = await documents.put(old ? { ...row, number: old.number } : row);
+  const oldFile = type === 'outgoing' && !(value as Outgoing).file && (old?.value as Outgoing | undefined)?.file;
+  if (oldFile) await deleteUnusedFile(write, oldFile.hash);
   return { number, id, value };
 }
 
-/** A message that was sent lives on in its chat. Any other is erased now. */
-async function cleanUpAfter(write: Write, { chat, file, signed, problem }: Outgoing): Promise<void> {
-  if (!signed || problem) shredCopies(write, chat);
+/**
+ * A message that was sent lives on in its chat, with its files. Any other is erased now, and its files are withdrawn.
+ * One that is signed and has not failed may have reached the node, so it counts as sent there.
+ */
+async function cleanUpAfter(write: Write, outgoing: Outgoing): Promise<void> {
+  const { tx, cipher } = write;
+  const { id, chat, file, files, announced, withdraws = [], signed, problem } = outgoing;
+  const isSent = signed && !problem;
+  if (!isSent) shredCopies(write, chat);
   if (file) await deleteUnusedFile(write, file.hash);
+  if (files) {
+    const row = signed && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', signed.id)));
+    if (row && !cipher.open<Message>(row).erased) await markSent(tx, id);
+    else await deleteUnsent(tx, id).then(() => shredCopies(write, chat));
+  }
+  const withdrawn = isSent ? withdraws : announced ? files!.map(({ id }) => id) : [];
+  const stored = withdrawn.length > 0 && (await tx.objectStore('documents').index('tag').get(cipher.tag('chat', chat)));
+  if (!stored) return;
+  const { kind, peer } = found<'chat'>(cipher, stored).value;
+  for (const fileId of withdrawn) await changeDocument(write, 'withdrawal', fileId, () => ({ id: chat, kind, peer }));
 }

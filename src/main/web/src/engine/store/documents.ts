@@ -14,9 +14,10 @@ import type {
 import type { Network } from '../../network';
 import type { Offer } from '../network/offer';
 import type { SignedWrite } from '../node/api';
-import type { Content, FileItem, Markup, Previous } from '../content';
+import type { Content, Markup, Previous } from '../content';
 import type { Erased, Posted } from '../conversation/posted';
 import type { Period } from '../e2ee/key-messages';
+import type { FileItem, OldFile } from '../files/item';
 import type { Op } from '../group';
 import type { Kind } from '../records';
 
@@ -42,6 +43,8 @@ export interface Documents {
   members: readonly Address[];
   /** A random id. */
   outgoing: Outgoing;
+  /** The id of a file of the user that the nodes must delete. */
+  withdrawal: ChatAddress;
 }
 
 export type DocumentType = keyof Documents;
@@ -193,7 +196,12 @@ export interface Chat {
   /** The people whom the user has asked for keys, and when. */
   readonly asked?: { readonly [address: Address]: Time } | undefined;
   readonly refused?: RefusedChange;
+  /** The messages whose pictures or voice messages the device has yet to fetch. */
+  readonly unfetched?: readonly MessageId[] | undefined;
 }
+
+/** How requests name a chat. */
+export type ChatAddress = Pick<Chat, 'id' | 'kind' | 'peer'>;
 
 export interface Deleted {
   /** All messages up to this hlc. */
@@ -242,7 +250,9 @@ export interface Preview {
   readonly hlc: string;
   readonly type: number;
   readonly text: string;
-  readonly file?: Attachment | undefined;
+  readonly files?: readonly Attachment[] | undefined;
+  /** In place of `files`, if an earlier version has stored the preview. */
+  readonly file?: Omit<OldFile, 'hash'> | undefined;
   /** Whom each `MENTION_MARK` in the text stands for. */
   readonly mentioned?: readonly Address[] | undefined;
   /** What a message of the type `TIMER` sets. */
@@ -339,16 +349,19 @@ export interface Outgoing {
   /** The only reader besides the user. */
   readonly to?: Address | undefined;
   readonly plain: boolean;
-  readonly file?: OutgoingFile | undefined;
+  readonly files?: readonly FileItem[] | undefined;
+  /** Set before the records of its files are sent. */
+  readonly announced?: boolean | undefined;
+  /** When the node had all of its files. */
+  readonly uploaded?: Time | undefined;
+  /** In place of `files`, if an earlier version has stored the message. */
+  readonly file?: OldFile | undefined;
+  /** Of a delete: the ids of the user's files that go with its targets. */
+  readonly withdraws?: readonly string[] | undefined;
   readonly time: Time;
   /** Signed once, and sent again as it is until the node has answered. */
   readonly signed?: Signed | undefined;
   readonly problem?: Problem | undefined;
-}
-
-export interface OutgoingFile extends FileItem {
-  /** How many parts the nodes have. */
-  readonly sent: number;
 }
 
 /** A signed message, ready to send. */

@@ -2,7 +2,6 @@
 import { isDeleted } from '../chat-state';
 import { DELETE } from '../content';
 import type { Chat } from './documents';
-import { fileOf } from './rows';
 import type { Store } from './store';
 
 /** Each step can be repeated after a crash. */
@@ -15,8 +14,7 @@ export async function erase(store: Store, chat: Chat): Promise<void> {
       for (const message of page.filter(one => isDeleted(chat, one))) {
         if (await rows.get(message.id)) await rows.delete(message.id);
         rows.shred(message.id);
-        const file = fileOf(message);
-        if (file) await rows.deleteUnusedFile(file);
+        await rows.deleteFiles(chat.id, message);
       }
     });
   await db.withRows(number, async rows => {

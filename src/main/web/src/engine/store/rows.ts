@@ -1,9 +1,11 @@
 /** Reads and writes the messages of one chat, within one transaction. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ChatId, MessageId, Time } from '../../model';
-import { hex, unbase64 } from '../bytes';
-import { decodeFileItem, TEXT } from '../content';
+import { hex } from '../bytes';
+import { filesOf, TEXT } from '../content';
+import { heldName } from '../files/item';
 import type { Change, Chat, DocumentType, Message, Outgoing } from './documents';
+import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
 import {
   LAST,
@@ -24,16 +26,12 @@ export interface Waiting {
   readonly changes: readonly Change[];
 }
 
-/** The SHA-256 of a message's file. */
-export const fileOf = ({ type, control, closed }: Message): string | undefined =>
-  closed || !control || type !== TEXT ? undefined : decodeFileItem(unbase64(control))?.hash;
-
 /** Messages that are never shown are sorted after `LAST`, so that no page of a chat has to skip them. */
 export const isAside = ({ type, closed, erased }: Message): boolean =>
   closed ? type !== TEXT : erased?.hasDisappeared === true;
 
 function messageRow(cipher: RowCipher, chat: number, message: Message, due: Time | undefined): StoredMessage {
-  const file = fileOf(message);
+  const file = filesOf(message).find(({ isOld }) => isOld)?.id;
   return {
     chat,
     order: (isAside(message) ? LAST : '') + orderOf(message),
@@ -63,7 +61,7 @@ export function documentRow(cipher: RowCipher, type: DocumentType, id: string, v
   return { type, tag: cipher.tag(type, id), ...sealed };
 }
 
-export const fileRow = (cipher: RowCipher, hash: string, bytes: Uint8Array) => ({
+const fileRow = (cipher: RowCipher, hash: string, bytes: Uint8Array) => ({
   tag: cipher.tag('file', hash),
   ...cipher.sealBytes(cipher.slotOf(hash), bytes),
 });
@@ -91,8 +89,8 @@ export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: Ro
   return cipher;
 }
 
-/** Whether a stored message or one in the outbox, of any chat, has this file. */
-export async function isFileUsed({ tx, cipher }: Write, hash: string): Promise<boolean> {
+/** Whether a stored message or one in the outbox, of any chat, has this file of an earlier version. */
+async function isFileUsed({ tx, cipher }: Write, hash: string): Promise<boolean> {
   if (await tx.objectStore('messages').index('file').getKey(cipher.tag('file', hash))) return true;
   const outbox = await tx.objectStore('documents').index('type').getAll('outgoing');
   return outbox.some(row => cipher.open<[string, Outgoing]>(row)[1].file?.hash === hash);
@@ -180,8 +178,12 @@ export class Rows {
     this.places.delete(id);
   }
 
-  deleteUnusedFile(hash: string): Promise<void> {
-    return deleteUnusedFile(this.write, hash);
+  /** Deletes the files of a message, after it was erased or deleted. */
+  async deleteFiles(chat: ChatId, message: Message): Promise<void> {
+    for (const file of filesOf(message))
+      await (file.isOld
+        ? deleteUnusedFile(this.write, file.id)
+        : deleteNamed(this.tx, heldName({ chat, author: message.author }, file)));
   }
 
   /** Makes the earlier versions of a message, and of the changes that waited for it, unreadable. */

@@ -19,7 +19,7 @@ export interface StoredMessage extends Sealed {
   readonly closed?: number;
   /** When it may have to be erased. */
   readonly due?: Time;
-  /** The tag of its file. */
+  /** The tag of its file, if that is of an earlier version. */
   readonly file?: string;
   readonly tag: string;
 }
@@ -32,9 +32,27 @@ export interface StoredChanges extends Sealed {
   readonly tag: string;
 }
 
+/** A whole file, as earlier versions stored it. */
 interface StoredFile extends Sealed {
   readonly number?: number;
   readonly tag: string;
+}
+
+/** A file of which the device has pieces. Nothing of it is secret, so it is not sealed. */
+export interface HeldFile {
+  readonly number?: number;
+  /** See `heldName`. Absent while the file is being encrypted. */
+  readonly name?: string;
+  /** The number of the chat's document. */
+  readonly chat: number;
+  /** The id of its message, while that is in the outbox. */
+  readonly unsent?: string;
+  /** The length of all its pieces, and of those that are here. */
+  readonly size: number;
+  readonly bytes: number;
+  /** When the user last opened it, or else when it was sent. */
+  readonly used: Time;
+  readonly wasOpened?: boolean;
 }
 
 interface KeyState {
@@ -53,6 +71,9 @@ export interface Schema extends DBSchema {
   };
   changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time; slot: number } };
   files: { key: number; value: StoredFile; indexes: { tag: string; slot: number } };
+  held: { key: number; value: HeldFile; indexes: { name: string; unsent: string } };
+  /** Encrypted as on the nodes, by the number of their file and their index. */
+  pieces: { key: [number, number]; value: Uint8Array };
   /** The keys of the rows. A browser keeps a Blob in a file of its own, and deletes that file with the Blob. */
   keyFile: { key: typeof CURRENT; value: Blob | Uint8Array };
   keyState: { key: typeof CURRENT; value: KeyState };
@@ -61,10 +82,10 @@ export interface Schema extends DBSchema {
   upgrades: { key: 'messages'; value: true };
 }
 
-export const VERSION = 4;
+export const VERSION = 5;
 export const CURRENT = 'current';
 export const SEALED_STORES = ['documents', 'messages', 'changes', 'files'] as const;
-export const STORES = [...SEALED_STORES, 'keyFile', 'keyState', 'lock', 'upgrades'] as const;
+export const STORES = [...SEALED_STORES, 'held', 'pieces', 'keyFile', 'keyState', 'lock', 'upgrades'] as const;
 
 export type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
@@ -103,9 +124,15 @@ export function upgrade(
     const upgrades = db.createObjectStore('upgrades');
     if (from > 0) void upgrades.put(true, 'messages');
   }
-  for (const name of SEALED_STORES) tx.objectStore(name).createIndex('slot', 'slot');
-  db.createObjectStore('keyFile');
-  db.createObjectStore('keyState');
+  if (from < 4) {
+    for (const name of SEALED_STORES) tx.objectStore(name).createIndex('slot', 'slot');
+    db.createObjectStore('keyFile');
+    db.createObjectStore('keyState');
+  }
+  const held = db.createObjectStore('held', { keyPath: 'number', autoIncrement: true });
+  held.createIndex('name', 'name', { unique: true });
+  held.createIndex('unsent', 'unsent');
+  db.createObjectStore('pieces');
 }
 
 /** Sorts messages as the node does. */

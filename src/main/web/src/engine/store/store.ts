@@ -7,7 +7,16 @@ import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 
 /** The types loaded at the start, besides the account. Groups contain all their ops, so they are loaded on demand. */
-const LOADED: readonly DocumentType[] = ['settings', 'node', 'network', 'chat', 'members', 'person', 'outgoing'];
+const LOADED: readonly DocumentType[] = [
+  'settings',
+  'node',
+  'network',
+  'chat',
+  'members',
+  'person',
+  'outgoing',
+  'withdrawal',
+];
 
 /** Documents after a change, by id; undefined for a deleted one. */
 type Changed<T extends DocumentType> = ReadonlyMap<string, Found<T> | undefined>;
@@ -43,6 +52,8 @@ export type WriteNotice = {
   readonly connect: true;
   /** A verified signal that somebody is typing. */
   readonly typing: { readonly chat: ChatId; readonly author: string; readonly ts: number };
+  /** How many bytes of a message in the outbox the node has. */
+  readonly upload: { readonly id: string; readonly bytes: number };
   readonly removed: true;
 };
 
@@ -62,6 +73,7 @@ export class Table<T extends DocumentType> {
     private readonly type: T,
     private readonly db: Database,
     private readonly tabs: Tabs<WriteNotice>,
+    private readonly afterChange?: (changed: Changed<T>) => Promise<void>,
   ) {}
 
   async load(): Promise<void> {
@@ -104,6 +116,7 @@ export class Table<T extends DocumentType> {
   async changeAll(edits: ReadonlyMap<string, Edit<T>>): Promise<Changed<T>> {
     const changed = await this.db.change(this.type, edits);
     this.publish(changed);
+    await this.afterChange?.(changed);
     return changed;
   }
 
@@ -149,12 +162,20 @@ export class Store {
       person: table('person'),
       group: table('group'),
       members: table('members'),
-      outgoing: table('outgoing'),
+      outgoing: new Table('outgoing', db, tabs, changed => this.readWithdrawals(changed)),
+      withdrawal: table('withdrawal'),
     };
     tabs.subscribe(({ documents, messages }) => {
       if (documents) this.tables[documents.type].putAll(documents.changed as never);
       if (messages) this.listeners.forEach(listener => listener(messages));
     });
+  }
+
+  /** The transaction that takes a message out of the outbox also notes which files to withdraw. */
+  private async readWithdrawals(outbox: Changed<'outgoing'>): Promise<void> {
+    if (![...outbox.values()].includes(undefined)) return;
+    const all = await this.db.all('withdrawal');
+    if (all.length > 0) this.tables.withdrawal.publish(new Map(all.map(found => [found.id, found])));
   }
 
   /** Loads the documents that the page needs at the start. */

@@ -1,5 +1,5 @@
 /** The open conversation. */
-import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type {
   Address,
   Chat,
@@ -7,7 +7,6 @@ import type {
   Conversation,
   Delivery,
   Draft,
-  FileState,
   KeyOffer,
   Member,
   Message,
@@ -20,17 +19,19 @@ import type {
 } from '../../model';
 import type { Search } from '../actions/search';
 import type { MessageActions, Target } from '../actions/messages';
-import { unbase64, utf8 } from '../bytes';
+import { utf8 } from '../bytes';
 import { Cache } from '../cache';
 import { backInList, isClosedToNewcomer, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
 import type { Chats } from '../chats';
-import { decodeFileItem, DELETE, MAX_TEXT, TEXT } from '../content';
+import { DELETE, MAX_TEXT, TEXT } from '../content';
 import { actionsOn } from '../conversation/actions';
 import { NO_REACTIONS } from '../conversation/reactions';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
+import type { Files } from '../files/files';
+import { attachmentOf } from '../files/item';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
-import { markupOf, newOutgoing } from '../messages/outgoing';
+import { filesToSend, markupOf, newOutgoing } from '../messages/outgoing';
 import { idOf } from '../messages/stored';
 import { changesOf, discard } from '../outbox';
 import { expiryMs } from '../network/state';
@@ -38,10 +39,11 @@ import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Status } from '../node/status';
-import { orderAfter } from '../store/database';
+import { orderAfter, orderOf } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Written } from '../store/store';
 import type { Typing } from '../typing';
+import type { Listed } from './attachments';
 import type { Contents } from './contents';
 import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import { Gaps } from './gaps';
@@ -50,6 +52,8 @@ import { STEP, Window } from './window';
 
 /** After this time an answer to a key request is unlikely, and the user can ask again. */
 const ASKED_FOR_MS = 86_400_000;
+/** How many messages with files are remembered outside the window. */
+const LISTED = 5_000;
 
 interface Parts {
   readonly session: Session;
@@ -58,6 +62,7 @@ interface Parts {
   readonly history: History;
   readonly messages: Messages;
   readonly contents: Contents;
+  readonly files: Files;
   readonly actions: () => Promise<MessageActions>;
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly status: ReadonlySignal<Status>;
@@ -82,15 +87,13 @@ export class ChatView implements Chat {
   readonly earlier: Chat['earlier'];
   readonly later: Chat['later'];
   firstUnread?: MessageId;
-  private closed = false;
 
   private readonly window: Window;
   private readonly gaps: Gaps;
   private readonly stopFollowing: () => void;
   private readonly views = new WeakMap<Stored, ReadonlySignal<Message | undefined>>();
-  private readonly files = new Cache<MessageId, Signal<FileState>>(50);
-  /** The last result of `photos`. Their files can be loaded although they are not in the window. */
-  private listedPhotos: readonly Stored[] = [];
+  /** What `photos` and `attachments` have returned. Their files can be loaded although they are not in the window. */
+  private readonly listed = new Cache<MessageId, Stored>(LISTED);
   /** The quoted messages outside the window; undefined for one that this device does not have. */
   private readonly quotes = signal<ReadonlyMap<MessageId, Stored | undefined>>(new Map());
 
@@ -182,7 +185,6 @@ export class ChatView implements Chat {
   }
 
   close(): void {
-    this.closed = true;
     this.finder.search('');
     this.window.close();
     this.gaps.close();
@@ -192,14 +194,9 @@ export class ChatView implements Chat {
   /** Updates what is kept outside the window. */
   private follow({ added, changed }: Written): void {
     const written = new Map([...added, ...changed].map(message => [message.id, message]));
-    this.listedPhotos = this.listedPhotos.map(photo => written.get(photo.id) ?? photo);
     const quoted = [...written].filter(([id]) => this.quotes.peek().has(id));
     if (quoted.length > 0) this.quotes.value = new Map([...this.quotes.peek(), ...quoted]);
-    for (const id of changed.filter(({ erased }) => erased).map(idOf)) {
-      const file = this.files.get(id);
-      if (file) file.value = { state: 'failed', reason: 'gone' };
-      this.files.delete(id);
-    }
+    for (const message of changed) if (this.listed.has(idOf(message))) this.listed.set(idOf(message), message);
   }
 
   showEarlier(): Promise<void> {
@@ -313,7 +310,7 @@ export class ChatView implements Chat {
       time,
       ...contents.shown(outgoing, contents.viewOfOutgoing(outgoing), quoted => this.quote(quoted)),
       encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
-      delivery: progressOf(outgoing, this.parts.status.value.state !== 'live'),
+      delivery: progressOf(outgoing, this.parts.status.value.state !== 'live', this.parts.files.uploaded(outgoing)),
     };
   }
 
@@ -339,8 +336,9 @@ export class ChatView implements Chat {
     if (!message) return { id, text: '' };
     const { content } = this.parts.contents.view(this.id, message);
     if (content?.type !== TEXT || !this.isVisible(message)) return { id, text: '', unavailable: true };
-    const text = this.parts.contents.withNames(content) || content.file?.name || '';
-    return { id: idOf(message), author: this.parts.people.at(message.author).value, text };
+    const files = content.files?.map(attachmentOf);
+    const text = this.parts.contents.withNames(content);
+    return { id: idOf(message), author: this.parts.people.at(message.author).value, text, ...(files && { files }) };
   }
 
   private async fetchQuote(id: MessageId): Promise<void> {
@@ -348,50 +346,42 @@ export class ChatView implements Chat {
     if (!this.quotes.peek().has(id)) this.quotes.value = new Map(this.quotes.peek()).set(id, message);
   }
 
-  file(id: MessageId): ChatFile {
-    const state = this.files.get(id) ?? signal<FileState>({ state: 'absent', stored: false });
-    this.files.set(id, state);
-    const refuse = () => Promise.reject(new Error('not loaded'));
-    const load = () =>
-      void (['absent', 'failed'].includes(state.peek().state) && this.parts.session.background(this.load(id, state)));
-    return { state, load, cancel: () => undefined, format: refuse, read: refuse };
-  }
-
-  async attachments(): ReturnType<Chat['attachments']> {
-    return { messages: [], more: false };
+  file(id: MessageId, index: number): ChatFile {
+    const stored = this.window.messages.peek().find(one => idOf(one) === id) ?? this.listed.get(id);
+    return this.parts.files.file(this.id, id, index, stored);
   }
 
   async photos(around: MessageId): Promise<readonly Message[]> {
-    const { contents, session } = this.parts;
-    const { photosAround } = await import('./photos');
-    const pages = session.store.db.pagesBack(this.chats.numberOf(this.id)!);
-    const outgoing = this.messages.peek().filter(({ id }) => session.store.tables.outgoing.at(id).peek()?.file?.width);
-    const anchor = outgoing.some(({ id }) => id === around) ? undefined : around;
-    this.listedPhotos = await photosAround(
-      pages,
-      anchor,
-      message => this.isVisible(message) && contents.view(this.id, message).state === 'shown',
+    const { store } = this.parts.session;
+    const { photosAround } = await import('./attachments');
+    const pages = store.db.pagesBack(this.chats.numberOf(this.id)!);
+    const outgoing = this.messages.peek().filter(({ id }) =>
+      store.tables.outgoing
+        .at(id)
+        .peek()
+        ?.files?.some(({ width, height }) => width && height),
     );
-    const stored = this.listedPhotos.map(message => contents.message(this.id, message));
+    const anchor = outgoing.some(({ id }) => id === around) ? undefined : around;
+    const stored = this.list(await photosAround(pages, anchor, message => this.showsFiles(message)));
     return [...stored, ...outgoing.filter(({ id }) => !stored.some(other => other.id === id))];
   }
 
-  private async load(id: MessageId, state: Signal<FileState>): Promise<void> {
-    const { session } = this.parts;
-    const message = [...this.window.messages.peek(), ...this.listedPhotos].find(one => idOf(one) === id);
-    const file = message
-      ? decodeFileItem(unbase64(message.control))
-      : session.store.tables.outgoing.at(id).peek()?.file;
-    if (!file) return;
-    const { author = session.self, ts = Date.now() } = message ?? {};
-    const source = { chat: this.chats.at(this.id).peek()!, author, ts, file };
-    const { loadFile } = await import('../files');
-    await loadFile(
-      session,
-      source,
-      next => (state.value = next),
-      () => !this.closed,
-    );
+  async attachments(kind: Listed, before?: MessageId): ReturnType<Chat['attachments']> {
+    const { firstWith } = await import('./attachments');
+    const last = before === undefined ? undefined : (this.listed.get(before) ?? (await this.window.find(before)));
+    if (before && !last) return { messages: [], more: false };
+    const pages = this.parts.session.store.db.pagesBack(this.chats.numberOf(this.id)!, last && orderOf(last));
+    const { messages, more } = await firstWith(kind, pages, message => this.showsFiles(message));
+    return { messages: this.list(messages), more };
+  }
+
+  private showsFiles(message: Stored): boolean {
+    return this.isVisible(message) && this.parts.contents.view(this.id, message).state === 'shown';
+  }
+
+  private list(messages: readonly Stored[]): Message[] {
+    for (const message of messages) this.listed.set(idOf(message), message);
+    return messages.map(message => this.parts.contents.message(this.id, message));
   }
 
   private renaming(stored: readonly Stored[]): Message[] {
@@ -402,18 +392,16 @@ export class ChatView implements Chat {
     return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
   }
 
-  async send({ text, replyTo, files: [file] = [], plain = false, ...markup }: Draft): Promise<MessageId> {
-    const kept = file && (await (await import('../files')).keepFile(this.parts.session, file));
+  async send({ text, replyTo, files, plain = false, ...markup }: Draft): Promise<MessageId> {
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
     const outgoing = newOutgoing(this.id, {
       text,
       markup: markupOf(markup),
       replyTo: replied ? replied.id : replyTo,
       plain,
-      file: kept,
       timer: this.conversation.peek().timer,
     });
-    await this.parts.session.store.tables.outgoing.change(outgoing.id, () => outgoing);
+    await this.parts.files.send(outgoing, files);
     await this.chats.change(this.id, old => old && { ...backInList(old), accepted: true, plain: old.plain || plain });
     return outgoing.id;
   }
@@ -488,14 +476,16 @@ export class ChatView implements Chat {
   }
 
   async retry(message: MessageId, plain = false): Promise<void> {
-    const again = (old?: Outgoing) => old && { ...old, problem: undefined, plain: plain || old.plain };
+    if (await this.parts.files.retry(message)) return;
+    const again = (old?: Outgoing) =>
+      old && { ...old, problem: undefined, uploaded: undefined, plain: plain || old.plain };
     const ids = [message, ...this.failedChanges(message)];
     await this.parts.session.store.tables.outgoing.changeAll(new Map(ids.map(id => [id, again])));
   }
 
   async discard(message: MessageId): Promise<void> {
     for (const id of [message, ...this.failedChanges(message)])
-      await discard(this.parts.session, id, ({ problem, file, signed }) => Boolean(problem ?? (file && !signed)));
+      await discard(this.parts.session, id, one => Boolean(one.problem ?? (filesToSend(one) && !one.signed)));
   }
 
   typed(): void {

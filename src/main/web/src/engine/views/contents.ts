@@ -8,6 +8,7 @@ import { plain } from '../conversation/markdown';
 import { type MessageView, messageView } from '../conversation/message-view';
 import type { Posted } from '../conversation/posted';
 import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/key-messages';
+import { attachmentOf, oldItem } from '../files/item';
 import type { Messages } from '../messages/messages';
 import { isUnsigned, postedToBe } from '../messages/outgoing';
 import { idOf, MENTION_MARK, viewOf } from '../messages/stored';
@@ -107,10 +108,11 @@ export class Contents {
 
   /** The content of a line in the list. */
   preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
-    const { id = '', author, hlc, type, text, mentioned, file, seconds, deleted, closed } = last;
+    const { id = '', author, hlc, type, text, mentioned, file, files, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
-    const content: Text = { type: TEXT, text, file: file && { ...file, key: '', hash: '', since: 0 } };
+    const items = files?.map(one => ({ ...one, key: '', id: '' })) ?? (file && [oldItem({ ...file, hash: '' })]);
+    const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));
     const view = messageView(posted, pending, this.messages.facts(chat), Date.now());
@@ -150,13 +152,13 @@ export function contentOf(
     return { type: 'keys', change: 'gave', ...(to && { to }) };
   }
   if (content?.type === TIMER) return { type: 'timer', seconds: content.seconds };
-  if (content?.type === TEXT && (content.text || content.file)) return textOf(content, reader, quoteOf);
+  if (content?.type === TEXT && (content.text || content.files)) return textOf(content, reader, quoteOf);
   // The content has a format that this version does not know.
   return text ? { type: 'text', text } : { type: 'closed', reason: 'newer_version' };
 }
 
 function textOf(
-  { text, replyTo, file, markdown, mentions, forwarded }: Text,
+  { text, replyTo, files, markdown, mentions, forwarded }: Text,
   reader: Reader,
   quoteOf?: QuoteOf,
 ): Content {
@@ -167,11 +169,7 @@ function textOf(
     type: 'text',
     text,
     ...(replyTo && quoteOf && { replyTo: quoteOf(replyTo) }),
-    ...(file && {
-      files: [
-        { name: file.name, size: file.size, width: file.width, height: file.height, milliseconds: 0, preview: '' },
-      ],
-    }),
+    ...(files && { files: files.map(attachmentOf) }),
     ...(markdown && { markdown: true }),
     ...(named?.length && { mentions: named }),
     ...(forwarded && { forwarded: true }),

@@ -6,6 +6,7 @@ import { TIMER } from '../content';
 import { computedFor } from '../signals';
 import type { Deletions } from '../deletions';
 import { MAX_READERS } from '../e2ee/sealed';
+import type { Files } from '../files/files';
 import { membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
@@ -88,6 +89,7 @@ export class Conversations {
     private readonly contents: Contents,
     private readonly deletions: Deletions,
     private readonly typing: Typing,
+    private readonly files: Files,
     private readonly status: ReadonlySignal<Status>,
     private readonly clock: Clock,
   ) {}
@@ -152,7 +154,7 @@ export class Conversations {
     const { self } = this.session;
     const outgoing = this.waitingIn(id).value;
     if (outgoing) {
-      const delivery = progressOf(outgoing, this.isOffline.value);
+      const delivery = progressOf(outgoing, this.isOffline.value, this.files.uploaded(outgoing));
       return {
         author: this.people.at(self).value,
         own: true,

@@ -1,17 +1,19 @@
 /** How far a message of the user has come. */
 import type { Address, Delivery } from '../../model';
-import { partsOf } from '../content';
+import { bytesToSend } from '../messages/outgoing';
 import type { Status } from '../node/status';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
 import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
 
-/** The state of a message in the outbox. */
-export function progressOf({ problem, file }: Outgoing, offline: boolean): Delivery {
-  if (problem) return { state: 'failed', problem };
-  return file?.sent && !offline
-    ? { state: 'sending', done: file.sent, of: partsOf(file) }
-    : { state: 'waiting', offline };
+/**
+ * The state of a message in the outbox.
+ * @param done how many bytes of its files the node has
+ */
+export function progressOf(outgoing: Outgoing, offline: boolean, done: number): Delivery {
+  if (outgoing.problem) return { state: 'failed', problem: outgoing.problem };
+  const of = bytesToSend(outgoing);
+  return of > 0 && !offline ? { state: 'sending', done, of } : { state: 'waiting', offline };
 }
 
 /**

@@ -1,10 +1,9 @@
 /** The page's side of `media-range.ts`: gives a file a URL whose ranges the service worker asks this page for. */
 import { pageBase } from '../../base-url';
+import { SLICE_BYTES } from '../../file-format';
 import { newMediaUrl, type RangeAnswer, type RangeQuestion } from '../../media-range';
 import type { ChatFile } from '../../model';
 
-/** The bytes of a file that one piece holds. An answer ends where a piece ends. */
-const SLICE_BYTES = 262_128;
 /** The first answer after a jump has one piece, so that playing starts at once. Further ones grow to this many. */
 const MOST_SLICES = 4;
 /** On the first visit, the worker may still be installing. */
