@@ -40,6 +40,11 @@ final class Disk {
     return directory.resolveSibling(directory.getFileName() + "-purged");
   }
 
+  /** Where the node keeps the bytes of files. A power failure takes nothing from them. */
+  Path files() {
+    return directory.resolveSibling(directory.getFileName() + "-files");
+  }
+
   int undoFiles() {
     String[] names = undo().toFile().list();
     return names == null ? 0 : names.length;

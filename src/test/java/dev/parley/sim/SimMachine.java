@@ -20,6 +20,7 @@ import dev.parley.node.Peers;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.replica.PeerByteLimit;
 import dev.parley.replica.RecordVerifier;
 import dev.parley.roster.PrivatePeers;
 import dev.parley.roster.RosterOptions;
@@ -31,6 +32,7 @@ import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.purge.UndoFiles;
 import dev.parley.sync.SyncOptions;
+import dev.parley.transfer.FileTransfer;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.List;
@@ -57,6 +59,8 @@ final class SimMachine implements MachineStore.Listener {
   private InlineStore store;
   private RosterTracker tracker;
   private MachineStore records;
+  private MachineFiles files;
+  private FileTransfer transfer;
   private Host host;
   private Peers peers;
   private PrivatePeers gate;
@@ -114,6 +118,7 @@ final class SimMachine implements MachineStore.Listener {
     Signatures signatures = new Signatures(Secp256k1.load());
     SimWorkerPool workers = new SimWorkerPool(starting.loop());
     RecordVerifier verifier = new RecordVerifier(records, signatures, workers);
+    startTransfer(starting);
     if (hostile) {
       hostility = HostileNode.prepare(world, this, starting, signatures, workers);
       if (world.roster != null) {
@@ -129,6 +134,14 @@ final class SimMachine implements MachineStore.Listener {
     if (index == 0 && world.plan.has(Trait.FIRST_VERSION)) {
       starting.unhandle(SECOND_VERSION);
     }
+  }
+
+  private void startTransfer(Host starting) {
+    files = new MachineFiles(starting.loop(), store, records, disk, hostile);
+    FileTransfer started = new FileTransfer(starting, files, PeerByteLimit.none(), () -> false);
+    store.onFilesChanged(changed -> starting.loop().execute(() -> started.changed(changed.refs())));
+    started.start();
+    transfer = started;
   }
 
   /** Lets only the nodes of the roster be its peers. */
@@ -186,12 +199,15 @@ final class SimMachine implements MachineStore.Listener {
     store = null;
     host = null;
     peers = null;
+    files = null;
+    transfer = null;
     gate = null;
     hostility = null;
   }
 
   /** Says goodbye to everybody; a moment later the process is to be ended. */
   void leave() {
+    transfer.close();
     peers.close().eventually(host::close);
     host = null;
   }
@@ -289,6 +305,14 @@ final class SimMachine implements MachineStore.Listener {
 
   MachineStore records() {
     return records;
+  }
+
+  MachineFiles files() {
+    return files;
+  }
+
+  FileTransfer transfer() {
+    return transfer;
   }
 
   Disk disk() {

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
@@ -17,6 +18,7 @@ import dev.parley.protocol.SignedRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** People who know nothing of the network's troubles, and what they might want to sign next. */
@@ -79,6 +81,16 @@ final class SimUsers {
     Group group = anyGroup();
     return sign(
         author, node, ts, by -> Message.group(group.chat(), group.kind(), type, text, control, by));
+  }
+
+  /** Picks a chat for a file, and returns what makes its records of any size. */
+  BiFunction<Long, Signed, FileRecord> fileTo(Hash file) {
+    if (groups.isEmpty() || random.nextInt(3) > 0) {
+      SimUser peer = anybody();
+      return (size, by) -> FileRecord.dialog(peer.address(), file, size, by);
+    }
+    Group group = anyGroup();
+    return (size, by) -> FileRecord.group(group.chat(), group.kind(), file, size, by);
   }
 
   private SignedRecord identity(NodeId node, long ts) {

@@ -49,6 +49,7 @@ public final class Simulation {
   private final World world;
   private final SimUsers users;
   private final SimClients clients;
+  private final SimUploads uploads;
   private final Faults faults;
   private final boolean isPrivate;
   private SimAdmins admins;
@@ -60,6 +61,7 @@ public final class Simulation {
     world = new World(seed, options, directory);
     users = new SimUsers(world.random, world.authorship, world.plan.has(Trait.LARGE));
     clients = new SimClients(world, users);
+    uploads = new SimUploads(world, users);
     faults = new Faults(world);
     isPrivate = options.isPrivate();
   }
@@ -134,6 +136,7 @@ public final class Simulation {
       }
     }
     clients.start();
+    uploads.start();
     faults.start();
   }
 
@@ -196,10 +199,14 @@ public final class Simulation {
     if (!world.plan.has(Trait.HOSTILE) && machine.peers().gossip().state().rejected() > 0) {
       world.chronicle.broken(machine + " rejects gossip, and nobody is hostile");
     }
+    if (!world.plan.has(Trait.HOSTILE) && machine.transfer().state().wrongPieces() > 0) {
+      world.chronicle.broken(machine + " refuses a piece, and nobody is hostile");
+    }
   }
 
   private void settle() {
     clients.stop();
+    uploads.stop();
     faults.stop();
     if (isPrivate) {
       admins.stop();
@@ -223,6 +230,17 @@ public final class Simulation {
     }
     if (!world.chronicle.isBroken()) {
       rest();
+      awaitFiles();
+    }
+  }
+
+  private void awaitFiles() {
+    long start = world.time.now();
+    while (!world.chronicle.isBroken() && uploads.firstMissing() != null) {
+      if (world.time.now() - start > PATIENCE_MILLIS) {
+        world.chronicle.broken(uploads.firstMissing());
+      }
+      pass(CHECK_MILLIS);
     }
   }
 
