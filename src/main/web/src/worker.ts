@@ -1,9 +1,10 @@
 /**
- * The service worker: it caches the page and its files for offline use, and passes a player's requests on to the page.
- * It never intercepts or caches API requests.
+ * The service worker: it caches the page and its files for offline use, and passes a player's requests and other apps'
+ * shares on to the page. It never intercepts or caches API requests.
  */
 import { filesCache, notificationIcons, scopedName, TITLE_KEY, titleCache } from './base-url';
 import { answerRange, isMediaUrl } from './media-range';
+import { isShare, ShareInbox } from './share-target';
 
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
@@ -114,6 +115,14 @@ scope.addEventListener('message', event => {
     chatToOpen = undefined;
   }
 });
+
+const inbox = new ShareInbox(BASE);
+
+scope.addEventListener('fetch', event => {
+  if (isShare(event.request, BASE)) event.respondWith(inbox.receive(event.request, until => event.waitUntil(until)));
+});
+
+scope.addEventListener('message', ({ data, ports }) => data?.share && ports[0]?.postMessage(inbox.take(data.share)));
 
 /** The tabs that show this node's page. The browser lists all tabs of the origin. */
 async function openPages(): Promise<Client[]> {

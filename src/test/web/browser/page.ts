@@ -1,6 +1,7 @@
 import { show } from 'ui/app';
 import { openMenu } from 'ui/components/menu';
 import { showToast } from 'ui/components/toast';
+import { incoming } from 'ui/incoming/incoming';
 import { go } from 'ui/shared/route';
 import * as nodes from './node-state';
 import * as people from './people';
@@ -13,5 +14,5 @@ const chatNamed = (name: string) =>
   [parley.conversations, parley.archived, parley.requests]
     .flatMap(list => list.value)
     .find(chat => (chat.peer?.name ?? chat.title).includes(name))?.id;
-Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast });
+Object.assign(window, { parley, people, nodes, go, chatNamed, openMenu, showToast, incoming });
 show(parley, document.getElementById('parley')!);

@@ -135,6 +135,48 @@ test('a push shows a notification in the user’s language, unless the page is v
   assert.deepEqual(await push(), ['Neue Nachrichten'], 'the second replaces the first');
 });
 
+/** Posts a form as a share does. From a blank page it has no origin, like one from the system. */
+async function postShare(context, from) {
+  const page = await context.newPage();
+  await page.goto(from);
+  await page.setContent(`<form method="post" enctype="multipart/form-data" action="${node}share">
+    <input name="title" value="tides.txt"><input name="text" value="High water at six">
+    <input name="files" type="file"><button>Share</button></form>`);
+  await page.locator('[type=file]').setInputFiles({ name: 'tides.txt', mimeType: 'text/plain', buffer: Buffer.of(1) });
+  const [redirect] = await Promise.all([
+    page.waitForEvent('framenavigated').then(frame => frame.url()),
+    page.locator('button').click(),
+  ]);
+  return { page, redirect };
+}
+
+test('attack: a share reaches one page once and no cache, and a form of a foreign page reaches none', async t => {
+  const foreign = createServer((_, answer) => answer.end());
+  await new Promise(resolve => foreign.listen(0, '127.0.0.1', resolve));
+  t.after(() => foreign.close().closeAllConnections());
+  const first = await openPage(browser, node);
+  await start(first, 'Ada');
+  await first.evaluate(async () => void (await navigator.serviceWorker.ready));
+  const cached = () =>
+    first.evaluate(async () => {
+      const all = await Promise.all((await caches.keys()).map(async name => (await caches.open(name)).keys()));
+      return all.flat().map(({ url }) => url);
+    });
+  const before = await cached();
+
+  const { page, redirect } = await postShare(first.context(), 'about:blank');
+  const sheet = page.getByRole('dialog', { name: 'Share to' });
+  await sheet.getByText('High water at six', { exact: true }).waitFor();
+  await sheet.getByText('tides.txt', { exact: true }).waitFor();
+  assert.deepEqual(await cached(), before);
+  const again = await first.context().newPage();
+  await again.goto(redirect);
+  await again.getByRole('dialog', { name: 'Nothing arrived' }).waitFor();
+
+  const refused = await postShare(first.context(), `http://127.0.0.1:${foreign.address().port}/`);
+  assert.equal(refused.redirect, node);
+});
+
 test('a new version of the page is offered, and loaded when the user agrees', async t => {
   const server = await upgradable();
   t.after(server.close);

@@ -4,6 +4,7 @@ import type { Parley } from '../model';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
+import { fetchShare } from './incoming/incoming';
 import { ParleyContext } from './shared/context';
 import { lazy } from './shared/lazy';
 import { replace } from './shared/route';
@@ -45,13 +46,15 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
 }
 
 /**
- * Routes by the URL fragment: the operator's page, a reported message, an invitation, or a device code. It only
- * navigates, and changes no data. The engine takes the code of a link for joining.
+ * Routes by the URL fragment: the operator's page, a reported message, an invitation, a device code or a share. It
+ * only navigates, and changes no data. The engine takes the code of a link for joining.
  */
 function openLink(parley: Parley): void {
   if (!location.hash) return;
   const by = parley.people.readInvitation(location.hash);
   const purge = /^#purge=([0-9a-f]{64})$/.exec(location.hash)?.[1];
+  const share = /^#share=([0-9a-f-]{36})$/.exec(location.hash)?.[1];
+  if (share) fetchShare(share);
   if (location.hash === '#operator') replace({ at: 'operator' });
   else if (purge) replace({ at: 'operator', purge });
   else if (location.hash.startsWith('#device=') && !parley.me.value) replace({ at: 'joining', link: location.href });

@@ -5,6 +5,7 @@ import { useParley } from './shared/context';
 import { Logo } from './components/flag';
 import { lazy } from './shared/lazy';
 import { isCreatingAccount, openedLink } from './links/opened-link';
+import { incoming } from './incoming/incoming';
 import { List } from './list/list';
 import { ConnectionAnnouncer } from './list/strips';
 import { FirstChat } from './new-chat/first-chat';
@@ -21,6 +22,7 @@ const NewChat = lazy(async () => (await import('./new-chat/new-chat')).NewChat);
 const CreateGroup = lazy(async () => (await import('./new-chat/create-group')).CreateGroup);
 const Invited = lazy(async () => (await import('./new-chat/invited')).Invited);
 const JoinSheet = lazy(async () => (await import('./links/join-sheet')).JoinSheet);
+const ShareSheet = lazy(async () => (await import('./incoming/share-sheet')).ShareSheet);
 const Details = lazy(async () => (await import('./details/details')).Details);
 const Settings = lazy(async () => (await import('./settings/settings')).Settings);
 const Operator = lazy(async () => (await import('./operator')).Operator);
@@ -41,6 +43,7 @@ export function MainLayout(): JSX.Element {
     <>
       {route.value.at === 'operator' ? <Operator /> : <Panes />}
       <OpenedLink />
+      {incoming.value && <ShareSheet shared={incoming.value} />}
       <Announcer />
       <ConnectionAnnouncer />
     </>

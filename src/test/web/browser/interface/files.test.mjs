@@ -1,25 +1,56 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { receive, textFile } from '../screens/files.mjs';
-import { chat } from '../screens/steps.mjs';
+import { LOADING, photos, receive, share, textFile } from '../screens/files.mjs';
+import { chat, details, goTo } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
+const called = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
+const row = (page, id) => page.locator(`[id="${id}"]`);
 const setState = (page, state) => page.evaluate(state => (window.state.value = state), state);
 
-test('if the second file cannot be sent, only that file is in the composer again', async () => {
+test('files and their text go as one message, and are in the composer again if that fails', async () => {
   await visit('', {}, async page => {
     await chat('Ada')(page);
-    await page.locator('input[type=file]').setInputFiles([textFile('first.txt'), textFile('refused.txt')]);
-    await attached(page).nth(1).waitFor();
+    await page.locator('input[type=file]').setInputFiles(['first.txt', 'refused.txt', 'third.txt'].map(textFile));
+    await attached(page).nth(2).waitFor();
     await page.locator('#composer').fill('Two files');
     await page.keyboard.press('Enter');
-    await page.locator('.message', { hasText: 'first.txt' }).waitFor();
-    await attached(page).filter({ hasText: 'refused.txt' }).waitFor();
-    assert.equal(await attached(page).count(), 1);
-    assert.equal(await page.locator('#composer').inputValue(), '');
+    await page.getByText('That didn’t work').waitFor();
+    await attached(page)
+      .getByRole('button', { name: /refused.txt/ })
+      .click();
+    assert.equal(await page.locator('#composer').inputValue(), 'Two files');
+    await page.locator('#composer').press('Enter');
+    const sent = page.locator('.message', { hasText: 'Two files' });
+    await sent.waitFor();
+    assert.deepEqual(await sent.locator('.document-name').allTextContents(), ['first.txt', 'third.txt']);
   });
 });
+
+test('a chosen photo is scaled down and gets a preview of its colour', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const png = await page.evaluate(() => {
+      const canvas = Object.assign(document.createElement('canvas'), { width: 2000, height: 500 });
+      Object.assign(canvas.getContext('2d'), { fillStyle: '#f00' }).fillRect(0, 0, 2000, 500);
+      return canvas.toDataURL().split(',')[1];
+    });
+    await page.locator('input[type=file]').setInputFiles({ ...textFile('red'), buffer: Buffer.from(png, 'base64') });
+    await page.locator('#composer').press('Enter');
+    await page.locator('.own .album').waitFor();
+    const [file] = await page.evaluate(() => window.parley.opened.value.messages.value.at(-1).content.files);
+    assert.deepEqual([file.name, file.width, file.height], ['red.png', 1600, 400]);
+    const placeholder = row(page, await receive(page, { ...file, blob: undefined }, LOADING)).locator('.placeholder');
+    const [red, green] = await placeholder.evaluate(async ({ style }) => {
+      const image = Object.assign(new Image(), { src: style.backgroundImage.slice(5, -2) });
+      await image.decode();
+      const context = new OffscreenCanvas(1, 1).getContext('2d');
+      context.drawImage(image, 0, 0, 1, 1);
+      return [...context.getImageData(0, 0, 1, 1).data];
+    });
+    assert.ok(red > 200 && green < 50, `${red} ${green}`);
+  }));
 
 test('files can be dropped, pasted and removed again', async () => {
   await visit('', {}, async page => {
@@ -49,7 +80,7 @@ test('files can be dropped, pasted and removed again', async () => {
   });
 });
 
-test('a document shows its name as plain text and its progress, and is saved once when it has arrived', async () => {
+test('a document shows its name as plain text and its progress, can be cancelled, and is saved once', async () => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const name = '<img src=x onerror=alert(1)>.html';
@@ -61,9 +92,13 @@ test('a document shows its name as plain text and its progress, and is saved onc
     await save.click();
     await message.getByText(/This file has expired. Ask .Ada Ferreira. to send it again./).waitFor();
 
+    await setState(page, { state: 'absent', stored: false });
+    await save.click();
     await setState(page, { state: 'arriving', done: 1, of: 2 });
     await message.getByText(/700 kB. of .1.4 MB/).waitFor();
+    await message.getByRole('button', { name: 'Cancel the download' }).click();
     await save.dblclick();
+    assert.equal((await called(page, 'cancel')).length, 1);
     const download = page.waitForEvent('download');
     const saved = await page.evaluate(async () => {
       const { createObjectURL } = URL;
@@ -78,7 +113,7 @@ test('a document shows its name as plain text and its progress, and is saved onc
   });
 });
 
-test('a photo keeps its place while it loads, whatever size it claims, and only a real picture is shown', async () => {
+test('attack: a photo keeps its place whatever size and preview it claims, and only a real picture is shown', async () => {
   await visit('', { phone: true }, async page => {
     await chat('Ada')(page);
     const message = page.locator('.message').last();
@@ -86,9 +121,9 @@ test('a photo keeps its place while it loads, whatever size it claims, and only 
     for (const [width, height] of [
       [1, 60_000],
       [60_000, 1],
-      [9, 0],
+      [9, 9],
     ]) {
-      const id = await receive(page, { width, height }, { state: 'loading' });
+      const id = await receive(page, { width, height, preview: 'AAAAAAAA' }, LOADING);
       await page.locator(`[id="${id}"]`).getByRole('img', { name: 'Loading photo' }).waitFor();
       const before = await size();
       assert.ok(
@@ -130,8 +165,7 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
     await page.getByRole('button', { name: 'Show photo' }).first().click();
     await page.getByRole('button', { name: 'a.jpg' }).click();
     await page.getByRole('dialog').getByRole('img', { name: 'a.jpg' }).waitFor();
-    const loaded = (await calls(page)).filter(call => call.startsWith('file '));
-    assert.deepEqual([...new Set(loaded)], [`file ${ids[0]}`]);
+    assert.deepEqual(await called(page, 'load'), [`load ${ids[0]} 0`]);
   });
 });
 
@@ -169,7 +203,7 @@ test('a file that is being sent can be cancelled', async () => {
   });
 });
 
-test('an unreadable file and the eleventh one are refused with a reason, and the others stay attached', () =>
+test('an unreadable file, a large one and the 33rd are refused with a reason, and the others stay attached', () =>
   visit('', {}, async page => {
     await chat('Ada')(page);
     const choose = files => page.locator('input[type=file]').setInputFiles(files);
@@ -177,8 +211,153 @@ test('an unreadable file and the eleventh one are refused with a reason, and the
     await page.getByText('This file is empty').waitFor();
     await attached(page).filter({ hasText: 'full.txt' }).waitFor();
 
-    await choose(Array.from({ length: 10 }, (_, index) => textFile(`${index}.txt`)));
-    await page.getByText('You can send up to 10 files at once.').waitFor();
-    assert.equal(await attached(page).count(), 10);
-    assert.match(await attached(page).first().textContent(), /full\.txt/);
+    await page.evaluate(() => (window.parley.files.largest.value = 5_000));
+    await choose([5_001, 5_000].map(size => ({ ...textFile(`${size}.txt`), buffer: Buffer.alloc(size) })));
+    await page.getByText(/The limit is .5 kB/).waitFor();
+
+    await choose(Array.from({ length: 31 }, (_, index) => textFile(`${index}.txt`)));
+    await page.getByText('You can send up to 32 files at once.').waitFor();
+    const names = await attached(page).locator('bdi').allTextContents();
+    assert.deepEqual([names.length, names[0], names[1]], [32, 'full.txt', '5000.txt']);
+  }));
+
+test('an album has full rows, loads only what is in view, and does not move when its photos arrive', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    const boxes = id =>
+      row(page, id)
+        .locator('.album')
+        .evaluate(album => ({
+          width: album.offsetWidth,
+          tiles: [...album.children].map(tile => [
+            tile.offsetLeft,
+            tile.offsetTop,
+            tile.offsetWidth,
+            tile.offsetHeight,
+          ]),
+        }));
+    for (const count of [2, 3, 4, 5, 6, 7]) {
+      const id = await receive(page, photos(count), Array(count).fill(LOADING));
+      const before = await boxes(id);
+      const ends = new Map(before.tiles.map(([left, top, width]) => [top, left + width]));
+      for (const end of ends.values()) assert.ok(Math.abs(end - before.width) <= 1, `${count} photos`);
+      await page.evaluate(id => window.parley.files.of(id, 1).finish(), id);
+      await row(page, id)
+        .locator('img')
+        .evaluate(image => image.decode());
+      assert.deepEqual(await boxes(id), before);
+    }
+    await page.evaluate(() => window.go({ at: 'list' }));
+    const far = await page.evaluate(
+      files => {
+        const { parley, people } = window;
+        const chat = people.chatWith(people.ada);
+        const id = parley.arrive(people.ada, chat, { type: 'text', text: '', files });
+        for (let i = 0; i < 60; i++) parley.arrive(people.ada, chat, 'text');
+        parley.arrive(people.ada, chat, { type: 'text', text: '', files });
+        parley.chats.markRead(chat);
+        return id;
+      },
+      [{ ...photos(1)[0], size: 9000, milliseconds: 0 }],
+    );
+    await chat('Ada')(page);
+    await page.locator('.message').last().locator('img').waitFor();
+    assert.deepEqual(await called(page, `load ${far}`), []);
+    await row(page, far).scrollIntoViewIfNeeded();
+    await row(page, far).locator('img').waitFor();
+  }));
+
+test('a very large photo waits for a tap, and one that failed offline loads when the connection is back', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const connect = state =>
+      page.evaluate(state => (window.parley.connection.value = { ...window.parley.connection.value, state }), state);
+    await connect('offline');
+    const [small] = photos(1);
+    const id = await receive(page, [small, { ...small, size: 90e6 }], { state: 'failed', reason: 'offline' });
+    await row(page, id).getByRole('button', { name: 'Couldn’t download this file. Try again' }).waitFor();
+    await connect('live');
+    await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('load ')));
+    assert.deepEqual(await called(page, 'load'), [`load ${id} 0`]);
+    await row(page, id).getByRole('button', { name: 'Show photo 90 MB' }).click();
+    await row(page, id).locator('img').waitFor();
+  }));
+
+test('the list and a reply say what the files of a message are', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const video = { width: 16, height: 9, milliseconds: 1 };
+    for (const [files, words] of [
+      [photos(1), 'Photo'],
+      [video, 'Video'],
+      [[video, ...photos(1)], '2 photos and videos'],
+      [{ milliseconds: 1 }, 'Voice message'],
+      [{ name: 'Tides.pdf' }, 'Tides.pdf'],
+      [[{}, video], '2 files'],
+      [photos(3), '3 photos'],
+    ]) {
+      await receive(page, files);
+      await page.locator('.chat-row', { hasText: 'Ada' }).getByText(words, { exact: true }).first().waitFor();
+    }
+    await page.locator('.message').last().press('r');
+    await page.locator('#reply-bar').getByText('3 photos').waitFor();
+  }));
+
+test('the gallery pages through a chat’s files, drops deleted ones, and leads back to the chat', () =>
+  visit('', { phone: true, reducedMotion: 'reduce' }, async page => {
+    await chat('Ada')(page);
+    const ids = await page.evaluate(() => {
+      const { parley, people } = window;
+      const file = { size: 9, width: 0, height: 0, milliseconds: 0, preview: '' };
+      const content = i => ({ type: 'text', text: '', files: [{ ...file, name: `${i}.txt` }] });
+      return Array.from({ length: 62 }, (_, i) => parley.arrive(people.ada, parley.opened.value.id, content(i)));
+    });
+    const album = await receive(page, [...photos(2), { name: 'Crew.ods' }]);
+    await details('Ada')(page);
+    const open = page.getByRole('button', { name: 'Photos and files' });
+    await open.click();
+    await page.goBack();
+    await open.and(page.locator(':focus')).click();
+    const gallery = page.getByRole('region', { name: 'Photos and files' });
+    await gallery.getByRole('button', { name: 'eight.jpg' }).click();
+    await page.getByRole('dialog').getByText('2 of 2').waitFor();
+    await page.keyboard.press('Escape');
+
+    await gallery.getByRole('radio', { name: 'Files' }).check();
+    await gallery.getByText('Crew.ods').waitFor();
+    await gallery.locator('.gallery-line').last().scrollIntoViewIfNeeded();
+    await gallery.getByText('0.txt', { exact: true }).waitFor();
+    await page.evaluate(id => window.parley.alter(window.parley.opened.value.id, id), album);
+    await gallery.getByText('Crew.ods').waitFor({ state: 'detached' });
+    assert.equal(await gallery.locator('.gallery-line').count(), 62);
+    await gallery.getByRole('button', { name: 'Show in chat' }).last().click();
+    await row(page, ids[0]).and(page.locator(':focus')).waitFor();
+  }));
+
+test('the storage page clears a chat’s files after asking, and sets the limit', () =>
+  visit('', { phone: true }, async page => {
+    await goTo({ at: 'settings', page: 'storage' })(page);
+    const club = page.locator('.page').getByRole('button', { name: 'Rowing club' });
+    await club.click();
+    assert.deepEqual(await called(page, 'clear'), []);
+    await page.getByRole('dialog').getByRole('button', { name: 'Clear' }).click();
+    await club.waitFor({ state: 'detached' });
+    assert.deepEqual(await called(page, 'clear'), [`clear ${await page.evaluate(() => window.chatNamed('Rowing'))}`]);
+    await page.getByRole('button', { name: 'Keep up to' }).click();
+    await page.getByRole('radio', { name: '2 GB' }).check();
+    assert.equal(await page.evaluate(() => window.parley.settings.value.fileBudget), 2e9);
+  }));
+
+test('a share joins the draft of the chosen chat, once, and is not sent', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    await page.locator('#composer').fill('Look:');
+    await chat('Rowing club')(page);
+    await share('Tide tables', ['tides.txt'])(page);
+    await page.getByRole('dialog', { name: 'Share to' }).getByRole('button', { name: 'Ada Ferreira' }).first().click();
+    await attached(page).filter({ hasText: 'tides.txt' }).waitFor();
+    await chat('Rowing club')(page);
+    await chat('Ada')(page);
+    assert.equal(await page.locator('#composer').inputValue(), 'Look:\nTide tables');
+    assert.deepEqual(await called(page, 'send'), []);
   }));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { openPhoto } from '../screens/files.mjs';
+import { openPhoto, photos, receive } from '../screens/files.mjs';
 import { chat } from '../screens/steps.mjs';
 import { doubleTap, pinch, swipe } from '../touch.mjs';
 import { calls, visit } from './visit.mjs';
@@ -124,6 +124,22 @@ test('Back and Escape close only the viewer, and the focus goes to the photo, th
   });
 });
 
+test('the viewer goes through an album and on into the next, past its other files', async () => {
+  await visit('', STILL, async page => {
+    await chat('Ada')(page);
+    const [sunrise, eight, oars] = photos(3);
+    await receive(page, [sunrise, { ...eight, name: 'start.mp4', milliseconds: 1 }, { name: 'Crew.ods' }, eight]);
+    await receive(page, [oars, sunrise]);
+    await openPhoto('eight.jpg')(page);
+    await isAt(page, '2 of 4');
+    const download = page.waitForEvent('download');
+    await button(page, 'Save').click();
+    assert.equal((await download).suggestedFilename(), 'eight.jpg');
+    await page.keyboard.press('ArrowRight');
+    await viewer(page).getByRole('img', { name: 'oars.jpg' }).waitFor();
+  });
+});
+
 test('the viewer reaches photos outside the window, loads only those nearby, and frees them', async () => {
   await visit('', STILL, async page => {
     await page.evaluate(() => {
@@ -150,7 +166,7 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
     for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
     await viewer(page).getByRole('img', { name: 'old 15' }).waitFor();
     assert.ok(await viewer(page).evaluate(dialog => dialog.contains(document.activeElement)));
-    assert.equal(new Set((await calls(page)).filter(call => call.startsWith('file '))).size, 8);
+    assert.equal(new Set((await calls(page)).filter(call => call.startsWith('load '))).size, 8);
     await button(page, 'Close').click();
     await isClosed(page);
     await page.waitForFunction(() => window.urls === 1);

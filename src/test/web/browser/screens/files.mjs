@@ -1,21 +1,39 @@
-import { chat, dialog, see, steps } from './steps.mjs';
+import { chat, details, dialog, press, see, steps } from './steps.mjs';
 
-/** Ada sends a file to the open chat. Returns the message's id; `window.state` is the file's state. */
-export const receive = (page, file, state, text = '') =>
+/** Ada sends a file, or an array of them, to the open chat. Returns the message's id; `window.state` is the first file's state. */
+export const receive = (page, files, states, text = '') =>
   page.evaluate(
-    ({ file, state, text }) => {
+    ({ files, states, text }) => {
       const { parley, people } = window;
-      const content = {
-        type: 'text',
-        text,
-        files: [{ name: '', size: 1_400_000, width: 0, height: 0, milliseconds: 0, preview: '', ...file }],
-      };
+      const usual = { name: '', size: 1_400_000, width: 0, height: 0, milliseconds: 0, preview: '' };
+      const content = { type: 'text', text, files: files.map(file => ({ ...usual, ...file })) };
       const id = parley.arrive(people.ada, parley.opened.value.id, content);
       window.state = parley.files.of(id).state;
-      if (state) parley.files.of(id).hold(state);
+      states.forEach((state, index) => state && parley.files.of(id, index).hold(state));
       return id;
     },
-    { file, state, text },
+    { files: [files].flat(), states: [states].flat(), text },
+  );
+
+/** The ThumbHash of a landscape. */
+export const PREVIEW = '1QcSHQRnh493V4dIh4eXh1h4kJUI';
+export const LOADING = { state: 'loading', done: 0, of: 1_400_000 };
+
+const SCENES = ['sunrise', 'eight', 'oars', 'boathouse', 'pier'];
+
+export const photos = count =>
+  Array.from({ length: count }, (_, i) => ({
+    name: `${SCENES[i % 5]}.jpg`,
+    width: 400,
+    height: 300,
+    preview: PREVIEW,
+  }));
+
+/** Another app shares a text and files with these names. */
+export const share = (text, names) => page =>
+  page.evaluate(
+    ([text, names]) => void (window.incoming.value = { text, files: names.map(name => new File([name], name)) }),
+    [text, names],
   );
 
 export const openPhoto = name => async page => {
@@ -26,7 +44,7 @@ export const openPhoto = name => async page => {
 
 export const textFile = name => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) });
 
-const PHOTO = { width: 1600, height: 700 };
+const PHOTO = { width: 1600, height: 700, preview: PREVIEW };
 
 async function troubles(page) {
   await receive(page, PHOTO, { state: 'arriving', done: 3, of: 7 });
@@ -39,12 +57,41 @@ async function troubles(page) {
     const chat = window.parley.opened.value;
     await chat.send({
       text: '',
-      files: [{ name: 'Regatta programme.pdf', blob: new Blob([new Uint8Array(2e6)]), width: 0, height: 0 }],
+      files: [
+        { name: 'Regatta programme.pdf', blob: new Blob([new Uint8Array(2e6)]), width: 0, height: 0, milliseconds: 0 },
+      ],
     });
     window.parley.deliver(chat.id, { state: 'sending', done: 13, of: 20 });
   });
   await see('1.3 MB')(page);
 }
+
+async function albums(page) {
+  await receive(page, photos(4), [], 'This morning on the river');
+  await receive(page, photos(2));
+  await page.locator('.message').last().locator('img').nth(1).waitFor();
+}
+
+async function albumTroubles(page) {
+  const failed = reason => ({ state: 'failed', reason });
+  const large = { ...photos(1)[0], size: 24e6 };
+  const states = [undefined, failed('gone'), failed('offline'), { ...LOADING, done: 6e5 }, LOADING, failed('damaged')];
+  await receive(page, [...photos(6), large, { name: 'Results.pdf' }], states);
+  await receive(
+    page,
+    [{ name: 'Crew.ods' }, { name: 'Course.zip' }],
+    [undefined, { ...LOADING, state: 'arriving', done: 9e5 }],
+  );
+  await see('Waiting for the rest')(page);
+}
+
+const gallery = steps(
+  chat('Rowing club'),
+  page => receive(page, [...photos(10), { name: 'Crew.ods' }]),
+  details('Rowing club'),
+  press('Photos and files'),
+  page => page.locator('.gallery-tiles img').first().waitFor(),
+);
 
 async function attach(page) {
   const buffer = Buffer.from(
@@ -78,6 +125,11 @@ export default [
   ['drop', '', steps(chat('Ada'), drag)],
   ['bubbles', '', steps(chat('نور'), page => page.locator('.photo img').nth(1).waitFor())],
   ['trouble', '', steps(chat('Ada'), troubles)],
+  ['albums', '', steps(chat('Ada'), albums)],
+  ['album trouble', '', steps(chat('Ada'), albumTroubles)],
+  ['gallery', '', gallery],
+  ['gallery files', '', steps(gallery, page => page.getByRole('radio', { name: 'Files' }).check(), see('Crew.ods'))],
+  ['shared', '', steps(share('Tide tables https://example.org/tides', ['a.pdf', 'b.pdf']), dialog)],
   ['attached', '', steps(chat('نور'), attach)],
   ['viewer', '', steps(chat('Rowing club'), openPhoto('This morning'), see('4 of 4'))],
 ];

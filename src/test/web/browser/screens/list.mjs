@@ -45,8 +45,8 @@ const hostileChats = page =>
     parley.arrive(people.noor, chatNamed('Harbour crew'), 'See you at nine!');
     parley.arrive(people.noor, people.chatWith(people.noor), 'مساء الخير! متى نلتقي غدًا؟ '.repeat(4));
     parley.arrive(people.long, chatNamed('Node news'), [...'Zalgo'].join('\u030d\u0316'.repeat(40)));
-    const file = { name: 'eight.jpg', size: 1000, width: 16, height: 9 };
-    parley.arrive(people.ada, chatNamed('Rowing club'), { type: 'text', text: '', file });
+    const file = { name: 'eight.jpg', size: 1000, width: 16, height: 9, milliseconds: 0, preview: '' };
+    parley.arrive(people.ada, chatNamed('Rowing club'), { type: 'text', text: '', files: [file] });
   });
 
 async function openMenu(page) {

@@ -1,4 +1,4 @@
-import { dialog, goTo, press, see, steps } from './steps.mjs';
+import { dialog, goTo, inNetwork, press, see, steps } from './steps.mjs';
 
 const open = page => goTo({ at: 'settings', page });
 const offer = state =>
@@ -26,6 +26,9 @@ export default [
   ['device code expired', '', offer({ step: 'ended', problem: { code: 'code_expired' } })],
   ['nobody blocked', '', open('blocked')],
   ['blocked people', '', steps(block, open('blocked'))],
+  ['storage', '', steps(inNetwork(), open('storage'), see('By chat'))],
+  ['storage limit', '', steps(open('storage'), press('Keep up to'), dialog)],
+  ['clear storage', '', steps(open('storage'), press(/^Rowing club.*kB|^Rowing club.*MB/), dialog)],
   ['backup', '', open('backup')],
   ['backup saved', '', steps(open('backup'), press('Save backup file'), dialog)],
   ['advanced', '', open('advanced')],

@@ -8,6 +8,7 @@ import { Icon } from '../components/icon';
 import { EmojiButton } from '../emoji/pick-emoji';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
+import { useShared } from '../incoming/incoming';
 import { useRecording } from '../media/use-recording';
 import { ErrorMessage } from '../shared/action';
 import { isOutside } from '../network/membership';
@@ -72,6 +73,10 @@ function Form({ chat, onSend }: Props): JSX.Element {
   const answered =
     !edited && replyTarget.value?.chat === chat.id ? currentOf(chat, replyTarget.value.message) : undefined;
   const addFiles: typeof files.add = chosen => (edited ? undefined : files.add(chosen));
+  useShared(chat.id, shared => {
+    editing.changeDraft(draft => joined([draft, { text: shared.text, mentions: [] }]));
+    files.add(shared.files);
+  });
   const excess = chat.excess(text);
   const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.files.length === 0 && !files.busy);
   const canSend = !isEmpty && excess === 0;

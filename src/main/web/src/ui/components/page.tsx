@@ -10,17 +10,19 @@ interface Props {
   tools?: ComponentChildren;
   /** Buttons that stay at the bottom while the content scrolls. */
   footer?: ComponentChildren;
+  /** For a page that is a layer, and no route. */
+  onBack?: () => void;
   children: ComponentChildren;
 }
 
 /** A page of cards, below a bar with its title and the way back. */
-export function Page({ title, tools, footer, children }: Props): JSX.Element {
+export function Page({ title, tools, footer, onBack = back, children }: Props): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [title]);
   return (
     <section class="page" aria-label={title}>
       <header class="bar">
-        <IconButton icon="back" label={t('back')} onClick={back} />
+        <IconButton icon="back" label={t('back')} onClick={onBack} />
         <h1 ref={heading} tabIndex={-1}>
           {title}
         </h1>

@@ -6,6 +6,7 @@ import { IconButton } from '../components/button';
 import { Rename } from '../components/confirm';
 import { present } from '../components/modal';
 import { Card } from '../components/row';
+import { Gallery, GalleryCard } from '../files/gallery';
 import { GroupLinkRow } from '../links/group-link-row';
 import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
@@ -22,6 +23,24 @@ const BAR_APPEARS_PX = 44;
 
 /** The details of a chat: a page of cards where they cover the chat, and a flat column beside it. */
 export function Details({ chat }: { chat: Chat }): JSX.Element {
+  /** The row that has opened the gallery, and gets the focus back. */
+  const [opener, setOpener] = useState<HTMLElement>();
+  useLayoutEffect(() => () => void requestAnimationFrame(() => opener?.focus()), [opener]);
+  return (
+    <>
+      <Overview chat={chat} hidden={!!opener} onGallery={setOpener} />
+      {opener && <Gallery chat={chat} onClose={() => setOpener(undefined)} />}
+    </>
+  );
+}
+
+interface Props {
+  chat: Chat;
+  hidden: boolean;
+  onGallery: (row: HTMLElement) => void;
+}
+
+function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
   const { groups } = useParley();
   const conversation = chat.conversation.value;
   const { kind, peer, role, title } = conversation;
@@ -42,7 +61,7 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
   const pencil = role === 'admin' && <IconButton icon="edit" label={renameLabel} onClick={rename} />;
   const isBeside = columns.value === 3;
   return (
-    <section ref={page} class="page details" aria-label={t('details.title')}>
+    <section ref={page} class="page details" aria-label={t('details.title')} hidden={hidden}>
       <header class={scrolled ? 'bar scrolled' : 'bar'}>
         {isBeside ? pencil : <IconButton icon="back" label={t('back')} onClick={back} />}
         <span class="bar-title name truncated" aria-hidden="true">
@@ -59,6 +78,7 @@ export function Details({ chat }: { chat: Chat }): JSX.Element {
             <TimerRow chat={chat} />
           </Card>
         )}
+        <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />
         {peer ? <AboutPerson chat={chat} person={peer} /> : <Members chat={chat} />}
         <ActionRows chat={chat} />
       </div>

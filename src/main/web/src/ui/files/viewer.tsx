@@ -9,15 +9,14 @@ import { IconButton } from '../components/button';
 import { openMenu } from '../components/menu';
 import { Modal } from '../components/modal';
 import { useParley } from '../shared/context';
-import { messageToFocus } from '../shared/focus';
 import { Name } from '../shared/person';
-import { route, startOver } from '../shared/route';
 import { t } from '../shared/texts';
 import { clock, day } from '../shared/time';
 import { columns } from '../shared/viewport';
 import { plainText } from '../text/plain-text';
 import { canSharePhotos, saveFile, sharePhotos } from './file-actions';
 import { type Item, itemsOf, keyOf } from './file-state';
+import { inChat, showInChat } from './show-in-chat';
 import { Film, Slides } from './slides';
 import { Stage, type StageActions, type Step, stepTo } from './stage';
 
@@ -152,12 +151,9 @@ function Tools({ chat, message, stage, onClose }: ToolsProps): JSX.Element {
   const leave = (action: () => void) => (event: TargetedMouseEvent<HTMLElement>) => {
     event.currentTarget.closest('dialog')!.close();
     onClose();
-    if (route.peek().at !== 'details' || columns.peek() === 3) return action();
-    // The details cover the chat, which can take the focus only afterwards.
-    startOver({ at: 'chat', chat: chat.id });
-    requestAnimationFrame(action);
+    inChat(chat, action);
   };
-  const show = (): void => void chat.show(message.id).then(() => (messageToFocus.value = message.id));
+  const show = (): void => showInChat(chat, message.id);
   const react = ({ currentTarget: anchor }: TargetedMouseEvent<HTMLElement>): void => {
     const quick = quickReactions(context, currentOf(chat, message) ?? message, anchor);
     openMenu({ title: t('reaction.add'), quick, items: [], anchor });

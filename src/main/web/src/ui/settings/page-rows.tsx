@@ -18,4 +18,4 @@ export function WordsRow({ me }: { me: Me }): JSX.Element {
   );
 }
 
-export const BackupRow = (): JSX.Element => <PageRow page="backup" icon="disk" label={t('backup')} />;
+export const BackupRow = (): JSX.Element => <PageRow page="backup" icon="file" label={t('backup')} />;

@@ -23,11 +23,13 @@ import { LinkDevice } from './link-device';
 import { BackupRow, PageRow, WordsRow } from './page-rows';
 import { Appearance, Keyboard, SettingSwitch } from './preferences';
 import { RecoveryWords } from './recovery-words';
+import { Storage, StorageRow } from './storage';
 
 const PAGES = {
   words: RecoveryWords,
   devices: LinkDevice,
   blocked: Blocked,
+  storage: Storage,
   backup: Backup,
   advanced: Advanced,
   help: Help,
@@ -59,6 +61,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
       <Appearance />
       {hasMouse && <Keyboard />}
       <Card>
+        <StorageRow />
         <BackupRow />
         <InstallRow />
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />

@@ -20,7 +20,7 @@ export type Route =
 
 export type ListView = 'requests' | 'archived' | 'search';
 
-export type SettingsPage = 'words' | 'devices' | 'blocked' | 'backup' | 'advanced' | 'help';
+export type SettingsPage = 'words' | 'devices' | 'blocked' | 'storage' | 'backup' | 'advanced' | 'help';
 
 /** An entry of the browser's history. */
 interface Place {

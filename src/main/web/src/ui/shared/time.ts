@@ -8,6 +8,7 @@ const STYLES = {
   weekday: { weekday: 'short' },
   longWeekday: { weekday: 'long' },
   day: { day: 'numeric', month: 'short' },
+  month: { month: 'long', year: 'numeric' },
   longDay: { day: 'numeric', month: 'long' },
   date: { dateStyle: 'short' },
   longDate: { dateStyle: 'long' },
@@ -58,6 +59,8 @@ export function day(time: number): string {
   if (days === 1) return t('yesterday');
   return days < 7 ? format(time, 'longWeekday') : date(time);
 }
+
+export const month = (time: number): string => format(time, 'month');
 
 export const isSameDay = (a: number, b: number): boolean => midnight(a) === midnight(b);
 

@@ -1,0 +1,86 @@
+/**
+ * Receives what another app shares with Parley. The browser posts it as a form, and the service worker hands it to the
+ * page that it then opens. It stays in the worker's memory meanwhile, and is never written to a cache.
+ */
+import { MAX_FILES } from './file-format';
+
+export interface Shared {
+  readonly text: string;
+  readonly files: readonly File[];
+}
+
+/** The browser reads the whole form into memory. */
+const MAX_BYTES = 256 * 1024 * 1024;
+/** Much more than fits into a message, so the composer says by how much a text is too long. */
+const MAX_TEXT = 50_000;
+/** How long the page may take to start. */
+const KEPT_MS = 60_000;
+
+export const isShare = ({ method, url }: Request, base: URL): boolean =>
+  method === 'POST' && url === `${base.href}share`;
+
+/**
+ * Any page can post a form here. One that hides its origin looks like the system, so the page decodes nothing and
+ * fills no chat before the user has seen the content and chosen one.
+ */
+const isFromPage = ({ destination, referrer, headers }: Request, { origin }: URL): boolean =>
+  destination !== 'document' ||
+  [referrer, headers.get('Origin') ?? ''].some(from => /^https?:/.test(from) && new URL(from).origin !== origin);
+
+async function read({ body, headers }: Request): Promise<Shared> {
+  let size = 0;
+  const bounded = new TransformStream<Uint8Array>({
+    transform: (chunk, out) => ((size += chunk.length) > MAX_BYTES ? out.error() : out.enqueue(chunk)),
+  });
+  const form = await new Response(body!.pipeThrough(bounded), { headers }).formData();
+  // One more than fits, so that the composer says why the others are missing.
+  const files = form
+    .getAll('files')
+    .filter(file => file instanceof File)
+    .filter(({ name, size }) => name || size)
+    .slice(0, MAX_FILES + 1);
+  const [title = '', text = '', url = ''] = ['title', 'text', 'url'].map(name => {
+    const value = form.get(name);
+    return typeof value === 'string' ? value.slice(0, MAX_TEXT).replaceAll('\r\n', '\n').trim() : '';
+  });
+  // Apps repeat the title and the address in the text, and use a file's name as the title.
+  const parts = [files.length === 0 && !text.includes(title) && title, text, !text.includes(url) && url];
+  return { text: parts.filter(Boolean).join('\n'), files };
+}
+
+/** Holds the latest share until the page takes it. */
+export class ShareInbox {
+  private held: { readonly id: string; readonly shared: Shared; readonly drop: () => void } | undefined;
+
+  constructor(private readonly base: URL) {}
+
+  /** Leads to the page, with a random id that only this page learns. `keepAlive` keeps the worker running. */
+  async receive(request: Request, keepAlive: (until: Promise<void>) => void): Promise<Response> {
+    if (isFromPage(request, this.base)) return Response.redirect(this.base, 303);
+    const id = crypto.randomUUID();
+    const shared = await read(request).catch(() => undefined);
+    if (shared) keepAlive(this.hold(id, shared));
+    return Response.redirect(`${this.base.href}#share=${id}`, 303);
+  }
+
+  /** Gives a share away once. */
+  take(id: unknown): Shared | undefined {
+    const { held } = this;
+    if (!held || held.id !== id) return undefined;
+    held.drop();
+    return held.shared;
+  }
+
+  private hold(id: string, shared: Shared): Promise<void> {
+    this.held?.drop();
+    return new Promise(resolve => {
+      const drop = (): void => {
+        clearTimeout(timer);
+        this.held = undefined;
+        resolve();
+      };
+      const timer = setTimeout(drop, KEPT_MS);
+      this.held = { id, shared, drop };
+    });
+  }
+}
