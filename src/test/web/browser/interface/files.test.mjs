@@ -94,7 +94,7 @@ test('a document shows its name as plain text and its progress, can be cancelled
 
     await setState(page, { state: 'absent', stored: false });
     await save.click();
-    await setState(page, { state: 'arriving', done: 1, of: 2 });
+    await setState(page, { state: 'loading', done: 1, of: 2 });
     await message.getByText(/700 kB. of .1.4 MB/).waitFor();
     await message.getByRole('button', { name: 'Cancel the download' }).click();
     await save.dblclick();

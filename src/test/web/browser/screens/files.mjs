@@ -82,7 +82,7 @@ async function albumTroubles(page) {
     [{ name: 'Crew.ods' }, { name: 'Course.zip' }],
     [undefined, { ...LOADING, state: 'arriving', done: 9e5 }],
   );
-  await see('Waiting for the rest')(page);
+  await see('Still arriving')(page);
 }
 
 const gallery = steps(

@@ -7,8 +7,8 @@ import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 import { describeFiles } from './describe-files';
 import type { FileProps, Item } from './file-state';
-import { Photo } from './photo';
-import { Meter, Placeholder } from './picture';
+import { Photo, Preview } from './photo';
+import { Meter } from './picture';
 
 const Video = lazy(async () => (await import('../media/video')).Video);
 
@@ -66,7 +66,7 @@ export function Tile({ isSmall, ...props }: FileProps & { isSmall: boolean }): J
     <div class={isSmall ? 'tile small' : 'tile'}>
       {kindOf(props.file) === 'video' ? (
         <>
-          <Placeholder preview={props.file.preview} />
+          <Preview {...props} />
           <Video {...props} />
         </>
       ) : (

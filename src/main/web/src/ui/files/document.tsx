@@ -24,6 +24,7 @@ export function Document({ chat, message, index, file }: FileProps): JSX.Element
   const received = receivedOf(state);
   const isLoading = received !== undefined;
   const isHere = state.state === 'here' || (state.state === 'absent' && state.stored);
+  const facts = received ? describeProgress(received, file.size) : describeFile(file.name, file.size);
   const press = ({ detail: clicks }: MouseEvent): void => {
     // The second half of a double click must not cancel what the first has started.
     if (clicks > 1) return;
@@ -44,8 +45,7 @@ export function Document({ chat, message, index, file }: FileProps): JSX.Element
       <div class="document-text">
         <bdi class="document-name">{name}</bdi>
         {isLoading && <Meter value={received} label={t('file.receiving')} />}
-        <small>{received ? describeProgress(received, file.size) : describeFile(file.name, file.size)}</small>
-        {state.state === 'arriving' && <small>{t('file.arriving')}</small>}
+        <small>{state.state === 'arriving' ? t('file.arriving') : facts}</small>
         {state.state === 'failed' && (
           <small class="document-failure" role="alert">
             {describeFailure(state, message)}

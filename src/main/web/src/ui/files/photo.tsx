@@ -30,14 +30,6 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
     load();
   };
   const content = (): JSX.Element => {
-    if (state.state === 'here' && picture) {
-      const open = (): void => void openViewer(parley, props);
-      return (
-        <button type="button" class="photo-open" aria-haspopup="dialog" onClick={open}>
-          <Picture file={state.file} label={labelOf(props)} />
-        </button>
-      );
-    }
     if (needsTap) {
       return (
         <button type="button" class="photo-note" onClick={show}>
@@ -48,7 +40,28 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
         </button>
       );
     }
-    if (!isSmall || state.state !== 'failed') return <PhotoNote message={message} state={state} onRetry={show} />;
+    if (state.state !== 'failed') {
+      // It is the same button while the photo loads, so the keyboard reaches photos that are out of view.
+      return (
+        <button
+          key="open"
+          type="button"
+          class="photo-open"
+          aria-haspopup="dialog"
+          onClick={() => void openViewer(parley, props)}
+        >
+          {state.state === 'here' && picture ? (
+            <Picture file={state.file} label={labelOf(props)} />
+          ) : (
+            <>
+              <span class="visually-hidden">{labelOf(props)}</span>
+              <PhotoNote message={message} state={state} onRetry={show} />
+            </>
+          )}
+        </button>
+      );
+    }
+    if (!isSmall) return <PhotoNote message={message} state={state} onRetry={show} />;
     const reason = describeFailure(state, message);
     return (
       <button
@@ -63,6 +76,7 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
       >
         <span>
           <Icon name={canRetry(state) ? 'refresh' : state.reason === 'gone' ? 'clock' : 'alert'} />
+          {!canRetry(state) && t(state.reason === 'gone' ? 'photo.gone' : 'photo.damaged')}
         </span>
       </button>
     );
@@ -70,11 +84,17 @@ export function Photo(props: FileProps & { isSmall: boolean }): JSX.Element {
   const isTiny = picture && Math.min(picture.width, picture.height) < TINY_PX;
   return (
     <div ref={place} class={isTiny ? 'photo tiny' : 'photo'} tabIndex={-1}>
-      {/* It would show through a transparent picture. A stranger's preview is a picture too. */}
-      {!picture && (message.own || !isRequest(parley, chat.id)) && <Placeholder preview={file.preview} />}
+      {/* It would show through a transparent picture. */}
+      {!picture && <Preview {...props} />}
       {content()}
     </div>
   );
+}
+
+/** A stranger's preview is a picture too, so it is not shown. */
+export function Preview({ chat, message, file }: FileProps): JSX.Element | null {
+  const parley = useParley();
+  return message.own || !isRequest(parley, chat.id) ? <Placeholder preview={file.preview} /> : null;
 }
 
 function useIsVisible(element: { readonly current: Element | null }): boolean {

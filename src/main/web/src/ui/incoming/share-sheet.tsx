@@ -41,12 +41,12 @@ function Picker({ shared }: { shared: Shared }): JSX.Element {
   return (
     <Sheet title={t('share.title')} text={t('share.text')} onClose={close}>
       <Card>
-        {text && <Row icon="chat" label={<bdi class="document-name">{text.slice(0, PREVIEW_LENGTH)}</bdi>} />}
+        {text && <Row icon="chat" label={<bdi class="shared-content">{text.slice(0, PREVIEW_LENGTH)}</bdi>} />}
         {files.length > 0 && (
           <Row
             icon="attach"
             label={
-              <bdi class="document-name">
+              <bdi class="shared-content">
                 {(files.length === 1 && files[0]!.name.slice(0, PREVIEW_LENGTH)) ||
                   t('files.document', { count: files.length })}
               </bdi>

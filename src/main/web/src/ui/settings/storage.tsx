@@ -74,11 +74,6 @@ export function Storage(): JSX.Element {
         {!!usage?.total && <Row icon="trash" label={t('storage.clearAll')} danger onClick={() => clear(usage.total)} />}
       </Card>
       <ErrorMessage of={problem} />
-      {network && (
-        <Card label={t('storage.server')} hint={t('storage.server.text')}>
-          <QuotaRow network={network} />
-        </Card>
-      )}
       {shown.length > 0 && (
         <Card label={t('storage.chats')}>
           {shown.map(({ chat: id, bytes: size }) => {
@@ -100,6 +95,11 @@ export function Storage(): JSX.Element {
             );
           })}
           {end}
+        </Card>
+      )}
+      {network && (
+        <Card label={t('storage.server')} hint={t('storage.server.text')}>
+          <QuotaRow network={network} />
         </Card>
       )}
     </Page>
