@@ -1,4 +1,5 @@
 /** Where a player gets its bytes from. */
+import { SLICE_BYTES } from '../../file-format';
 import { type ChatFile, type FileState, type Problem, Refusal } from '../../model';
 import type { Failed } from '../files/file-state';
 import { hasWorker, Stream } from './stream';
@@ -21,11 +22,20 @@ export function blobSource(blob: Blob, signal: AbortSignal): Source {
   return { url, recover: async () => 'unplayable' };
 }
 
+/** Enough for the longest voice message. */
+const BLOB_BYTES = 16 * 1024 * 1024;
+
+/** Such a file is played from a blob. Firefox cannot seek far ahead in a streamed recording that has no index. */
+const isAtHand = (state: FileState, size: number): boolean =>
+  size <= SLICE_BYTES || state.state === 'here' || (state.state === 'absent' && state.stored && size <= BLOB_BYTES);
+
 /** Streams a message's file if it can. A file whose first bytes are not those of a playable format gets no URL. */
 export async function fileSource(file: ChatFile, size: number, signal: AbortSignal): Promise<Source | Failure> {
   try {
-    const isHere = file.state.peek().state === 'here';
-    const [{ kind, type }, canStream] = await Promise.all([file.format(), !isHere && hasWorker()]);
+    const [{ kind, type }, canStream] = await Promise.all([
+      file.format(),
+      !isAtHand(file.state.peek(), size) && hasWorker(),
+    ]);
     if (kind !== 'playable') return 'unplayable';
     if (!canStream) return await wholeFile(file, type, signal);
     const stream = new Stream(file, size, type, signal);
