@@ -267,17 +267,12 @@ test('an album has full rows, loads only what is in view, and does not move when
     await row(page, far).locator('img').waitFor();
   }));
 
-test('a very large photo waits for a tap, and one that failed offline loads when the connection is back', () =>
+test('a very large photo waits for a tap, and so does one whose download has failed', () =>
   visit('', {}, async page => {
     await chat('Ada')(page);
-    const connect = state =>
-      page.evaluate(state => (window.parley.connection.value = { ...window.parley.connection.value, state }), state);
-    await connect('offline');
     const [small] = photos(1);
     const id = await receive(page, [small, { ...small, size: 90e6 }], { state: 'failed', reason: 'offline' });
-    await row(page, id).getByRole('button', { name: 'Couldn’t download this file. Try again' }).waitFor();
-    await connect('live');
-    await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('load ')));
+    await row(page, id).getByRole('button', { name: 'Couldn’t download this file. Try again' }).click();
     assert.deepEqual(await called(page, 'load'), [`load ${id} 0`]);
     await row(page, id).getByRole('button', { name: 'Show photo 90 MB' }).click();
     await row(page, id).locator('img').waitFor();

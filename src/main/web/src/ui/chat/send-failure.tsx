@@ -35,9 +35,11 @@ export function SendFailure({ chat, message, problem }: Props): JSX.Element {
         <Icon name="alert" inline /> {t(change ? `notSent.${change}` : 'delivery.failed')} {describeProblem(problem)}
         {problem.code === 'no_key' && ` ${t('message.sendLater')}`}
       </p>
-      <Button look="link" onClick={retry}>
-        {t(plain ? 'message.sendPlain' : 'retry')}
-      </Button>{' '}
+      {problem.code !== 'file_lost' && (
+        <Button look="link" onClick={retry}>
+          {t(plain ? 'message.sendPlain' : 'retry')}
+        </Button>
+      )}{' '}
       <Button look="link" onClick={() => discard(chat, message)}>
         {t(change ? 'cancel' : 'delete')}
       </Button>

@@ -5,12 +5,13 @@ import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { t } from '../shared/texts';
 import { plainText } from '../text/plain-text';
+import { isVisual } from './describe-files';
 import { canRetry, describeFailure, filesOf, type Item, receivedOf } from './file-state';
 import { useObjectUrl } from './use-object-url';
 
 /** What a screen reader says for a photo. A caption describes only a single one. */
 export function labelOf({ message, index, file }: Item): string {
-  if (filesOf(message).length > 1) return file.name || t('viewer.photo', { number: index + 1 });
+  if (filesOf(message).filter(isVisual).length > 1) return file.name || t('viewer.photo', { number: index + 1 });
   return (message.content.type === 'text' && plainText(message.content)) || file.name || t('picture');
 }
 

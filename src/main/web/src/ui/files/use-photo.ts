@@ -1,7 +1,5 @@
-import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { FileState } from '../../model';
-import { useParley } from '../shared/context';
 import type { FileProps } from './file-state';
 
 /** Any file can claim to be a photo, so a larger one waits for the user. */
@@ -14,19 +12,15 @@ interface PhotoState {
   load(): void;
 }
 
-/** Loads a visible photo if it is `automatic` or on the device, and tries again when the connection returns. */
+/** Loads a visible photo if it is `automatic` or on the device. */
 export function usePhoto({ chat, message, index }: FileProps, automatic: boolean, isVisible: boolean): PhotoState {
-  const { connection } = useParley();
   const file = chat.file(message.id, index);
   const state = file.state.value;
-  const isLive = useComputed(() => connection.value.state === 'live').value;
   const isWanted = automatic || (state.state === 'absent' && state.stored);
   const [wasAsked, setAsked] = useState(false);
   useLayoutEffect(() => {
     setAsked(isVisible && isWanted);
-    if (!isVisible || !isWanted) return;
-    const now = file.state.peek();
-    if (now.state === 'absent' || (isLive && now.state === 'failed' && now.reason === 'offline')) file.load();
-  }, [file, isVisible, isWanted, isLive]);
+    if (isVisible && isWanted && file.state.peek().state === 'absent') file.load();
+  }, [file, isVisible, isWanted]);
   return { state, needsTap: state.state === 'absent' && (!isWanted || wasAsked), load: () => file.load() };
 }
