@@ -29,6 +29,11 @@ export function groupId(creator: Address, kind: GroupKind, nonce: string): ChatI
   return hex(hash('p2p-mes/group/1', unhex(creator), uint(KINDS.indexOf(kind), 1), unhex(nonce)));
 }
 
+/** How a purge names a file. The author is part of it, so a message cannot point at the file of somebody else. */
+export function filePurgeId(author: Address, fileId: string): string {
+  return hex(hash('p2p-mes/file-ref/1', unhex(author), unhex(fileId)));
+}
+
 const recordId =
   (type: 'msg' | 'op') =>
   (author: Address, ts: number, content: Uint8Array): string =>

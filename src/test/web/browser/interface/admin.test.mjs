@@ -84,7 +84,7 @@ test('an admin changes a role, and removes a person with what was selected', () 
     ]);
   }));
 
-test('settings apply at once, but a shorter time for messages is confirmed first', () =>
+test('settings apply at once, but a shorter time is confirmed first', () =>
   visit('#operator', {}, async page => {
     await admin()(page);
     const days = page.getByLabel('Keep messages for', { exact: true });
@@ -93,10 +93,15 @@ test('settings apply at once, but a shorter time for messages is confirmed first
     assert.equal(await days.inputValue(), '365');
     await days.selectOption('30');
     await confirm(page, 'Shorten the time');
+    await page.getByLabel('Keep files for', { exact: true }).selectOption('7');
+    await confirm(page, 'Shorten the time');
+    await page.getByLabel('Largest file').selectOption('No limit');
     await page.getByLabel('Storage per person').selectOption('No limit');
     await page.getByRole('radio', { name: 'Admins' }).check();
     assert.deepEqual(await changes(page), [
       'configure {"messageDays":30}',
+      'configure {"fileDays":7}',
+      'configure {"largestFile":0}',
       'configure {"quota":0}',
       'configure {"membersInvite":false}',
     ]);

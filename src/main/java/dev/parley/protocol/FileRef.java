@@ -6,6 +6,14 @@ package dev.parley.protocol;
  * @param id the hash of the file's list of pieces
  */
 public record FileRef(Address author, Hash id) implements Comparable<FileRef> {
+  /**
+   * How a purge names the file. With the file id alone, a spammer could make an admin purge the
+   * file of somebody else, by naming it in a message.
+   */
+  public Hash purgeId() {
+    return Ids.fileRef(author, id);
+  }
+
   @Override
   public int compareTo(FileRef other) {
     int byAuthor = author.compareTo(other.author);

@@ -12,6 +12,7 @@ public final class Ids {
   private static final byte[] OP = prefix("p2p-mes/op/1");
   private static final byte[] IDENTITY = prefix("p2p-mes/identity/1");
   private static final byte[] READ = prefix("p2p-mes/read/1");
+  private static final byte[] FILE_REF = prefix("p2p-mes/file-ref/1");
   private static final byte[] FILE = prefix("p2p-mes/file/1");
 
   private Ids() {}
@@ -39,6 +40,10 @@ public final class Ids {
 
   static Hash file(Address author, long originTs, Hash digest) {
     return authored(FILE, author, originTs, digest);
+  }
+
+  static Hash fileRef(Address author, Hash fileId) {
+    return hash(FILE_REF, author, fileId);
   }
 
   /** The key of a user's identity record. */

@@ -9,6 +9,7 @@ import { roleOf } from '../group';
 import { clean } from '../names';
 import { ApiError } from '../node/api';
 import type { Change, SendOptions } from '../op-sender';
+import { filePurgeId } from '../records';
 import type { Chat } from '../store/documents';
 import { MAX_TERMS_BYTES, writeTerms } from '../terms';
 import type { User } from '../user';
@@ -240,10 +241,10 @@ export class AdminActions implements Admin {
       const wire = await api.get<WireMessage>(`/records/${message}`);
       checkMessage(wire, this.session.self);
       require(wire.msg_id === message && !isSealed(wire.text, controlOf(wire)), 'a readable message');
-      return { type: wire.msg_type, control: wire.control ?? '' };
+      return { type: wire.msg_type, control: wire.control ?? '', author: wire.author };
     };
     const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(() => undefined));
-    return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : id)) : [];
+    return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : filePurgeId(found.author, id))) : [];
   }
 
   /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */

@@ -14,10 +14,13 @@ import { change, showError } from './changes';
 /** 0 is for ever, or no limit. */
 const DAYS = [7, 30, 90, 365, 0];
 const QUOTAS = [100e6, 500e6, 1e9, 5e9, 20e9, 0];
+const FILE_SIZES = [10e6, 50e6, 100 * 2 ** 20, 500e6, 1e9, 0];
 
 const unlimitedLast = (value: number): number => value || Number.MAX_VALUE;
 
 const describeDays = (count: number): string => (count ? t('settings.days', { count }) : t('settings.forever'));
+
+const describeSize = (size: number): string => (size ? bytes(size) : t('settings.unlimited'));
 
 /** The settings that all nodes of the network obey. */
 export function NetworkSettingsCard({ admin, settings }: { admin: Admin; settings: NetworkSettings }): JSX.Element {
@@ -32,16 +35,18 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
       .catch(showError)
       .finally(() => setWanted({}));
   };
-  const keepFor = (messageDays: number): void => {
-    if (unlimitedLast(messageDays) >= unlimitedLast(settings.messageDays)) return apply({ messageDays });
-    setWanted({ messageDays });
+  const keepFor = (setting: 'messageDays' | 'fileDays', days: number): void => {
+    const changed = { [setting]: days };
+    if (unlimitedLast(days) >= unlimitedLast(settings[setting])) return apply(changed);
+    setWanted(changed);
+    const question = setting === 'fileDays' ? 'settings.shortenFiles' : 'settings.shorten';
     present(close => (
       <Confirm
-        title={t('settings.shorten.title', { time: describeDays(messageDays) })}
-        text={t('settings.shorten.text')}
+        title={t(`${question}.title`, { time: describeDays(days) })}
+        text={t(`${question}.text`)}
         action={t('settings.shorten')}
         danger
-        onConfirm={() => configure({ messageDays })}
+        onConfirm={() => configure(changed)}
         onClose={() => {
           close();
           setWanted({});
@@ -51,12 +56,32 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
   };
   return (
     <BoardCard title={t('settings.title')} action={<small>{t('settings.all')}</small>}>
-      <SelectRow setting="keep" value={shown.messageDays} options={DAYS} describe={describeDays} onChange={keepFor} />
+      <SelectRow
+        setting="keep"
+        value={shown.messageDays}
+        options={DAYS}
+        describe={describeDays}
+        onChange={days => keepFor('messageDays', days)}
+      />
+      <SelectRow
+        setting="keepFiles"
+        value={shown.fileDays}
+        options={DAYS}
+        describe={describeDays}
+        onChange={days => keepFor('fileDays', days)}
+      />
+      <SelectRow
+        setting="largestFile"
+        value={shown.largestFile}
+        options={FILE_SIZES}
+        describe={describeSize}
+        onChange={largestFile => apply({ largestFile })}
+      />
       <SelectRow
         setting="quota"
         value={shown.quota}
         options={QUOTAS}
-        describe={size => (size ? bytes(size) : t('settings.unlimited'))}
+        describe={describeSize}
         onChange={quota => apply({ quota })}
       />
       <Row label={t('settings.invite')} detail={t('settings.invite.text')}>
@@ -82,7 +107,7 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
 }
 
 interface SelectProps {
-  setting: 'keep' | 'quota';
+  setting: 'keep' | 'keepFiles' | 'largestFile' | 'quota';
   /** It may be none of the options, if it was set in a terminal. */
   value: number;
   options: readonly number[];

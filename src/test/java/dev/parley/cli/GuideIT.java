@@ -99,8 +99,8 @@ class GuideIT {
             SampleRecords.file(null, new SampleRecords().ofAllKinds()), StandardCharsets.UTF_8);
 
     assertThat(output(program, blocks(page, "json"))).startsWith("1 records are signed");
-    assertThat(output(program, all)).startsWith("9 records are signed");
-    assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 8 is forged");
+    assertThat(output(program, all)).startsWith("11 records are signed");
+    assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 10 is forged");
   }
 
   private static String output(String python, String input) throws Exception {

@@ -62,7 +62,7 @@ final class RosterOracle {
       return true;
     }
     if (record instanceof FileRecord file
-        && purge.terms().ids(Term.RECORDS).contains(file.fileId())) {
+        && purge.terms().ids(Term.RECORDS).contains(file.ref().purgeId())) {
       return true;
     }
     long laterMs = record.signed().originTs() - purge.signed().originTs();

@@ -160,7 +160,7 @@ final class SimAdmins {
     List<Hash> ids = new ArrayList<>(messages.stream().map(Message::key).toList());
     List<SignedRecord> files = StoreSnapshot.records(machine.store(), Domain.FILES, 0);
     if (!files.isEmpty()) {
-      ids.add(((FileRecord) world.oneOf(files)).fileId());
+      ids.add(((FileRecord) world.oneOf(files)).ref().purgeId());
     }
     return ids;
   }

@@ -62,7 +62,7 @@ class SyncTest {
     first.write(alice.identity("key", network.nowMs()));
     first.write(alice.read(Ids.dmChat(alice.address(), bob.address()), 7, network.nowMs()));
     first.write(alice.file(bob.address(), Records.fileId(1), 1_040, network.nowMs()));
-    network.run(MINUTE).connectAll().run(GREETING);
+    network.run(MINUTE).connectAll().run(2 * GREETING);
     for (Domain domain : Domain.values()) {
       assertThat(second.export(domain)).hasSize(1).isEqualTo(first.export(domain));
     }

@@ -14,6 +14,7 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
@@ -95,7 +96,7 @@ class FileReplicationTest {
     first.announce(ada, withdrawn, 0, Duration.ZERO);
     until(() -> allHold(3));
 
-    Terms terms = Terms.NONE.with(Term.RECORDS, purged.id());
+    Terms terms = Terms.NONE.with(Term.RECORDS, new FileRef(ada.address(), purged.id()).purgeId());
     network.byRoot(OpType.PURGE, network.root().address(), Role.MEMBER, terms);
     until(() -> first.live(purged) == null && second.live(purged) == null);
     // A purge can be undone until the operator deletes the copies of its records.

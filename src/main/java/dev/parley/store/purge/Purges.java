@@ -44,7 +44,7 @@ public final class Purges {
 
   private final List<MemberOp> ops;
 
-  /** The ids of messages and of files. */
+  /** The ids of messages, and the purge ids of files. */
   private final Set<Hash> named = new HashSet<>();
 
   private final Set<Hash> chats = new HashSet<>();
@@ -89,7 +89,7 @@ public final class Purges {
       return true;
     }
     if (record instanceof FileRecord file
-        && (named.contains(file.fileId()) || chats.contains(file.chat()))) {
+        && (named.contains(file.ref().purgeId()) || chats.contains(file.chat()))) {
       return true;
     }
     if (record instanceof ReadMark mark && chats.contains(mark.chat())) {

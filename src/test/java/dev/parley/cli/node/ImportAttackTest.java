@@ -91,7 +91,7 @@ class ImportAttackTest {
 
   @Test
   void a_change_of_any_field_is_refused() throws IOException {
-    List<String> genuine = lines(null, samples.ofAllKinds().subList(0, 8));
+    List<String> genuine = lines(null, samples.ofAllKinds().subList(0, 10));
     List<String> changed = new ArrayList<>(genuine.subList(0, 1));
     for (String line : genuine.subList(1, genuine.size() - 1)) {
       for (String field : new JsonObject(line).fieldNames()) {

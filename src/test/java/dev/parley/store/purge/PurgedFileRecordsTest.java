@@ -33,7 +33,8 @@ class PurgedFileRecordsTest {
 
   static Stream<Arguments> purges() {
     return Stream.of(
-        Arguments.of(BEN, Terms.NONE.with(Term.RECORDS, List.of(Records.fileId(1)))),
+        Arguments.of(
+            BEN, Terms.NONE.with(Term.RECORDS, new FileRef(BEN, Records.fileId(1)).purgeId())),
         Arguments.of(BEN, Terms.NONE.with(Term.CHATS, List.of(Ids.dmChat(BEN, CLEO)))),
         Arguments.of(BEN, Terms.NONE.with(Term.AUTHORS, BEN)),
         Arguments.of(STRANGER, Terms.NONE.with(Term.STRANGERS)));
@@ -45,7 +46,8 @@ class PurgedFileRecordsTest {
     try (Club club = new Club(directory)) {
       FileRecord file = club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
       club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
-      FileRecord kept = club.receive(Records.file(CLEO, ADA, 2, 5_000, club.tick()));
+      FileRecord kept = club.receive(Records.file(CLEO, ADA, 1, 5_000, club.tick()));
+      assertThat(kept.fileId()).as("the same id by another author").isEqualTo(file.fileId());
       long bytes = club.bytesOf(author);
       Set<FileRef> changed = new HashSet<>();
       club.store.onFilesChanged(files -> changed.addAll(files.refs()));
