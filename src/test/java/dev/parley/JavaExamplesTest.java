@@ -64,6 +64,7 @@ public class JavaExamplesTest {
       import dev.parley.client.*;
       import dev.parley.client.chat.*;
       import dev.parley.client.e2ee.*;
+      import dev.parley.client.files.*;
       import dev.parley.client.history.*;
       import dev.parley.direct.*;
       import dev.parley.node.*;
@@ -72,6 +73,7 @@ public class JavaExamplesTest {
       import io.vertx.core.json.*;
       import io.vertx.ext.web.*;
       import java.net.URI;
+      import java.nio.file.Files;
       import java.nio.file.Path;
       import java.util.*;
       """;

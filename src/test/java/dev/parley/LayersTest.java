@@ -135,6 +135,7 @@ class LayersTest {
             "client.network",
             "client.conversation",
             "client.e2ee",
+            "client.files",
             "client.history",
             "client.chat")) {
       allowed.add(ROOT + name);
@@ -170,7 +171,7 @@ class LayersTest {
     Map<Class<?>, Set<String>> decided =
         Map.of(
             ParleyClient.class, Set.of("events", "conversations", "send"),
-            EncryptedClient.class, Set.of("messages", "conversations", "open", "note", "file"),
+            EncryptedClient.class, Set.of("messages", "conversations", "open", "note"),
             HistoryClient.class, Set.of("of"),
             LocalHistory.class, Set.of("messages", "conversations", "search", "add"),
             Message.class, Set.of("type", "text", "control"));

@@ -3,6 +3,7 @@ package dev.parley.client;
 import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.client.HttpTransport.Answer;
+import dev.parley.protocol.Pieces;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientResponse;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,14 @@ final class BlockingHttp implements HttpTransport.Http {
   @Override
   public Future<Answer> send(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
-    return compute(() -> exchange(node, method, path, headers, body));
+    return compute(
+        () -> exchange(node, method, path, headers, body, HttpTransport.MAX_ANSWER_BYTES));
+  }
+
+  @Override
+  public Future<Answer> transfer(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return compute(() -> exchange(node, method, path, headers, body, Pieces.PIECE_BYTES));
   }
 
   @Override
@@ -40,7 +48,7 @@ final class BlockingHttp implements HttpTransport.Http {
   }
 
   private Answer exchange(
-      URI node, String method, String path, Map<String, String> headers, byte[] body)
+      URI node, String method, String path, Map<String, String> headers, byte[] body, int maxBytes)
       throws IOException {
     long deadline = System.nanoTime() + options.nodeTimeout().toNanos();
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
@@ -59,7 +67,7 @@ final class BlockingHttp implements HttpTransport.Http {
     }
     int status = request.getResponseCode();
     try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
-      byte[] answer = in == null ? new byte[0] : read(in, deadline);
+      byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
       return new Answer(status, request.getHeaderField("Date"), answer);
     }
   }
@@ -97,11 +105,11 @@ final class BlockingHttp implements HttpTransport.Http {
   }
 
   /** Reads the body with an overall deadline, since the JDK's timeout applies to each read only. */
-  private byte[] read(InputStream in, long deadline) throws IOException {
+  private byte[] read(InputStream in, long deadline, int maxBytes) throws IOException {
     ByteArrayOutputStream answer = new ByteArrayOutputStream();
     byte[] chunk = new byte[16 * 1024];
     for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
-      if (answer.size() + length > HttpTransport.MAX_ANSWER_BYTES) {
+      if (answer.size() + length > maxBytes) {
         throw new UntrustedAnswerException("it is endless");
       }
       answer.write(chunk, 0, length);

@@ -5,7 +5,6 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Message;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,7 +15,9 @@ import java.util.List;
 @Stable
 public sealed interface Content {
 
-  /** The longest text, in bytes of UTF-8, that can be encrypted whatever items it has. */
+  /**
+   * The longest text, in bytes of UTF-8, that can be encrypted with one file and all other items.
+   */
   int MAX_TEXT_BYTES = 42 * 1024;
 
   /** The types of content, with their {@code msg_type}. */
@@ -24,7 +25,6 @@ public sealed interface Content {
     TEXT(0, true),
     GIVES_KEYS(2, false),
     ASKS_FOR_KEYS(3, true),
-    FILE_PART(Message.PART, false),
     MOVED(10, true),
     REACTION(11, false),
     EDIT(12, false),
@@ -131,10 +131,10 @@ public sealed interface Content {
   }
 
   /**
-   * A text, a file, or both.
+   * A text, files, or both.
    *
    * @param replyTo the id of the message that this one answers, or null
-   * @param file null for none
+   * @param files at most {@link Attachment#MAX_FILES}
    * @param forwarded whether the author took it from another chat
    * @param timer how long after its signed time it disappears, in whole seconds; zero for never
    * @param previous null for none
@@ -142,7 +142,7 @@ public sealed interface Content {
   record Text(
       String text,
       Hash replyTo,
-      Attachment file,
+      List<Attachment> files,
       Markup markup,
       boolean forwarded,
       Duration timer,
@@ -151,42 +151,46 @@ public sealed interface Content {
 
     public Text {
       ContentCodec.checkTimer(timer);
+      if (files.size() > Attachment.MAX_FILES) {
+        throw new Malformed("a message can have at most " + Attachment.MAX_FILES + " files");
+      }
+      files = List.copyOf(files);
     }
 
-    public Text(String text, Hash replyTo, Attachment file) {
-      this(text, replyTo, file, Markup.NONE, false, Duration.ZERO, null);
+    public Text(String text, Hash replyTo, List<Attachment> files) {
+      this(text, replyTo, files, Markup.NONE, false, Duration.ZERO, null);
     }
 
     public static Text of(String text) {
-      return new Text(text, null, null);
+      return new Text(text, null, List.of());
     }
 
     public Text withText(String newText) {
-      return new Text(newText, replyTo, file, markup, forwarded, timer, previous);
+      return new Text(newText, replyTo, files, markup, forwarded, timer, previous);
     }
 
     public Text withReplyTo(Hash newReplyTo) {
-      return new Text(text, newReplyTo, file, markup, forwarded, timer, previous);
+      return new Text(text, newReplyTo, files, markup, forwarded, timer, previous);
     }
 
-    public Text withFile(Attachment newFile) {
-      return new Text(text, replyTo, newFile, markup, forwarded, timer, previous);
+    public Text withFiles(List<Attachment> newFiles) {
+      return new Text(text, replyTo, newFiles, markup, forwarded, timer, previous);
     }
 
     public Text withMarkup(Markup newMarkup) {
-      return new Text(text, replyTo, file, newMarkup, forwarded, timer, previous);
+      return new Text(text, replyTo, files, newMarkup, forwarded, timer, previous);
     }
 
     public Text withForwarded(boolean newForwarded) {
-      return new Text(text, replyTo, file, markup, newForwarded, timer, previous);
+      return new Text(text, replyTo, files, markup, newForwarded, timer, previous);
     }
 
     public Text withTimer(Duration newTimer) {
-      return new Text(text, replyTo, file, markup, forwarded, newTimer, previous);
+      return new Text(text, replyTo, files, markup, forwarded, newTimer, previous);
     }
 
     public Text withPrevious(Previous newPrevious) {
-      return new Text(text, replyTo, file, markup, forwarded, timer, newPrevious);
+      return new Text(text, replyTo, files, markup, forwarded, timer, newPrevious);
     }
 
     @Override
@@ -201,12 +205,15 @@ public sealed interface Content {
 
     @Override
     public String summary() {
-      return text.isEmpty() && file != null ? file.label() : text;
+      if (!text.isEmpty() || files.isEmpty()) {
+        return text;
+      }
+      return files.size() == 1 ? files.get(0).label() : "[" + files.size() + " files]";
     }
 
     @Override
     public String searchText() {
-      return file == null ? text : text + ' ' + file.name();
+      return files.stream().map(Attachment::name).reduce(text, (all, name) -> all + ' ' + name);
     }
   }
 
@@ -330,15 +337,6 @@ public sealed interface Content {
     @Override
     public Type type() {
       return Type.ASKS_FOR_KEYS;
-    }
-  }
-
-  /** An encrypted part of an {@link Attachment}. */
-  record FilePart(Bytes sealed) implements Content {
-
-    @Override
-    public Type type() {
-      return Type.FILE_PART;
     }
   }
 

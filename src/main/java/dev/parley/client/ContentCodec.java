@@ -24,7 +24,6 @@ final class ContentCodec {
       case TEXT -> text(fields).orElse(unknown);
       case GIVES_KEYS -> wasEncrypted ? new Content.GivesKeys(control) : unknown;
       case ASKS_FOR_KEYS -> wasEncrypted ? period(control).orElse(unknown) : unknown;
-      case FILE_PART -> new Content.FilePart(control);
       case MOVED -> control.length() == Hash.LENGTH ? new Content.Moved(hash(control)) : unknown;
       case REACTION -> reaction(fields).orElse(unknown);
       case EDIT -> edit(fields).orElse(unknown);
@@ -40,7 +39,6 @@ final class ContentCodec {
           case TEXT -> items((Content.Text) content);
           case GIVES_KEYS -> ((Content.GivesKeys) content).keys();
           case ASKS_FOR_KEYS -> period((Content.AsksForKeys) content);
-          case FILE_PART -> ((Content.FilePart) content).sealed();
           case MOVED -> Bytes.of(((Content.Moved) content).chat().toArray());
           case REACTION, DELETE -> new ContentItems().addTargets(content.targets()).encode();
           case EDIT -> items((Content.Edit) content);
@@ -58,8 +56,8 @@ final class ContentCodec {
     if (fields.control().isEmpty()) {
       return Optional.of(Content.Text.of(fields.text()));
     }
-    Attachment file = Attachment.in(fields.control()).orElse(null);
-    if (fields.text().isEmpty() && file == null) {
+    List<Attachment> files = Attachment.in(fields.control());
+    if (fields.text().isEmpty() && files.isEmpty()) {
       return Optional.empty();
     }
     ContentItems items = new ContentItems(fields.control());
@@ -67,7 +65,7 @@ final class ContentCodec {
         new Content.Text(
             fields.text(),
             items.target().orElse(null),
-            file,
+            files,
             items.markup(fields.text()),
             items.isForwarded(),
             items.timer().orElse(Duration.ZERO),
@@ -108,9 +106,7 @@ final class ContentCodec {
     if (text.replyTo() != null) {
       items.addTargets(List.of(text.replyTo()));
     }
-    if (text.file() != null) {
-      items.addFile(text.file());
-    }
+    text.files().forEach(items::addFile);
     if (!text.timer().isZero()) {
       items.addTimer(text.timer());
     }

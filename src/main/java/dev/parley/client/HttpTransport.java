@@ -31,6 +31,7 @@ final class HttpTransport {
   /** About 500 messages of the largest size. */
   static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
 
+  private static final String BYTES = "application/octet-stream";
   private static final String EVENTS = "text/event-stream";
 
   /** Vert.x's default codec initializes all of Jackson, which no command needs. */
@@ -39,6 +40,10 @@ final class HttpTransport {
   /** Sends requests, and runs work that would block an event loop. */
   interface Http {
     Future<Answer> send(
+        URI node, String method, String path, Map<String, String> headers, byte[] body);
+
+    /** The same for the bytes of a file. The response may be as long as a piece. */
+    Future<Answer> transfer(
         URI node, String method, String path, Map<String, String> headers, byte[] body);
 
     /** Sends a GET for a streaming response, which is returned paused. */
@@ -84,6 +89,22 @@ final class HttpTransport {
                 .map(answer -> interpret(node, answer)));
   }
 
+  /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
+  Future<byte[]> transfer(URI node, String method, String path, Signed signed, byte[] body) {
+    Map<String, String> headers = headers(signed, null);
+    headers.put(body == null ? "Accept" : "Content-Type", BYTES);
+    return ifOpen(
+        () ->
+            http.transfer(node, method, path, headers, body)
+                .recover(failure -> unreachable(node, failure))
+                .map(answer -> answer.status() / 100 == 2 ? answer.body() : refuse(node, answer)));
+  }
+
+  private byte[] refuse(URI node, Answer answer) {
+    interpret(node, answer);
+    throw new UntrustedAnswerException("it is an error without a code");
+  }
+
   /** Opens a stream of events; the response is paused. */
   Future<HttpClientResponse> open(URI node, String pathAndQuery, Signed signed) {
     return ifOpen(() -> openStream(node, pathAndQuery, signed));
@@ -97,7 +118,7 @@ final class HttpTransport {
             response ->
                 isStream(response)
                     ? Future.succeededFuture(response)
-                    : VertxHttp.collect(response)
+                    : VertxHttp.collect(response, MAX_ANSWER_BYTES)
                         .timeout(options.nodeTimeout().toMillis(), TimeUnit.MILLISECONDS)
                         .eventually(() -> response.request().reset())
                         .map(answer -> notStream(node, answer)))

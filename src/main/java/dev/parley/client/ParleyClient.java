@@ -7,6 +7,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -158,6 +159,23 @@ public final class ParleyClient {
     return Message.group(chat, kind, draft.type(), draft.text(), draft.control(), signed);
   }
 
+  /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */
+  @Internal
+  public Future<Receipt> putFile(Recipient to, Hash id, long size) {
+    return kindOf(to)
+        .compose(
+            kind ->
+                requests.write(
+                    "POST",
+                    to.path() + "/files?wait=committed",
+                    signed ->
+                        to instanceof Recipient.Peer peer
+                            ? FileRecord.dialog(peer.address(), id, size, signed)
+                            : FileRecord.group(to.chat(address()), kind, id, size, signed),
+                    new JsonObject().put("file_id", id.toHex()).put("size", size),
+                    (json, file) -> AnswerReader.receipt(json, "msg_id", file)));
+  }
+
   /**
    * Whether the node has stored a message or op of this user. Useful if the response to a write was
    * lost.
@@ -178,19 +196,11 @@ public final class ParleyClient {
 
   /** Lists messages of a chat, and verifies each of them. */
   public Future<MessagePage> messages(Recipient with, MessageFilter filter) {
-    return messages(with, filter.query());
-  }
-
-  /** Lists the parts of files in a chat, which {@link #messages} leaves out. */
-  public Future<MessagePage> parts(Recipient with, MessageFilter filter) {
-    return messages(with, filter.query() + "&only=parts");
-  }
-
-  private Future<MessagePage> messages(Recipient with, String query) {
     Hash chat = with.chat(address());
     boolean isDialog = with instanceof Recipient.Peer;
     return requests.get(
-        with.path() + "/messages" + query, json -> AnswerReader.messages(json, chat, isDialog));
+        with.path() + "/messages" + filter.query(),
+        json -> AnswerReader.messages(json, chat, isDialog));
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
@@ -134,6 +135,38 @@ public final class SignedRequests {
     Function<Author, Outgoing> signing =
         author -> new Outgoing(author.request("POST", path, nowMs(), bytes), bytes);
     return read(request(new Attempts(), "POST", path, signing, parser));
+  }
+
+  /**
+   * Gets the list or a piece of a file. Each node is asked once.
+   *
+   * @param isRight runs on a worker thread; bytes that fail it count as a fault of the node
+   */
+  public Future<byte[]> getBytes(String path, Predicate<byte[]> isRight) {
+    return atAnyNode(
+        node ->
+            transfer(node, "GET", path, null)
+                .compose(bytes -> compute(() -> checked(node, bytes, isRight))));
+  }
+
+  private static byte[] checked(URI node, byte[] bytes, Predicate<byte[]> isRight) {
+    if (!isRight.test(bytes)) {
+      throw new UntrustedAnswerException(node + " has sent bytes that are not those of the file");
+    }
+    return bytes;
+  }
+
+  /** Puts the list or a piece of a file to the current node, once. */
+  public Future<Void> putBytes(String path, byte[] body) {
+    return transfer(options.nodes().get(current), "PUT", path, body).mapEmpty();
+  }
+
+  private Future<byte[]> transfer(URI node, String method, String path, byte[] body) {
+    return signed(
+        node,
+        author ->
+            compute(() -> author.request(method, path, nowMs(), body == null ? NO_BODY : body))
+                .compose(signed -> transport.transfer(node, method, path, signed, body)));
   }
 
   /** Sends a signal to the current node, once. Does nothing if the last one was a moment ago. */
@@ -317,7 +350,7 @@ public final class SignedRequests {
   }
 
   /** Completes after a delay, or when the client is closed. */
-  Future<Void> pause(long ms) {
+  public Future<Void> pause(long ms) {
     return ms == 0 ? Future.succeededFuture() : transport.pause(ms);
   }
 

@@ -4,6 +4,7 @@ import dev.parley.base.BaseUrl;
 import dev.parley.base.HttpsProxy;
 import dev.parley.base.Malformed;
 import dev.parley.client.HttpTransport.Answer;
+import dev.parley.protocol.Pieces;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -31,7 +32,7 @@ final class VertxHttp implements HttpTransport.Http {
   private final Vertx vertx;
   private final HttpClient http;
 
-  /** A separate client for event streams, since each stream occupies a connection. */
+  /** A separate client for event streams and files, so that messages don't wait for them. */
   private final HttpClient streams;
 
   private final ClientOptions options;
@@ -52,9 +53,27 @@ final class VertxHttp implements HttpTransport.Http {
   @Override
   public Future<Answer> send(
       URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return exchange(
+        http, node, target(node, method, path), headers, body, HttpTransport.MAX_ANSWER_BYTES);
+  }
+
+  @Override
+  public Future<Answer> transfer(
+      URI node, String method, String path, Map<String, String> headers, byte[] body) {
+    return exchange(streams, node, target(node, method, path), headers, body, Pieces.PIECE_BYTES);
+  }
+
+  private Future<Answer> exchange(
+      HttpClient client,
+      URI node,
+      RequestOptions target,
+      Map<String, String> headers,
+      byte[] body,
+      int maxBytes) {
     long timeout = options.nodeTimeout().toMillis();
-    return request(http, node, target(node, method, path).setIdleTimeout(timeout))
-        .compose(request -> send(request, headers, body).compose(VertxHttp::collect))
+    return request(client, node, target.setIdleTimeout(timeout))
+        .compose(
+            request -> send(request, headers, body).compose(answer -> collect(answer, maxBytes)))
         .timeout(timeout, TimeUnit.MILLISECONDS);
   }
 
@@ -109,13 +128,13 @@ final class VertxHttp implements HttpTransport.Http {
     return body == null ? request.send() : request.send(Buffer.buffer(body));
   }
 
-  static Future<Answer> collect(HttpClientResponse response) {
+  static Future<Answer> collect(HttpClientResponse response, int maxBytes) {
     Promise<Answer> answer = Promise.promise();
     Buffer body = Buffer.buffer();
     response.exceptionHandler(answer::tryFail);
     response.handler(
         chunk -> {
-          if (body.length() + chunk.length() > HttpTransport.MAX_ANSWER_BYTES) {
+          if (body.length() + chunk.length() > maxBytes) {
             answer.tryFail(new UntrustedAnswerException("it is endless"));
             response.request().reset();
           } else {

@@ -10,9 +10,6 @@ import java.nio.charset.StandardCharsets;
 @Stable
 public final class Message implements SignedRecord {
 
-  /** The message type of a file part. Lists of messages omit file parts. */
-  public static final int PART = 4;
-
   private static final byte[] NO_PEER = new byte[Address.LENGTH];
 
   private final Hash chat;
@@ -147,11 +144,6 @@ public final class Message implements SignedRecord {
 
   public int type() {
     return type;
-  }
-
-  /** Whether it is a part of a file, and not listed with the others. */
-  public boolean isPart() {
-    return type == PART;
   }
 
   public String text() {

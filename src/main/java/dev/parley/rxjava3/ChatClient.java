@@ -198,9 +198,9 @@ public final class ChatClient {
     return single(() -> delegate.markRead(chat, position));
   }
 
-  /** Downloads the {@link ChatMessage#file} of a message. */
-  public Single<byte[]> download(ChatMessage message) {
-    return single(() -> delegate.download(message));
+  /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  public FileClient files() {
+    return FileClient.newInstance(delegate.files());
   }
 
   /** The names of the users who have one. A name proves nothing. */

@@ -5,7 +5,6 @@ import static dev.parley.rxjava3.Adapters.paged;
 import static dev.parley.rxjava3.Adapters.single;
 
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
@@ -17,7 +16,6 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.GroupCache;
 import dev.parley.client.e2ee.KeyOffer;
 import dev.parley.client.e2ee.KeyRequest;
@@ -99,28 +97,6 @@ public final class EncryptedClient {
   /** Sends a message. Each subscription sends a new one. */
   public Single<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
     return single(() -> delegate.send(to, draft, concern, fallback));
-  }
-
-  /** Sends a file, and then a message with it. After a failure, subscribing again resumes. */
-  public Single<Sent> send(
-      Recipient to, FileUpload file, String text, WriteConcern concern, Fallback fallback) {
-    return single(() -> delegate.send(to, file, text, concern, fallback));
-  }
-
-  /** The same, as an answer to the message with the id {@code replyTo}. */
-  public Single<Sent> send(
-      Recipient to,
-      FileUpload file,
-      String text,
-      Hash replyTo,
-      WriteConcern concern,
-      Fallback fallback) {
-    return single(() -> delegate.send(to, file, text, replyTo, concern, fallback));
-  }
-
-  /** Downloads the attachment of a message, given the message's author and signed time. */
-  public Single<byte[]> file(Recipient chat, Address author, long sentMs, Attachment file) {
-    return single(() -> delegate.file(chat, author, sentMs, file));
   }
 
   /** A page of decrypted messages of a chat. */

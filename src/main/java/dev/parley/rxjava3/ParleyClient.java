@@ -116,11 +116,6 @@ public final class ParleyClient {
         MessagePage::messages);
   }
 
-  /** A page of the parts of files in a chat, which {@link #messages} leaves out. */
-  public Single<MessagePage> parts(Recipient with, MessageFilter filter) {
-    return single(() -> delegate.parts(with, filter));
-  }
-
   /** A page of the user's conversations; {@code after} is null for the first. */
   public Single<ConversationPage> conversations(int limit, String after) {
     return single(() -> delegate.conversations(limit, after));

@@ -2,6 +2,7 @@ package dev.parley.shell;
 
 import java.io.PrintWriter;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Prints a line about long work every few seconds. Short work prints none. For one thread. */
@@ -9,11 +10,19 @@ public final class Progress {
 
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private final PrintWriter err;
+  private final Consumer<String> lines;
   private long shownAt = System.nanoTime();
 
   public Progress(PrintWriter err) {
-    this.err = err;
+    this(
+        line -> {
+          err.println(line);
+          err.flush();
+        });
+  }
+
+  public Progress(Consumer<String> lines) {
+    this.lines = lines;
   }
 
   /** Prints the text, unless one was printed recently. */
@@ -21,8 +30,7 @@ public final class Progress {
     long now = System.nanoTime();
     if (now - shownAt >= INTERVAL_NANOS) {
       shownAt = now;
-      err.println(text.get());
-      err.flush();
+      lines.accept(text.get());
     }
   }
 }

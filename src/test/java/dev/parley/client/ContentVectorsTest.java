@@ -45,7 +45,7 @@ class ContentVectorsTest {
       assertThat(text.text()).isEqualTo(fields.text());
       assertThat(text.replyTo() == null ? "" : text.replyTo().toHex())
           .isEqualTo(vector.path("reply_to").asText());
-      assertThat(text.file() == null ? "" : text.file().name())
+      assertThat(text.files().isEmpty() ? "" : text.files().get(0).name())
           .isEqualTo(vector.path("file").asText());
       assertMarkup(text.markup(), vector);
       assertThat(text.timer().toSeconds()).isEqualTo(vector.path("timer").asLong());

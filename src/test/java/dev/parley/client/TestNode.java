@@ -3,6 +3,8 @@ package dev.parley.client;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Submission;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.FilesVerticle;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpService;
 import dev.parley.http.monitor.NodeDescription;
@@ -33,6 +35,7 @@ public final class TestNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final Store store;
+  private final String files;
   private final HttpService http;
   private final NodeId peerId;
 
@@ -49,6 +52,8 @@ public final class TestNode implements AutoCloseable {
     BusCodec.registerAll(vertx.eventBus());
     store = Store.open(kept, clock);
     await(store.deploy(vertx, addresses));
+    FileDirectory directory = FileDirectory.in(kept.directory());
+    files = await(vertx.deployVerticle(FilesVerticle.of(addresses, directory, store, kept)));
     HttpOptions options =
         HttpOptions.defaults().listenOn("127.0.0.1", port).withInstances(1).withRates(limit, limit);
     NodeDescription node = new NodeDescription(peerId, "test", Map.of());
@@ -106,7 +111,11 @@ public final class TestNode implements AutoCloseable {
 
   @Override
   public void close() {
-    await(http.close().eventually(() -> store.undeploy(vertx)).eventually(vertx::close));
+    await(
+        http.close()
+            .eventually(() -> vertx.undeploy(files))
+            .eventually(() -> store.undeploy(vertx))
+            .eventually(vertx::close));
     store.close();
   }
 }

@@ -23,9 +23,10 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
@@ -37,6 +38,7 @@ import dev.parley.protocol.Role;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
 import io.reactivex.rxjava3.subscribers.TestSubscriber;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.rxjava3.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -191,17 +193,25 @@ class ClientsTest {
     byte[] bytes = {1, 2, 3};
     sender
         .setName("Alice")
-        .andThen(sender.send(toBob, FileUpload.of("a.bin", bytes), "", COMMITTED, Fallback.NONE))
+        .andThen(
+            FileClient.of(sender, DeviceStore.inMemory())
+                .send(
+                    toBob,
+                    List.of(FileUpload.of("a.bin", bytes)),
+                    Content.Text.of(""),
+                    COMMITTED,
+                    Fallback.NONE))
         .blockingGet();
 
     ReadMessage read = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();
-    Attachment file = ((Content.Text) read.content()).file();
+    Attachment file = ((Content.Text) read.content()).files().get(0);
 
     assertThat(read.protection()).isInstanceOf(Protection.Encrypted.class);
     assertThat(
-            reader
-                .file(toAlice, alice.address(), read.message().signed().originTs(), file)
-                .blockingGet())
+            FileClient.of(reader, DeviceStore.inMemory()).stream(
+                    FileDownload.of(toAlice, alice.address(), file))
+                .map(Buffer::getBytes)
+                .blockingSingle())
         .isEqualTo(bytes);
     assertThat(reader.names(List.of(alice.address())).blockingGet())
         .isEqualTo(Map.of(alice.address(), "Alice"));

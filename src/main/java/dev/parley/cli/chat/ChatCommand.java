@@ -79,6 +79,11 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return BlockingClient.blocking(options(), storage());
   }
 
+  /** The same with an event loop, so that several pieces of a file are in flight. */
+  BlockingClient openForFiles() {
+    return BlockingClient.open(options(), storage());
+  }
+
   /** The same with another default for the node. */
   BlockingClient open(URI node) {
     return BlockingClient.blocking(options(node, key()), storage());

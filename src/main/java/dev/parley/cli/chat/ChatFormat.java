@@ -163,7 +163,7 @@ final class ChatFormat {
     }
     Content content =
         message.content() instanceof Content.Text text
-            ? Content.Text.of(ContentText.withNames(text, name)).withFile(text.file())
+            ? Content.Text.of(ContentText.withNames(text, name)).withFiles(text.files())
             : message.content();
     return ContentText.of(content, ' ' + MessageLookup.id(message), giveCommand(message));
   }

@@ -51,14 +51,14 @@ final class ChatJson {
       case EDIT -> putMarkup(putTargets(json, content), ((Content.Edit) content).markup());
       case DELETE -> putTargets(json, content);
       case TIMER -> json.put("seconds", ((Content.Timer) content).duration().toSeconds());
-      case GIVES_KEYS, ASKS_FOR_KEYS, FILE_PART, MOVED, UNKNOWN, UNREADABLE -> json;
+      case GIVES_KEYS, ASKS_FOR_KEYS, MOVED, UNKNOWN, UNREADABLE -> json;
     };
   }
 
   private static JsonObject putText(JsonObject json, Content.Text text, Quote quote) {
     json.put("text", text.text());
-    if (text.file() != null) {
-      json.put("file", file(text.file()));
+    if (!text.files().isEmpty()) {
+      json.put("files", array(text.files(), ChatJson::file));
     }
     if (quote != null) {
       json.put("reply_to", quote(quote));
@@ -117,7 +117,13 @@ final class ChatJson {
 
   private static JsonObject file(Attachment file) {
     JsonObject json = new JsonObject().put("name", file.name()).put("size", file.size());
-    return file.width() == 0 ? json : json.put("width", file.width()).put("height", file.height());
+    if (file.width() > 0) {
+      json.put("width", file.width()).put("height", file.height());
+    }
+    if (file.milliseconds() > 0) {
+      json.put("milliseconds", file.milliseconds());
+    }
+    return file.isExpired() ? json.put("expired", true) : json.put("file_id", file.id().toHex());
   }
 
   private static JsonObject rejected(Rejected rejected) {

@@ -20,6 +20,8 @@ import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.Answer;
 import dev.parley.client.network.LinkPreview;
 import dev.parley.crypto.JoinLink;
@@ -258,8 +260,10 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void save(String id) {
-    MessageLookup lookup = new MessageLookup(link, partner());
-    say("Saved as " + lookup.save(lookup.file(id), Path.of("")));
+    for (FileDownload file : new MessageLookup(link, partner()).file(id).downloads()) {
+      file.onProgress(new ProgressLines(this::say).of(file.file()));
+      say("Saved as " + link.await(link.chat().files().save(file, Path.of(""))));
+    }
   }
 
   private void block(Address user) {
@@ -284,7 +288,9 @@ final class ChatSession implements Callable<Integer> {
 
   private void send(LocalFile file) {
     try {
-      send(typed(file.text()).withFile(file.read()));
+      FileUpload upload = file.read();
+      upload.onProgress(new ProgressLines(this::say).of(upload.file()));
+      send(typed(file.text()).withFile(upload));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -15,7 +15,7 @@ final class DeleteCommand extends MessageCommand {
     super(
         chat,
         "Delete up to 16 messages for everybody: your own, or as an admin of a group anybody's.",
-        "Nodes keep the encrypted text until it expires.");
+        "Nodes delete your files, and keep the encrypted text until it expires.");
   }
 
   @Override

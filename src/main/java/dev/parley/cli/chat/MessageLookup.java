@@ -8,9 +8,6 @@ import dev.parley.client.chat.ChatPage;
 import dev.parley.protocol.Hash;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Failure;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -31,7 +28,7 @@ record MessageLookup(BlockingClient link, Recipient with) {
    * @param id empty for the latest one
    */
   ChatMessage file(String id) {
-    return find("file", id, message -> message.file().isPresent());
+    return find("file", id, message -> !message.files().isEmpty());
   }
 
   /** The user's latest text or file that is not deleted. */
@@ -67,15 +64,5 @@ record MessageLookup(BlockingClient link, Recipient with) {
       filter = page.next() == null ? null : filter.next(page.next());
     }
     throw new Failure("there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : id));
-  }
-
-  /** Downloads the file of a message and saves it in a directory. */
-  Path save(ChatMessage message, Path directory) {
-    byte[] content = link.await(link.chat().download(message));
-    try {
-      return message.file().orElseThrow().save(directory, content);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

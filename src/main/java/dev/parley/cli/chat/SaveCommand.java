@@ -2,6 +2,7 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.files.FileDownload;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -10,7 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** {@code parley chat save}: saves the attachment of a message. */
+/** {@code parley chat save}: saves the files of a message. */
 final class SaveCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
@@ -22,26 +23,33 @@ final class SaveCommand extends Command implements Runnable {
               "The beginning of the message's id, which `read` shows; by default the latest.")
           .optional();
   private final Argument<Path> directory =
-      option("--to", "DIRECTORY", Path.class, "Where to save it, by default here.").byDefault(".");
+      option("--to", "DIRECTORY", Path.class, "Where to save them, by default here.")
+          .byDefault(".");
 
   SaveCommand(ChatCommand chat) {
-    super("Save the file of a message, and print where it is. It replaces no other file.");
+    super(
+        "Save the files of a message, and print where they are. It replaces no other file.",
+        "If the command is interrupted, run it again to resume.");
     this.chat = chat;
   }
 
   @Override
   public void run() {
-    try (BlockingClient link = chat.open()) {
-      MessageLookup lookup = new MessageLookup(link, with.get());
-      ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
-      Path saved = lookup.save(found, directory.get());
-      JsonObject json =
-          new JsonObject()
-              .put("msg_id", found.id().toHex())
-              .put("saved", saved.toString())
-              .put("size", found.file().orElseThrow().size());
-      out().println(chat.json() ? Printable.json(json) : saved.toString());
-      out().flush();
+    try (BlockingClient link = chat.openForFiles()) {
+      ChatMessage found =
+          new MessageLookup(link, with.get()).file(Objects.requireNonNullElse(id.get(), ""));
+      ProgressLines progress = ProgressLines.to(err());
+      for (FileDownload file : found.downloads()) {
+        file.onProgress(progress.of(file.file()));
+        Path saved = link.await(link.chat().files().save(file, directory.get()));
+        JsonObject json =
+            new JsonObject()
+                .put("msg_id", found.id().toHex())
+                .put("saved", saved.toString())
+                .put("size", file.file().size());
+        out().println(chat.json() ? Printable.json(json) : saved.toString());
+        out().flush();
+      }
     }
   }
 }

@@ -1,19 +1,23 @@
 package dev.parley.cli.chat;
 
-import dev.parley.cli.chat.screen.LocalFile;
+import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.files.FileUpload;
+import dev.parley.node.FailureText;
 import dev.parley.protocol.Hash;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
@@ -23,12 +27,13 @@ final class SendCommand extends Command implements Callable<Void> {
   private final ChatCommand chat;
   private final Argument<Recipient> to = parameter(ChatCommand.RECIPIENT, Recipient.class);
   private final Argument<String> text = parameter("TEXT", String.class, TEXT_HELP).optional();
-  private final Argument<Path> file =
-      option(
+  private final Argument<List<Path>> files =
+      repeatableOption(
           "--file",
           "PATH",
           Path.class,
-          "Attach this file, of at most 2 MB. TEXT is then optional.");
+          "Attach this file; repeatable, up to 32 times. TEXT is then optional.",
+          "If the command is interrupted, run it again to resume.");
   private final Argument<String> reply =
       option(
           "--reply",
@@ -52,18 +57,20 @@ final class SendCommand extends Command implements Callable<Void> {
 
   @Override
   public Void call() throws IOException {
-    if (text.get() == null && file.get() == null) {
+    if (text.get() == null && files.get().isEmpty()) {
       throw wrongUsage("Missing required parameter: 'TEXT'");
+    } else if (files.get().size() > Attachment.MAX_FILES) {
+      throw wrongUsage("a message can have at most " + Attachment.MAX_FILES + " files");
     }
     String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
-    FileUpload upload = file.get() == null ? null : new LocalFile(file.get(), words).read();
-    try (BlockingClient link = chat.open()) {
+    List<FileUpload> uploads = uploads();
+    try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openForFiles()) {
       WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
       Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
       Hash replyTo =
           reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
       Outgoing message =
-          new Outgoing(words, replyTo, upload, delivery, fallback)
+          new Outgoing(words, replyTo, uploads, delivery, fallback)
               .withMarkup(markup.of(link, to.get(), words));
       chat.print(link.await(link.chat().send(to.get(), message)));
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
@@ -71,5 +78,19 @@ final class SendCommand extends Command implements Callable<Void> {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }
     return null;
+  }
+
+  private List<FileUpload> uploads() {
+    ProgressLines progress = ProgressLines.to(err());
+    List<FileUpload> uploads = new ArrayList<>();
+    for (Path path : files.get()) {
+      try {
+        FileUpload upload = FileUpload.of(path);
+        uploads.add(upload.onProgress(progress.of(upload.file())));
+      } catch (IOException e) {
+        throw new Failure("cannot read " + path + ": " + FailureText.of(e));
+      }
+    }
+    return uploads;
   }
 }

@@ -18,6 +18,13 @@ final class PurgeCommand extends Command implements Runnable {
   private final NetworkCommand parent;
   private final Argument<List<Hash>> messages =
       repeatableOption("--message", "ID", Hash.class, "A message, by its whole id; repeatable.");
+  private final Argument<List<String>> files =
+      repeatableOption(
+          "--file",
+          "AUTHOR/FILE_ID",
+          String.class,
+          "A file, as `chat read --json` shows it: the author's address and the id; repeatable.",
+          "Nodes cannot see which files an encrypted message has, so name them too.");
   private final Argument<List<Hash>> chats =
       repeatableOption(
           "--chat", "ID", Hash.class, "A whole chat, which can never be used again; repeatable.");
@@ -34,7 +41,7 @@ final class PurgeCommand extends Command implements Runnable {
 
   PurgeCommand(NetworkCommand parent) {
     super(
-        "Delete messages, chats or what some keys have written from all nodes.",
+        "Delete messages, files, chats or what some keys have written from all nodes.",
         "Devices keep what they have. A purge removes nobody from the network.");
     this.parent = parent;
   }
@@ -42,15 +49,26 @@ final class PurgeCommand extends Command implements Runnable {
   @Override
   public void run() {
     if (!strangers.get()
-        && Stream.of(messages, chats, authors).allMatch(it -> it.get().isEmpty())) {
-      throw wrongUsage("name what to delete with --message, --chat, --author or --strangers");
+        && Stream.of(messages, files, chats, authors).allMatch(it -> it.get().isEmpty())) {
+      throw wrongUsage(
+          "name what to delete with --message, --file, --chat, --author or --strangers");
     }
     parent.run(this, this::purge);
   }
 
+  private Hash file(String name) {
+    String[] parts = name.split("/");
+    if (parts.length != 2) {
+      throw wrongUsage("--file needs the author's address, a slash, and the file id");
+    }
+    return Purge.idOfFile(Address.parse(parts[0]), Hash.parse(parts[1]));
+  }
+
   private void purge(Session session) {
     List<Address> keys = authors.get().stream().map(new People(session)::resolve).toList();
-    Purge purge = new Purge(messages.get(), chats.get(), keys, strangers.get());
+    List<Hash> ids =
+        Stream.concat(messages.get().stream(), files.get().stream().map(this::file)).toList();
+    Purge purge = new Purge(ids, chats.get(), keys, strangers.get());
     if (purge.chats().contains(session.network().id())) {
       throw new Failure("this is the id of the network itself, which can't be purged");
     }

@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
@@ -244,6 +245,7 @@ public final class Chat {
     entries.stream()
         .filter(Entry::isPending)
         .filter(sent -> sent.author().equals(entry.author()) && sent.text().equals(entry.text()))
+        .filter(sent -> labels(sent).equals(labels(entry)))
         .findFirst()
         .ifPresent(entries::remove);
     if (entries.add(entry)) {
@@ -253,8 +255,12 @@ public final class Chat {
     changes.apply(List.of(entry.id()));
   }
 
+  private static List<String> labels(Entry entry) {
+    return entry.files().stream().map(Attachment::label).toList();
+  }
+
   private void count(Entry entry) {
-    if (entry.file() != null && !files.contains(entry.id())) {
+    if (!entry.files().isEmpty() && !files.contains(entry.id())) {
       files.add(entry.id());
     }
   }
@@ -269,14 +275,14 @@ public final class Chat {
   /** The message with a file, by its number. */
   public Optional<Entry> file(int number) {
     return entries.stream()
-        .filter(entry -> entry.file() != null && fileNumber(entry) == number)
+        .filter(entry -> !entry.files().isEmpty() && fileNumber(entry) == number)
         .findFirst();
   }
 
   /** The number of the newest file, 0 if there is none. */
   public int newestFile() {
     return entries.descendingSet().stream()
-        .filter(entry -> entry.file() != null && !entry.isPending())
+        .filter(entry -> !entry.files().isEmpty() && !entry.isPending())
         .findFirst()
         .map(this::fileNumber)
         .orElse(0);

@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
@@ -18,6 +19,9 @@ import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.files.FileClient;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.Answer;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;
@@ -55,6 +59,7 @@ public final class ChatClient {
 
   private final EncryptedClient client;
   private final ChatStorage storage;
+  private final FileClient files;
   private final ChatReader reader;
   private final ChatWriter writer;
   private final LinkCleaner cleaner;
@@ -63,7 +68,8 @@ public final class ChatClient {
     this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
     this.storage = storage;
     this.reader = new ChatReader(client, storage);
-    this.writer = new ChatWriter(client, reader);
+    this.files = FileClient.of(client, storage.uploads());
+    this.writer = new ChatWriter(client, files, reader);
     this.cleaner = new LinkCleaner(client.plain());
     reader.eraseExpired();
   }
@@ -86,6 +92,11 @@ public final class ChatClient {
   /** The client below this one, for the user's keys and name. It knows nothing of blocking. */
   public EncryptedClient encrypted() {
     return client;
+  }
+
+  /** Fetches the {@link ChatMessage#downloads} of messages, and cancels uploads. */
+  public FileClient files() {
+    return files;
   }
 
   /** Creates and changes groups and channels. */
@@ -114,7 +125,7 @@ public final class ChatClient {
   }
 
   /**
-   * Sends a text, a file or both. To keep the order of messages, wait for each before the next. The
+   * Sends a text, files or both. To keep the order of messages, wait for each before the next. The
    * message gets the chat's {@link #timer}.
    *
    * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
@@ -135,20 +146,20 @@ public final class ChatClient {
     return writer.react(chat, id, emoji);
   }
 
-  /** Replaces the text of one of the user's messages. Its file, quote and timer stay. */
+  /** Replaces the text of one of the user's messages. Its files, quote and timer stay. */
   public Future<Sent> edit(Recipient chat, Hash id, String text, Markup markup) {
     return writer.edit(chat, id, text, markup);
   }
 
   /**
    * Deletes up to 16 messages for everybody: the user's own, or as an admin anybody's. Clients
-   * erase them; nodes keep the encrypted text until it expires.
+   * erase them; nodes keep the encrypted text until it expires. The user's own files are withdrawn.
    */
   public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
     return writer.delete(chat, ids);
   }
 
-  /** Sends a copy of a message, without its author. Its file is downloaded and encrypted anew. */
+  /** Sends a copy of a message, without its author. Its files are downloaded and encrypted anew. */
   public Future<Sent> forward(Recipient from, Hash id, Recipient to) {
     return writer
         .target(from, id, Actions::forward, "you cannot forward this message")
@@ -163,11 +174,13 @@ public final class ChatClient {
   /** What to send to forward a text. */
   Future<Outgoing> copy(Recipient from, MessageState message, Function<Address, String> name) {
     Content.Text text = (Content.Text) message.view().content();
-    return text.file() == null
-        ? Future.succeededFuture(Outgoing.forwarding(text, null, name))
-        : client
-            .file(from, message.message().author(), message.message().ts(), text.file())
-            .compose(file -> client.plain().compute(() -> Outgoing.forwarding(text, file, name)));
+    List<FileUpload> copies = new ArrayList<>();
+    Future<?> copied = Future.succeededFuture();
+    for (Attachment file : text.files()) {
+      FileDownload download = FileDownload.of(from, message.message().author(), file);
+      copied = copied.compose(before -> files.copy(download)).map(copies::add);
+    }
+    return copied.map(all -> Outgoing.forwarding(text, copies, name));
   }
 
   /**
@@ -322,19 +335,6 @@ public final class ChatClient {
    */
   public Future<Void> typing(Recipient chat) {
     return client.plain().typing(chat);
-  }
-
-  /**
-   * Downloads the {@link ChatMessage#file} of a message; fails as {@link EncryptedClient#file}
-   * does.
-   */
-  public Future<byte[]> download(ChatMessage message) {
-    return message
-        .file()
-        .map(
-            file ->
-                client.file(message.chat(), message.author(), message.time().toEpochMilli(), file))
-        .orElseGet(() -> Future.failedFuture(new Malformed("the message has no file")));
   }
 
   /**

@@ -11,13 +11,13 @@ import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.files.FileDownload;
 import dev.parley.client.history.Kept;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -116,11 +116,14 @@ public record ChatMessage(
     return content.text();
   }
 
-  /** The attached file, which {@link ChatClient#download} fetches. */
-  public Optional<Attachment> file() {
-    return content instanceof Content.Text text
-        ? Optional.ofNullable(text.file())
-        : Optional.empty();
+  /** The attached files; empty if there are none. */
+  public List<Attachment> files() {
+    return content instanceof Content.Text text ? text.files() : List.of();
+  }
+
+  /** A new download for each of its files, which {@link ChatClient#files} can fetch. */
+  public List<FileDownload> downloads() {
+    return files().stream().map(file -> FileDownload.of(chat, author(), file)).toList();
   }
 
   /** When its author last edited it; null for never. */

@@ -1,17 +1,20 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.files.FileDownload;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -87,6 +90,9 @@ public final class ChatModel {
     default void failed(Throwable failure) {}
   }
 
+  /** Later messages wait for files of up to this many bytes, and so keep their order. */
+  private static final long SMALL_FILES_BYTES = 2_000_000;
+
   final ChatClient client;
   final Listener listener;
   final Address self;
@@ -95,6 +101,10 @@ public final class ChatModel {
   final Loader loader;
   final RequestCheck requests;
   final Outbox outbox;
+
+  /** For messages with large files, so that the others do not wait for them. */
+  final Outbox uploads;
+
   final Typists typists;
   Connection connection = Connection.CONNECTING;
 
@@ -122,6 +132,7 @@ public final class ChatModel {
     this.loader = new Loader(this, marksRead);
     this.requests = new RequestCheck(this);
     this.outbox = new Outbox(this);
+    this.uploads = new Outbox(this);
     this.typists = new Typists(this, thread, marksRead);
     this.feed = new LiveFeed(this);
     this.blockedChanged = loader::loadBlocked;
@@ -150,6 +161,7 @@ public final class ChatModel {
     if (connection != Connection.NOT_INVITED) {
       loader.askStatus();
       outbox.sendNext();
+      uploads.sendNext();
     }
   }
 
@@ -240,7 +252,14 @@ public final class ChatModel {
    * wait.
    */
   public boolean send(Chat chat, Outgoing message) {
-    return outbox.send(chat, message);
+    long bytes = message.files().stream().mapToLong(upload -> upload.file().size()).sum();
+    return (bytes > SMALL_FILES_BYTES ? uploads : outbox).send(chat, message);
+  }
+
+  /** Cancels the messages with files that wait to be sent in a chat; false if there are none. */
+  public boolean cancelUploads(Chat chat) {
+    boolean small = outbox.cancelUploads(chat);
+    return uploads.cancelUploads(chat) || small;
   }
 
   /**
@@ -258,15 +277,21 @@ public final class ChatModel {
   /** Replaces the text of one of the user's messages. Only that of a file may be empty. */
   public boolean edit(Chat chat, Entry entry, String text, Markup markup) {
     return entry.actions().edit()
-        && (!text.isEmpty() || entry.file() != null)
+        && (!text.isEmpty() || !entry.files().isEmpty())
         && outbox.change(
             chat, new Content.Edit(entry.id(), text, markup), entry.state().lastOwnChange());
   }
 
-  /** Deletes 1 to 16 messages for everybody. */
+  /** Deletes 1 to 16 messages for everybody, and withdraws the user's files in them. */
   public boolean delete(Chat chat, Collection<Entry> entries) {
+    List<Attachment> own =
+        entries.stream()
+            .filter(entry -> entry.author().equals(self))
+            .flatMap(entry -> entry.files().stream())
+            .toList();
     return entries.stream().allMatch(entry -> entry.actions().delete())
-        && outbox.change(chat, new Content.Delete(entries.stream().map(Entry::id).toList()), 0);
+        && outbox.change(
+            chat, new Content.Delete(entries.stream().map(Entry::id).toList()), 0, own);
   }
 
   /** Sets the time after which new messages disappear; zero for never. */
@@ -274,12 +299,13 @@ public final class ChatModel {
     return outbox.change(chat, new Content.Timer(timer), 0);
   }
 
-  /** Sends a copy of a message to a chat. A file is downloaded first, which needs a connection. */
+  /** Sends a copy of a message to a chat. Files are downloaded first, which needs a connection. */
   public boolean forward(Chat from, Entry entry, Chat to) {
     if (!entry.actions().forward()) {
       return false;
-    } else if (entry.file() == null) {
-      return send(to, Outgoing.forwarding((Content.Text) entry.content(), null, names::chosen));
+    } else if (entry.files().isEmpty()) {
+      return send(
+          to, Outgoing.forwarding((Content.Text) entry.content(), List.of(), names::chosen));
     }
     use(
         client.copy(from.recipient, entry.state(), names::chosen),
@@ -300,11 +326,9 @@ public final class ChatModel {
     loader.loadUntil(chat, id, found);
   }
 
-  /** Downloads the file of a stored message. The future completes on any thread. */
-  public Future<byte[]> download(Chat chat, Entry entry) {
-    return client
-        .encrypted()
-        .file(chat.recipient, entry.author(), entry.time().toEpochMilli(), entry.file());
+  /** Saves a file in a directory. The future completes on any thread. */
+  public Future<Path> save(FileDownload file, Path directory) {
+    return client.files().save(file, directory);
   }
 
   /** Blocks a user; see {@link ChatClient#block}. The future completes on any thread. */
@@ -314,6 +338,11 @@ public final class ChatModel {
 
   public Future<Void> unblock(Address user) {
     return client.unblock(user).onSuccess(done -> loader.loadBlocked());
+  }
+
+  /** Runs a task on the model's thread. */
+  public void execute(Runnable task) {
+    thread.execute(task);
   }
 
   /** Handles a result on the model's thread, or tells the listener of the failure. */

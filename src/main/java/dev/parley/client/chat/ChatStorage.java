@@ -16,6 +16,7 @@ import java.nio.file.Path;
  *
  * @param keys the secrets for encrypted messages
  * @param notes the timers of dialogs, and the id of the user's last message in each chat
+ * @param uploads the keys of unfinished uploads, so that a later process can resume them
  * @param history the messages that the user has read; null to keep none
  */
 @Stable
@@ -24,11 +25,13 @@ public record ChatStorage(
     GroupCache groups,
     BlockList blocked,
     DeviceStore notes,
+    DeviceStore uploads,
     LocalHistory history) {
 
   /**
    * The encrypted files that {@code parley chat} keeps beside a key file: {@code FILE.e2ee}, {@code
-   * FILE.groups}, {@code FILE.blocked} and {@code FILE.chats}. It keeps no history.
+   * FILE.groups}, {@code FILE.blocked}, {@code FILE.chats} and {@code FILE.uploads}. It keeps no
+   * history.
    */
   public static ChatStorage beside(Path keyFile, SigningKey key) {
     return new ChatStorage(
@@ -36,6 +39,7 @@ public record ChatStorage(
         GroupCache.in(sibling(keyFile, ".groups"), key),
         new BlockList(new EncryptedFile(sibling(keyFile, ".blocked"), key)),
         new EncryptedFile(sibling(keyFile, ".chats"), key),
+        new EncryptedFile(sibling(keyFile, ".uploads"), key),
         null);
   }
 
@@ -50,15 +54,16 @@ public record ChatStorage(
         GroupCache.NONE,
         new BlockList(DeviceStore.inMemory()),
         DeviceStore.inMemory(),
+        DeviceStore.inMemory(),
         null);
   }
 
   public ChatStorage withKeys(DeviceStore other) {
-    return new ChatStorage(other, groups, blocked, notes, history);
+    return new ChatStorage(other, groups, blocked, notes, uploads, history);
   }
 
   public ChatStorage withHistory(LocalHistory other) {
-    return new ChatStorage(keys, groups, blocked, notes, other);
+    return new ChatStorage(keys, groups, blocked, notes, uploads, other);
   }
 
   /**

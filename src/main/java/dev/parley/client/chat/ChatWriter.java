@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.MessageFilter;
@@ -15,12 +16,14 @@ import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.files.FileClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
 final class ChatWriter {
 
   private final EncryptedClient client;
+  private final FileClient files;
   private final ChatReader reader;
   private final ChatNotes notes;
   private final Address self;
@@ -38,18 +42,32 @@ final class ChatWriter {
   /** A text that was sent, with the items that were added to it. */
   record Written(Sent sent, Content.Text content) {}
 
-  ChatWriter(EncryptedClient client, ChatReader reader) {
+  ChatWriter(EncryptedClient client, FileClient files, ChatReader reader) {
     this.client = client;
+    this.files = files;
     this.reader = reader;
     this.notes = reader.notes();
     this.self = client.plain().address();
   }
 
-  /** Sends a text with the chat's timer, and with the id of the user's previous one. */
+  /** Sends a text, after its files. */
   Future<Written> send(Recipient to, Outgoing message) {
-    if (message.text().isEmpty() && message.file() == null) {
-      return Future.failedFuture(new Malformed("text", "must not be empty without a file"));
+    if (message.files().isEmpty()) {
+      return message.text().isEmpty()
+          ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
+          : send(to, message, List.of());
     }
+    return client
+        .plain()
+        .compute(message::content)
+        .compose(
+            text ->
+                files.send(
+                    to, message.files(), text, message.fallback(), all -> send(to, message, all)));
+  }
+
+  /** Sends a text with the chat's timer, and with the id of the user's previous one. */
+  private Future<Written> send(Recipient to, Outgoing message, List<Attachment> uploaded) {
     return timer(to)
         .compose(
             timer ->
@@ -59,22 +77,17 @@ final class ChatWriter {
                         () ->
                             message
                                 .content()
+                                .withFiles(uploaded)
                                 .withTimer(timer)
                                 .withPrevious(notes.read(to).previous())))
         .compose(
             text ->
-                send(to, message, text)
+                client
+                    .send(to, text.toDraft(), message.concern(), message.fallback())
                     .compose(
                         sent ->
-                            note(to, note -> note.withPrevious(previous(sent.receipt()))).map(sent))
-                    // The upload of a file has completed its description.
-                    .map(sent -> new Written(sent, text.withFile(message.content().file()))));
-  }
-
-  private Future<Sent> send(Recipient to, Outgoing message, Content.Text text) {
-    return message.file() == null
-        ? client.send(to, text.toDraft(), message.concern(), message.fallback())
-        : client.send(to, message.file(), text, message.concern(), message.fallback());
+                            note(to, note -> note.withPrevious(previous(sent.receipt())))
+                                .map(new Written(sent, text))));
   }
 
   private static Content.Previous previous(Receipt receipt) {
@@ -112,7 +125,7 @@ final class ChatWriter {
     return target(chat, id, Actions::edit, "you cannot edit this message")
         .compose(
             target ->
-                text.isEmpty() && target.file().isEmpty()
+                text.isEmpty() && target.files().isEmpty()
                     ? Future.failedFuture(new Malformed("text", "must not be empty without a file"))
                     : change(
                         chat, new Content.Edit(id, text, markup), target.state().lastOwnChange()));
@@ -120,14 +133,22 @@ final class ChatWriter {
 
   Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
     List<Hash> targets = ids.stream().distinct().toList();
+    List<Attachment> own = new ArrayList<>();
     Future<Content> checked = client.plain().compute(() -> new Content.Delete(targets));
     for (Hash id : targets) {
       checked =
           checked.compose(
               delete ->
-                  target(chat, id, Actions::delete, "you cannot delete this message").map(delete));
+                  target(chat, id, Actions::delete, "you cannot delete this message")
+                      .map(target -> target.own() && own.addAll(target.files()))
+                      .map(delete));
     }
-    return checked.compose(delete -> change(chat, delete, 0));
+    return checked.compose(delete -> withdraw(chat, own).compose(done -> change(chat, delete, 0)));
+  }
+
+  /** Call it before the delete, which erases the ids of the files. */
+  Future<Void> withdraw(Recipient chat, List<Attachment> own) {
+    return files.withdraw(chat, own);
   }
 
   /** The message, if other clients would accept what the user wants to do with it. */

@@ -14,6 +14,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * A message in a {@link Chat}: one that a node has stored, or one that waits to be sent.
@@ -106,9 +107,9 @@ public record Entry(
     return content.text();
   }
 
-  /** The attachment, or null. */
-  public Attachment file() {
-    return content instanceof Content.Text text ? text.file() : null;
+  /** The attached files; empty if there are none. */
+  public List<Attachment> files() {
+    return content instanceof Content.Text text ? text.files() : List.of();
   }
 
   /** When its author last edited it; null for never. */

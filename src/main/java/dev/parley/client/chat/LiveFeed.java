@@ -121,6 +121,7 @@ final class LiveFeed {
       loader.loadNewest(open);
     }
     model.outbox.sendNext();
+    model.uploads.sendNext();
   }
 
   private void keysChecked(KeyStatus status) {

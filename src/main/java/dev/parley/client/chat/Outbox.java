@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
 import dev.parley.client.ApiException;
+import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
@@ -8,18 +9,21 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.files.FileProgress;
+import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Sends messages and changes one after the other, and keeps them while there is no connection. */
 final class Outbox {
 
   private static final int MAX_WAITING = 100;
 
-  /** The limit of queued files, which stay in memory until they are sent. */
+  /** The limit of queued messages with files, which may have temporary copies. */
   private static final int MAX_FILES = 10;
 
   private static final Set<String> BUSY =
@@ -39,7 +43,11 @@ final class Outbox {
 
   private record Text(Chat chat, Entry entry, Outgoing message) implements Letter {}
 
-  private record Change(Chat chat, Posted change, long replacedTs) implements Letter {}
+  /**
+   * @param files to withdraw first
+   */
+  private record Change(Chat chat, Posted change, long replacedTs, List<Attachment> files)
+      implements Letter {}
 
   Outbox(ChatModel model) {
     this.model = model;
@@ -49,9 +57,10 @@ final class Outbox {
   boolean send(Chat chat, Outgoing message) {
     boolean isFull =
         letters.size() >= MAX_WAITING
-            || message.file() != null
+            || !message.files().isEmpty()
                 && letters.stream()
-                        .filter(letter -> letter instanceof Text it && it.message.file() != null)
+                        .filter(
+                            letter -> letter instanceof Text it && !it.message.files().isEmpty())
                         .count()
                     >= MAX_FILES;
     if (isFull) {
@@ -69,12 +78,17 @@ final class Outbox {
    * @param replacedTs the signed time of the user's last change of its target, or 0
    */
   boolean change(Chat chat, Content content, long replacedTs) {
+    return change(chat, content, replacedTs, List.of());
+  }
+
+  /** The same for a delete, with the user's files to withdraw. */
+  boolean change(Chat chat, Content content, long replacedTs, List<Attachment> files) {
     if (letters.size() >= MAX_WAITING) {
       return false;
     }
     Posted change = chat.changes.unsent(content, replacedTs);
     chat.changes.addPending(change);
-    letters.add(new Change(chat, change, replacedTs));
+    letters.add(new Change(chat, change, replacedTs, files));
     sendNext();
     return true;
   }
@@ -119,6 +133,7 @@ final class Outbox {
     ChatWriter writer = model.client.writer();
     Recipient to = letter.chat().recipient;
     if (letter instanceof Text text) {
+      text.message.files().forEach(file -> showProgress(text, file));
       model.use(writer.send(to, text.message), written -> sent(text, written), this::failed);
     } else if (letter instanceof Change it && it.change.content() instanceof Content.Timer timer) {
       model.use(
@@ -131,10 +146,48 @@ final class Outbox {
     } else if (letter instanceof Change it) {
       Content content = it.change.content();
       model.use(
-          writer.change(to, content, it.replacedTs),
+          writer.withdraw(to, it.files).compose(done -> writer.change(to, content, it.replacedTs)),
           sent -> sent(it, writer.posted(sent, content)),
           this::failed);
     }
+  }
+
+  /** Draws again only when the words change. */
+  private void showProgress(Text letter, FileUpload file) {
+    List<FileUpload> all = letter.message.files();
+    String which = all.size() == 1 ? "" : " " + (all.indexOf(file) + 1) + " of " + all.size();
+    AtomicReference<String> shown = new AtomicReference<>("");
+    file.onProgress(
+        progress -> {
+          String verb = progress.stage() == FileProgress.Stage.SENDING ? "sending" : "encrypting";
+          String remark = verb + which + ": " + progress.percent() + " %";
+          if (!remark.equals(shown.getAndSet(remark))) {
+            model.execute(() -> remark(letter, remark));
+          }
+        });
+  }
+
+  private void remark(Text letter, String remark) {
+    if (letters.peek() == letter) {
+      letter.chat.remark(letter.entry, remark);
+    }
+  }
+
+  /** Cancels a chat's messages with files; returns false if there are none. */
+  boolean cancelUploads(Chat chat) {
+    boolean found = false;
+    for (Letter letter : List.copyOf(letters)) {
+      if (letter instanceof Text text && text.chat == chat && !text.message.files().isEmpty()) {
+        found = true;
+        text.message.files().forEach(model.client.files()::cancel);
+        // One that is on its way leaves the queue when it fails.
+        if (letters.peek() != letter || !sending && unconfirmed == null) {
+          letters.removeIf(other -> other == letter);
+          withdraw(letter);
+        }
+      }
+    }
+    return found;
   }
 
   private void sent(Change letter, Posted stored) {

@@ -7,48 +7,54 @@ import dev.parley.client.Mention;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A text to send, with its options.
  *
- * @param text may be empty if there is a file
+ * @param text may be empty if there are files
  * @param replyTo the id of the message that it answers, or null
- * @param file null for none
+ * @param files at most 32, which readers see as an album
  * @param forwarded whether it is marked as taken from another chat
  */
 @Stable
 public record Outgoing(
     String text,
     Hash replyTo,
-    FileUpload file,
+    List<FileUpload> files,
     Markup markup,
     boolean forwarded,
     WriteConcern concern,
     Fallback fallback) {
 
+  public Outgoing {
+    files = List.copyOf(files);
+  }
+
   public Outgoing(
-      String text, Hash replyTo, FileUpload file, WriteConcern concern, Fallback fallback) {
-    this(text, replyTo, file, Markup.NONE, false, concern, fallback);
+      String text, Hash replyTo, List<FileUpload> files, WriteConcern concern, Fallback fallback) {
+    this(text, replyTo, files, Markup.NONE, false, concern, fallback);
   }
 
   /** A text that is sent only if it can be encrypted, except in channels and very large groups. */
   public static Outgoing of(String text) {
-    return new Outgoing(text, null, null, WriteConcern.ACCEPTED, Fallback.NONE);
+    return new Outgoing(text, null, List.of(), WriteConcern.ACCEPTED, Fallback.NONE);
   }
 
   /**
    * A text of another chat. Its mentions become plain names: they name people of that chat, and the
    * words that they cover were never shown to the user.
    *
-   * @param file the content of its file, which gets a new key; null if it has none
+   * @param files copies of its files
    * @param name of a mentioned user; empty if the address must stand for it
    */
-  static Outgoing forwarding(Content.Text text, byte[] file, Function<Address, String> name) {
+  static Outgoing forwarding(
+      Content.Text text, List<FileUpload> files, Function<Address, String> name) {
     Function<Mention, String> label =
         one -> {
           String words = one.isAll() ? "all" : name.apply(one.user());
@@ -57,7 +63,7 @@ public record Outgoing(
     return new Outgoing(
         Markdown.withLabels(text.text(), text.markup(), label),
         null,
-        file == null ? null : FileUpload.of(text.file().name(), file),
+        files,
         new Markup(text.markup().markdown(), List.of()),
         true,
         WriteConcern.COMMITTED,
@@ -65,27 +71,29 @@ public record Outgoing(
   }
 
   public Outgoing withReplyTo(Hash id) {
-    return new Outgoing(text, id, file, markup, forwarded, concern, fallback);
+    return new Outgoing(text, id, files, markup, forwarded, concern, fallback);
   }
 
+  /** Adds a file after those that it has. */
   public Outgoing withFile(FileUpload upload) {
-    return new Outgoing(text, replyTo, upload, markup, forwarded, concern, fallback);
+    List<FileUpload> all = Stream.concat(files.stream(), Stream.of(upload)).toList();
+    return new Outgoing(text, replyTo, all, markup, forwarded, concern, fallback);
   }
 
   public Outgoing withMarkup(Markup other) {
-    return new Outgoing(text, replyTo, file, other, forwarded, concern, fallback);
+    return new Outgoing(text, replyTo, files, other, forwarded, concern, fallback);
   }
 
   public Outgoing withConcern(WriteConcern other) {
-    return new Outgoing(text, replyTo, file, markup, forwarded, other, fallback);
+    return new Outgoing(text, replyTo, files, markup, forwarded, other, fallback);
   }
 
   public Outgoing withFallback(Fallback other) {
-    return new Outgoing(text, replyTo, file, markup, forwarded, concern, other);
+    return new Outgoing(text, replyTo, files, markup, forwarded, concern, other);
   }
 
   Content.Text content() {
-    return new Content.Text(text, replyTo, file == null ? null : file.file())
+    return new Content.Text(text, replyTo, files.stream().map(FileUpload::file).toList())
         .withMarkup(markup)
         .withForwarded(forwarded);
   }

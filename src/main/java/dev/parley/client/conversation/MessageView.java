@@ -141,7 +141,7 @@ public record MessageView(
           && edit.target().equals(message.id())
           && change.author().equals(message.author())
           && (change.isEncrypted() || !message.isEncrypted())
-          && (!edit.text().isEmpty() || text.file() != null)
+          && (!edit.text().isEmpty() || !text.files().isEmpty())
           && facts.mayWrite(change.author(), change.hlc())
           && (latest == null || Posted.BY_SIGNED_TIME.compare(change, latest) > 0)) {
         latest = change;

@@ -3,8 +3,6 @@ package dev.parley.client.e2ee;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.client.Attachment;
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -52,7 +50,6 @@ public final class EncryptedClient {
   private final MessageSender sender;
   private final Previews previews;
   private final OldKeys oldKeys;
-  private final FileClient files;
 
   private EncryptedClient(ParleyClient given, DeviceStore store, GroupCache groupCache) {
     groups = new VerifiedGroups(given, groupCache);
@@ -65,7 +62,6 @@ public final class EncryptedClient {
     sender = new MessageSender(client, device, contacts, groups);
     previews = new Previews(client, groups, opener, reader);
     oldKeys = new OldKeys(client, groups, opener, reader, sender);
-    files = new FileClient(client, sender);
   }
 
   /** Creates a client for one device. */
@@ -168,47 +164,15 @@ public final class EncryptedClient {
     return keys.status().compose(status -> sender.send(to, draft, delivery, fallback));
   }
 
-  /**
-   * Sends a file, and then a message with it as attachment. After a failure, sending the same
-   * upload again resumes it.
-   *
-   * @param text the text of the message; may be empty
-   * @return fails as the other {@link #send(Recipient, Draft, WriteConcern, Fallback)} does
-   */
-  public Future<Sent> send(
-      Recipient to, FileUpload file, String text, WriteConcern concern, Fallback fallback) {
-    return send(to, file, text, null, concern, fallback);
-  }
-
-  /** The same as a reply to the message with the id {@code replyTo}, unless that is null. */
-  public Future<Sent> send(
-      Recipient to,
-      FileUpload file,
-      String text,
-      Hash replyTo,
-      WriteConcern concern,
-      Fallback fallback) {
-    return send(to, file, Content.Text.of(text).withReplyTo(replyTo), concern, fallback);
-  }
-
-  /** The same with all the other items of a text. */
+  /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
   @Internal
-  public Future<Sent> send(
-      Recipient to, FileUpload file, Content.Text text, WriteConcern concern, Fallback fallback) {
-    return keys.status().compose(status -> files.send(to, file, text, concern, fallback));
-  }
-
-  /**
-   * Downloads the attachment of a message.
-   *
-   * @param author of the message
-   * @param sentMs the signed time of the message
-   * @param file see {@link dev.parley.client.Content.Text#file()}
-   * @return fails with {@link IncompleteFileException} if the node lacks some parts, and with
-   *     {@link dev.parley.base.Malformed} if its hash differs from the one in the message
-   */
-  public Future<byte[]> file(Recipient chat, Address author, long sentMs, Attachment file) {
-    return files.fetch(chat, author, sentMs, file);
+  public Future<Void> check(Recipient to, Draft draft, Fallback fallback) {
+    int excess = PaddedContent.excess(draft);
+    return excess > 0
+        ? Future.failedFuture(
+            new Malformed(
+                "the text is too long for these files: shorten it by " + excess + " bytes"))
+        : keys.status().compose(status -> sender.check(to, fallback));
   }
 
   /** Lists and decrypts messages of a chat. */

@@ -85,13 +85,6 @@ final class MessageKey {
         salt.view(), secret, "message", OneTimeCipher.KEY_BYTES, context.chat(), context.author());
   }
 
-  /** The cipher key of a part, if this is the key of a file. */
-  byte[] ofPart(MessageContext context, int index) {
-    Bytes number = Bytes.of(new byte[] {(byte) (index >> 8), (byte) index});
-    return Hkdf.derive(
-        null, secret, "part", OneTimeCipher.KEY_BYTES, context.chat(), context.author(), number);
-  }
-
   /** Encrypts another key with this one. */
   Bytes wrap(MessageKey key) {
     return Bytes.of(OneTimeCipher.seal(wrappingKey(key.id()), new byte[0], key.secret));

@@ -31,6 +31,14 @@ final class PaddedContent {
     return out.array();
   }
 
+  /** By how many bytes the content is too long; 0 or less if it fits. */
+  static int excess(Draft content) {
+    return HEAD
+        + Utf8.encode(content.text(), "text").length
+        + content.control().length()
+        - MAX_BYTES;
+  }
+
   /** Rounds up to a power of two, or above one kilobyte to whole kilobytes. */
   static int padded(int length) {
     if (length > STEP) {

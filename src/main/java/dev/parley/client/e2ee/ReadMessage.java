@@ -16,14 +16,14 @@ public record ReadMessage(Message message, Message record, Protection protection
 
   /** What the message says. */
   public Content content() {
-    return protection instanceof Protection.Unreadable && !record.isPart()
+    return protection instanceof Protection.Unreadable
         ? new Content.Unreadable()
         : Content.of(Draft.of(message), protection instanceof Protection.Encrypted);
   }
 
   /**
    * Whether to hide the message from the user: it is a control message between clients, a change of
-   * another message, a part of a file, or a non-text message whose key is missing.
+   * another message, or a non-text message whose key is missing.
    */
   public boolean isSilent() {
     Content.Type type = content().type();
@@ -32,9 +32,13 @@ public record ReadMessage(Message message, Message record, Protection protection
         type == Content.Type.UNKNOWN
             && protection instanceof Protection.Encrypted
             && Content.Type.isReserved(message.type());
+    boolean isOfOtherFormat =
+        type == Content.Type.UNREADABLE
+            && Content.Type.isReserved(record.type())
+            && Content.Type.sealed(record.type()) != record.type();
     boolean isMalformedChange =
         type == Content.Type.UNKNOWN && Content.Type.of(message.type()).isChange();
-    return !type.isShown() || isForOthers || isReserved || isMalformedChange;
+    return !type.isShown() || isForOthers || isReserved || isOfOtherFormat || isMalformedChange;
   }
 
   /** Whether the message can be decrypted once its key arrives. */

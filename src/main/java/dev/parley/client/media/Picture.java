@@ -34,7 +34,7 @@ public record Picture(Format format, int width, int height) {
     }
 
     /** The format of a file by its first bytes, empty if it is none of these. */
-    static Optional<Format> of(byte[] file) {
+    public static Optional<Format> of(byte[] file) {
       String first = text(file, 0, 12);
       for (Format format : values()) {
         if (first.startsWith(format.beginning)) {

@@ -3,6 +3,7 @@ package dev.parley.client.network;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Term;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * What all nodes of a network shall delete.
  *
- * @param messages by their ids
+ * @param messages by their ids. Their files stay, unless each {@link #idOfFile} is among them.
  * @param chats these chats, with their ops
  * @param authors what these keys have written until now
  * @param strangers the same for all keys that were never in the network
@@ -30,6 +31,11 @@ public record Purge(
     messages = List.copyOf(messages);
     chats = List.copyOf(chats);
     authors = List.copyOf(authors);
+  }
+
+  /** The id by which a purge names a file of a message. */
+  public static Hash idOfFile(Address author, Hash fileId) {
+    return new FileRef(author, fileId).purgeId();
   }
 
   /** Whether it names nothing. */

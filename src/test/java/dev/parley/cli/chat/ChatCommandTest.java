@@ -182,23 +182,32 @@ class ChatCommandTest {
   void files_are_sent_listed_and_saved() throws IOException {
     Path table = Files.writeString(home.resolve("tide.txt"), "high water at nine");
     as("alice", "send", bob, "for you", "--file", table.toString());
-    as("alice", "send", bob, "--file", table.toString());
+    Path map = Files.writeString(home.resolve("map.txt"), "north");
+    as("alice", "send", bob, "--file", table.toString(), "--file", map.toString());
 
     List<String> lines = as("bob", "read", alice).lines();
     assertThat(lines.get(0)).contains("> for you [tide.txt, 1 KB] ");
-    assertThat(lines.get(1)).contains("> [tide.txt, 1 KB] ");
-    assertThat(as("bob", "inbox").out()).contains("> [tide.txt, 1 KB]");
+    assertThat(lines.get(1)).contains("> [tide.txt, 1 KB] [map.txt, 1 KB] ");
+    assertThat(as("bob", "inbox").out()).contains("> [2 files]");
     assertThat(as("bob", "search", "tide").lines()).hasSize(2);
-    assertThat(json(as("bob", "read", alice, "--limit", "1", "--json")).getJsonObject("file"))
-        .isEqualTo(new JsonObject().put("name", "tide.txt").put("size", 18));
+    assertThat(as("bob", "search", "map").lines()).hasSize(1);
+    JsonObject album = json(as("bob", "read", alice, "--limit", "1", "--json"));
+    JsonObject first = album.getJsonArray("files").getJsonObject(0);
+    assertThat((String) first.remove("file_id")).hasSize(64);
+    assertThat(first).isEqualTo(new JsonObject().put("name", "tide.txt").put("size", 18));
 
     String id = lines.get(0).substring(lines.get(0).lastIndexOf(' ') + 1);
+    Files.writeString(table, "low water at three");
     Path saved = home.resolve("tide (2).txt");
     assertThat(as("bob", "save", alice, id, "--to", home.toString()).out()).isEqualTo(saved + "\n");
     assertThat(saved).hasContent("high water at nine");
-    JsonObject latest = json(as("bob", "save", alice, "--to", home.toString(), "--json"));
-    assertThat(latest.getString("saved")).isEqualTo(home.resolve("tide (3).txt").toString());
+    Path other = Files.createDirectory(home.resolve("album"));
+    assertThat(as("bob", "save", alice, "--to", other.toString(), "--json").lines())
+        .map(line -> new JsonObject(line).getString("saved"))
+        .containsExactly(other + "/tide.txt", other + "/map.txt");
 
+    assertThat(as("alice", "send", bob, "--file", home + "/nothing").err())
+        .contains("nothing: there is no such file");
     assertThat(as("bob", "save", alice, "ffffffffff").err()).contains("there is no file");
     assertThat(as("alice", "send", bob).code()).isEqualTo(2);
     assertThat(as("alice", "send", bob, "--file", home.toString()).code()).isEqualTo(1);

@@ -8,10 +8,10 @@ import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.files.FileUpload;
 import dev.parley.crypto.SigningKey;
 import dev.parley.shell.BlockingClient;
 import java.nio.file.Path;
@@ -34,15 +34,14 @@ class MessageLookupTest {
             BlockingClient.blocking(
                 ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store))) {
       FileUpload file = FileUpload.of("old.txt", new byte[10]);
-      link.await(link.encrypted().send(self, file, "", WriteConcern.COMMITTED, Fallback.NONE));
+      link.await(link.chat().send(self, Outgoing.of("").withFile(file)));
       // A page ends after eight messages of this size.
       for (int i = 0; i < 350; i++) {
         link.await(
             link.client().send(self, Draft.text("x".repeat(65_536)), WriteConcern.COMMITTED));
       }
 
-      assertThat(new MessageLookup(link, self).file("").file().orElseThrow().name())
-          .isEqualTo("old.txt");
+      assertThat(new MessageLookup(link, self).file("").files().get(0).name()).isEqualTo("old.txt");
     }
   }
 }

@@ -15,8 +15,8 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.conversation.Reactions;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.KeyOffer;
+import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
@@ -214,8 +214,8 @@ class ChangesTest {
     assertThat(text.forwarded()).isTrue();
     assertThat(text.text()).isEqualTo("@Robert *look*");
     assertThat(text.markup()).isEqualTo(new Markup(true, List.of()));
-    assertThat(text.file().key()).isNotEqualTo(original.file().orElseThrow().key());
-    assertThat(await(alice.chat.download(copy))).containsExactly(1, 2, 3);
+    assertThat(text.files().get(0).key()).isNotEqualTo(original.files().get(0).key());
+    assertThat(await(alice.chat.files().read(copy.downloads().get(0)))).containsExactly(1, 2, 3);
   }
 
   @Test

@@ -13,8 +13,8 @@ import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.Protection;
+import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -108,9 +108,9 @@ class ChatClientTest {
     List<ChatMessage> read = alice.reads(bob.dialog);
 
     assertThat(read.get(0).quote().text()).isEqualTo("the table?");
-    assertThat(await(alice.chat.download(read.get(0)))).containsExactly(1, 2, 3);
-    assertThatThrownBy(() -> await(alice.chat.download(read.get(1))))
-        .hasMessageContaining("no file");
+    assertThat(await(alice.chat.files().read(read.get(0).downloads().get(0))))
+        .containsExactly(1, 2, 3);
+    assertThat(read.get(1).downloads()).isEmpty();
   }
 
   @Test

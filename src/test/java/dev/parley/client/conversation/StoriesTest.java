@@ -194,7 +194,7 @@ class StoriesTest {
     } else if (view.content() instanceof Content.Text text) {
       json.put("text", text.text());
       json.put("reply_to", text.replyTo() == null ? null : number(text.replyTo()));
-      json.put("file", text.file() != null);
+      json.put("file", !text.files().isEmpty());
       json.put("forwarded", text.forwarded());
       json.put("markdown", text.markup().markdown());
       json.put(

@@ -181,7 +181,7 @@ record Story(JsonNode json) {
           new Content.Text(
               text,
               message.has("reply_to") ? id(message.get("reply_to").asInt()) : null,
-              message.has("file") ? file() : null,
+              message.has("file") ? files() : List.of(),
               markup,
               message.has("forwarded"),
               timer,
@@ -191,9 +191,8 @@ record Story(JsonNode json) {
     };
   }
 
-  private static Attachment file() {
-    return Attachment.in(Bytes.of(HexFormat.of().parseHex(FILE.get("file").asText())))
-        .orElseThrow();
+  private static List<Attachment> files() {
+    return Attachment.in(Bytes.of(HexFormat.of().parseHex(FILE.get("file").asText())));
   }
 
   private static String upper(String name) {

@@ -29,6 +29,8 @@ public final class LyingNode implements AutoCloseable {
   /** By the end of the path. */
   private final Map<String, UnaryOperator<JsonObject>> lies = new ConcurrentHashMap<>();
 
+  private final Map<String, UnaryOperator<byte[]>> wrongBytes = new ConcurrentHashMap<>();
+
   private final Map<String, Boolean> hidden = new ConcurrentHashMap<>();
 
   private final Map<String, JsonObject> invented = new ConcurrentHashMap<>();
@@ -56,6 +58,11 @@ public final class LyingNode implements AutoCloseable {
     lies.put(path, lie);
   }
 
+  /** The same for answers that are not JSON. */
+  public void changeBytes(String path, UnaryOperator<byte[]> lie) {
+    wrongBytes.put(path, lie);
+  }
+
   /** Answers the requests for a path without asking the honest node. */
   public void answer(String path, JsonObject answer) {
     invented.put(path, answer);
@@ -72,12 +79,13 @@ public final class LyingNode implements AutoCloseable {
   }
 
   /** The paths of the requests so far; a test may clear the list. */
-  List<String> requests() {
+  public List<String> requests() {
     return requests;
   }
 
   public void tellTheTruth() {
     lies.clear();
+    wrongBytes.clear();
     hidden.clear();
     invented.clear();
     failing.clear();
@@ -119,6 +127,9 @@ public final class LyingNode implements AutoCloseable {
   }
 
   private Buffer lie(HttpServerRequest request, Buffer content) {
+    if (wrongBytes.containsKey(request.path())) {
+      return Buffer.buffer(wrongBytes.get(request.path()).apply(content.getBytes()));
+    }
     UnaryOperator<JsonObject> lie = lies.get(request.path());
     boolean applies =
         lie != null

@@ -27,7 +27,7 @@ class PaddedContentTest {
         new Content.Text(
                 "a".repeat(Content.MAX_TEXT_BYTES),
                 id,
-                new Attachment(id, id, 1, 1, 0, 0, "n".repeat(175)),
+                List.of(new Attachment(id, id, 1, 1, 1, 1, id, "n".repeat(146))),
                 new Markup(true, mentions),
                 true,
                 Duration.ofDays(1),

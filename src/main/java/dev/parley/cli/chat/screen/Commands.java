@@ -51,6 +51,7 @@ final class Commands {
           "/ask",
           "/give",
           "/file",
+          "/cancel",
           "/save",
           "/unencrypted",
           "/help",
@@ -93,6 +94,7 @@ final class Commands {
       /give [WHO]         let somebody read earlier messages
       /file PATH [TEXT]   send a picture or another file
       /save [NUMBER]      save the latest file here, or the one with this number
+      /cancel             stop sending and saving files
       /unencrypted TEXT   send it even if it can't be encrypted
       /quit               leave"""
           .lines()
@@ -156,6 +158,7 @@ final class Commands {
         case "/ask" -> keys.ask(open(), rest.isEmpty() ? null : person(rest));
         case "/give" -> keys.give(open(), rest.isEmpty() ? null : person(rest));
         case "/file" -> files.send(open(), LocalFile.parse(rest));
+        case "/cancel" -> files.cancel(open());
         case "/save" -> files.save(open(), rest);
         case "/unencrypted" ->
             messages.send(open(), Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));

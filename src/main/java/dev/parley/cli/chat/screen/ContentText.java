@@ -10,7 +10,9 @@ import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.protocol.Address;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The words with which all forms of the terminal show what a message says. */
 public final class ContentText {
@@ -28,8 +30,8 @@ public final class ContentText {
   public static String of(Content content, String save, String give) {
     return switch (content.type()) {
       case TEXT -> {
-        Attachment file = ((Content.Text) content).file();
-        yield file == null ? content.text() : after(content, file.label() + save);
+        List<Attachment> files = ((Content.Text) content).files();
+        yield files.isEmpty() ? content.text() : after(content, labels(files, save));
       }
       case ASKS_FOR_KEYS ->
           give == null
@@ -42,8 +44,14 @@ public final class ContentText {
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case GIVES_KEYS, FILE_PART, REACTION, EDIT, DELETE, UNREADABLE -> "";
+      case GIVES_KEYS, REACTION, EDIT, DELETE, UNREADABLE -> "";
     };
+  }
+
+  /** The names and sizes of files, and how to save them unless they have expired. */
+  static String labels(List<Attachment> files, String save) {
+    return files.stream().map(Attachment::label).collect(Collectors.joining(" "))
+        + (files.stream().allMatch(Attachment::isExpired) ? "" : save);
   }
 
   /** A mention, with the reader's own name for the user. */

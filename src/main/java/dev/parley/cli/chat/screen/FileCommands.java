@@ -5,7 +5,11 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.files.FileDownload;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends files, and saves those that others have sent. */
 final class FileCommands {
@@ -13,6 +17,9 @@ final class FileCommands {
   private final EncryptedClient client;
   private final ScreenModel model;
   private final Path downloads;
+
+  /** The files that are being saved, or wait for it. */
+  private final List<FileDownload> fetching = new ArrayList<>();
 
   /**
    * @param downloads where files are saved
@@ -35,21 +42,56 @@ final class FileCommands {
   }
 
   /**
-   * Saves a file.
+   * Saves the files of a message.
    *
-   * @param number the number that is shown after the message; empty for the latest file
+   * @param number the number that is shown after the message; empty for the latest one
    */
   void save(Chat chat, String number) {
     int wanted = number.isEmpty() ? chat.newestFile() : parse(number);
     Entry entry = chat.file(wanted).orElseThrow(() -> new Malformed("there is no such file"));
-    model.notice = "Fetching " + entry.file().label() + " …";
+    List<FileDownload> files =
+        entry.files().stream()
+            .map(file -> FileDownload.of(chat.recipient(), entry.author(), file))
+            .toList();
+    fetching.addAll(files);
+    save(files, 0);
+  }
+
+  private void save(List<FileDownload> files, int index) {
+    FileDownload file = files.get(index);
+    String notice = "Fetching " + file.file().label() + " …";
+    model.notice = notice;
+    AtomicInteger shown = new AtomicInteger();
+    file.onProgress(
+        progress -> {
+          if (shown.getAndSet(progress.percent()) != progress.percent()) {
+            model.core.execute(() -> model.notice = notice + " " + progress.percent() + " %");
+          }
+        });
     model.core.use(
-        model
-            .core
-            .download(chat, entry)
-            .compose(
-                content -> client.plain().compute(() -> entry.file().save(downloads, content))),
-        saved -> model.notice = "Saved as " + saved.toAbsolutePath());
+        model.core.save(file, downloads),
+        saved -> {
+          if (index + 1 < files.size()) {
+            save(files, index + 1);
+            return;
+          }
+          fetching.removeAll(files);
+          model.notice =
+              index == 0
+                  ? "Saved as " + saved.toAbsolutePath()
+                  : "Saved " + files.size() + " files in " + downloads.toAbsolutePath();
+        },
+        failure -> {
+          fetching.removeAll(files);
+          model.failed(failure);
+        });
+  }
+
+  /** Cancels the files that are being sent in a chat, and all that are being saved. */
+  void cancel(Chat chat) {
+    fetching.forEach(FileDownload::cancel);
+    boolean found = model.core.cancelUploads(chat) || !fetching.isEmpty();
+    model.notice = found ? "Cancelled." : "No file is on its way.";
   }
 
   private static int parse(String number) {

@@ -283,9 +283,9 @@ final class HistoryView {
     }
     if (entry.content() instanceof Content.Text text) {
       view.add(text.text(), text.markup());
-      if (text.file() != null) {
+      if (!text.files().isEmpty()) {
         int number = chat.fileNumber(entry);
-        view.append(text.file().label() + (number == 0 ? "" : "  /save " + number));
+        view.append(ContentText.labels(text.files(), number == 0 ? "" : "  /save " + number));
       }
     } else {
       String give = entry.author().equals(model.self) ? null : "/give";

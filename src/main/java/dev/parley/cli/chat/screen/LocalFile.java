@@ -1,8 +1,7 @@
 package dev.parley.cli.chat.screen;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.Attachment;
-import dev.parley.client.e2ee.FileUpload;
+import dev.parley.client.files.FileUpload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +41,8 @@ public record LocalFile(Path path, String text) {
         : Path.of(text);
   }
 
-  /** Reads the file. */
+  /** Prepares the file for sending. */
   public FileUpload read() throws IOException {
-    if (Files.size(path) > Attachment.MAX_BYTES) {
-      throw new Malformed(
-          path.getFileName() + " is larger than 2 MB; the web client makes pictures smaller");
-    }
-    return FileUpload.of(path.getFileName().toString(), Files.readAllBytes(path));
+    return FileUpload.of(path);
   }
 }

@@ -15,11 +15,13 @@ import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
-import dev.parley.client.e2ee.FileUpload;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
+import dev.parley.client.files.FileClient;
+import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -240,7 +242,14 @@ class ChatWindowTest {
     Path own = Files.write(data.resolve("my table.txt"), table);
     Recipient to = new Recipient.Peer(alice.address());
     FileUpload upload = FileUpload.of("tide.txt", table);
-    done(bobClient.send(to, upload, "for you", WriteConcern.ACCEPTED, Fallback.NONE));
+    done(
+        FileClient.of(bobClient, DeviceStore.inMemory())
+            .send(
+                to,
+                List.of(upload),
+                Content.Text.of("for you"),
+                WriteConcern.ACCEPTED,
+                Fallback.NONE));
     sees("Message requests");
     type("\u001b1");
     sees("for you [tide.txt, 1 KB]  /save 1");
@@ -255,6 +264,8 @@ class ChatWindowTest {
     sees("there is no file");
     type("\u0003/save 7\r");
     sees("there is no such file");
+    type("\u0003/cancel\r");
+    sees("No file is on its way.");
   }
 
   @Test
@@ -380,7 +391,7 @@ class ChatWindowTest {
     for (int i = 0; i < 110; i++) {
       bobSends("filler");
     }
-    bobWrites(new Content.Text("as I said", first, null));
+    bobWrites(new Content.Text("as I said", first, List.of()));
     window = new TestWindow(aliceClient, data);
     sees("Message requests");
     sees("Connected.");

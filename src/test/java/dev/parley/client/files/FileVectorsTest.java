@@ -1,19 +1,26 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
+import dev.parley.client.e2ee.PieceCipher;
 import dev.parley.client.media.Picture;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Pieces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -25,12 +32,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FileVectorsTest {
 
   private static final JsonNode VECTORS = read();
-  private static final MessageKey KEY = MessageKey.of(hex(VECTORS.get("key")).toArray());
-  private static final MessageContext CONTEXT =
-      new MessageContext(
+  private static final PieceCipher CIPHER =
+      new PieceCipher(
+          hex(VECTORS.get("key")),
           Hash.parse(VECTORS.get("chat").asText()),
-          Address.parse("0x" + VECTORS.get("author").asText()),
-          true);
+          Address.parse("0x" + VECTORS.get("author").asText()));
 
   static Stream<JsonNode> files() {
     return elements("files");
@@ -42,35 +48,54 @@ class FileVectorsTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void a_file_is_described_and_sealed(JsonNode vector) {
+  void a_file_is_described_and_sealed(JsonNode vector) throws IOException {
     byte[] content = new byte[vector.get("size").asInt()];
     for (int i = 0; i < content.length; i++) {
       content[i] = (byte) (7 * i + (i >> 8));
     }
-    Attachment file = Attachment.in(hex(vector.get("control"))).orElseThrow();
-    assertThat(file)
-        .isEqualTo(
-            new Attachment(
-                Bytes.of(KEY.bytes()),
-                FileUpload.sha256(content),
-                content.length,
-                vector.get("ts").asLong(),
-                vector.get("width").asInt(),
-                vector.get("height").asInt(),
-                vector.get("name").asText()));
+    Attachment file =
+        new Attachment(
+            CIPHER.key(),
+            Hash.parse(vector.get("file_id").asText()),
+            content.length,
+            vector.get("width").asInt(),
+            vector.get("height").asInt(),
+            vector.get("milliseconds").asLong(),
+            hex(vector.get("preview")),
+            vector.get("name").asText());
+    assertThat(Attachment.in(hex(vector.get("control")))).containsExactly(file);
     assertThat(file.toControl()).isEqualTo(hex(vector.get("control")));
-    assertThat(file.parts()).isEqualTo(vector.get("parts").size());
-    for (int i = 0; i < file.parts(); i++) {
-      Bytes part = FilePart.seal(KEY, CONTEXT, content, i);
-      JsonNode expected = vector.get("parts").get(i);
-      assertThat(part.length()).isEqualTo(expected.get("bytes").asInt());
-      assertThat(FileUpload.sha256(part.view()).toHex()).isEqualTo(expected.get("sha256").asText());
-      byte[] opened = FilePart.open(KEY, CONTEXT, part).orElseThrow().content();
-      int start = i * FilePart.BYTES;
-      int length = Math.min(FilePart.BYTES, content.length - start);
-      assertThat(Arrays.copyOf(opened, length))
-          .isEqualTo(Arrays.copyOfRange(content, start, start + length));
+    assertThat(Pieces.sizeFor(content.length)).isEqualTo(vector.get("record_size").asLong());
+    ByteBuffer list = ByteBuffer.allocate(Slices.count(content.length) * Hash.LENGTH);
+    for (int i = 0; list.hasRemaining(); i++) {
+      byte[] slice = Slices.of(content).read(i);
+      byte[] piece = CIPHER.seal(i, slice);
+      JsonNode expected = vector.get("pieces").get(i);
+      assertThat(piece.length).isEqualTo(expected.get("bytes").asInt());
+      assertThat(Bytes.of(Blake3.hash(piece))).isEqualTo(hex(expected.get("id")));
+      assertThat(CIPHER.open(i, piece, slice.length)).isEqualTo(slice);
+      list.put(Blake3.hash(piece));
     }
+    assertThat(new PieceList(list.array()).fileId()).isEqualTo(file.id());
+  }
+
+  @Test
+  void an_album_has_the_valid_ones_of_its_first_32_items() {
+    for (JsonNode vector : VECTORS.get("albums")) {
+      List<String> names = new ArrayList<>();
+      vector.get("names").forEach(name -> names.add(name.asText()));
+      assertThat(Attachment.in(hex(vector.get("control"))))
+          .as(vector.get("name").asText())
+          .map(Attachment::name)
+          .isEqualTo(names);
+    }
+  }
+
+  @Test
+  void a_file_of_an_earlier_version_is_expired_and_never_written() {
+    Attachment old = Attachment.in(hex(VECTORS.get("old_file").get("control"))).get(0);
+    assertThat(old.label()).isEqualTo("[tide table.txt, expired]");
+    assertThat(old.toControl()).isEqualTo(Bytes.EMPTY);
   }
 
   @Test
@@ -81,11 +106,11 @@ class FileVectorsTest {
   }
 
   @Test
-  void foreign_and_altered_parts_do_not_open() {
-    for (JsonNode vector : VECTORS.get("refused_parts")) {
-      assertThat(FilePart.open(KEY, CONTEXT, hex(vector.get(1))))
-          .as(vector.get(0).asText())
-          .isEmpty();
+  void foreign_and_altered_pieces_do_not_open() {
+    assertThat(VECTORS.get("refused_pieces")).isNotEmpty();
+    for (JsonNode vector : VECTORS.get("refused_pieces")) {
+      assertThatThrownBy(() -> CIPHER.open(0, hex(vector.get(1)).view(), 5), vector.get(0).asText())
+          .isInstanceOf(Malformed.class);
     }
   }
 

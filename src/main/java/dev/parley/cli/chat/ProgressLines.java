@@ -1,0 +1,41 @@
+package dev.parley.cli.chat;
+
+import dev.parley.client.Attachment;
+import dev.parley.client.files.FileProgress;
+import dev.parley.shell.Progress;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Prints the progress of files every few seconds: "sending ferry.mp4: 42 % of 98.3 MB". */
+final class ProgressLines {
+
+  private final Progress progress;
+
+  ProgressLines(Consumer<String> lines) {
+    this(new Progress(lines));
+  }
+
+  private ProgressLines(Progress progress) {
+    this.progress = progress;
+  }
+
+  static ProgressLines to(PrintWriter err) {
+    return new ProgressLines(new Progress(err));
+  }
+
+  Consumer<FileProgress> of(Attachment file) {
+    return now -> show(file, now);
+  }
+
+  private synchronized void show(Attachment file, FileProgress now) {
+    progress.show(
+        () ->
+            "%s %s: %d %% of %s"
+                .formatted(
+                    now.stage().name().toLowerCase(Locale.ROOT),
+                    file.title(),
+                    now.percent(),
+                    Attachment.describe(now.total())));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Pieces;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * Turns the slices of one file into pieces, and back. The nonce follows from the index, so two
+ * different pieces with the same key and index must never leave the device.
+ */
+public record PieceCipher(Bytes key, Hash chat, Address author) {
+
+  private static final byte[] NO_HEADER = new byte[0];
+
+  /** A cipher with a new key. */
+  public static PieceCipher random(Hash chat, Address author) {
+    return new PieceCipher(
+        Bytes.of(MessageKey.random(SharedRandom.INSTANCE).bytes()), chat, author);
+  }
+
+  /** Pads and encrypts a slice. */
+  public byte[] seal(int index, byte[] slice) {
+    int padded = sealedLength(slice.length) - OneTimeCipher.TAG_BYTES;
+    byte[] text = padded == slice.length ? slice : Arrays.copyOf(slice, padded);
+    return OneTimeCipher.seal(cipherKey(index), NO_HEADER, text);
+  }
+
+  /**
+   * Decrypts a piece.
+   *
+   * @param length of its slice
+   * @throws Malformed if it was not made from a slice of this index and length
+   */
+  public byte[] open(int index, byte[] piece, int length) {
+    if (piece.length != sealedLength(length)) {
+      throw new Malformed("piece", "does not fit the size of the file");
+    }
+    byte[] text = OneTimeCipher.open(cipherKey(index), NO_HEADER, piece);
+    for (int at = length; at < text.length; at++) {
+      if (text[at] != 0) {
+        throw new Malformed("piece", "has bytes beyond the size of the file");
+      }
+    }
+    return text.length == length ? text : Arrays.copyOf(text, length);
+  }
+
+  /** The length of the piece that a slice becomes. */
+  public static int sealedLength(int length) {
+    return (int) Pieces.sizeFor(length);
+  }
+
+  private byte[] cipherKey(int index) {
+    Bytes number = Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(index).array());
+    return Hkdf.derive(null, key.view(), "piece", OneTimeCipher.KEY_BYTES, chat, author, number);
+  }
+
+  /** Omits the key, which a log must not contain. */
+  @Override
+  public String toString() {
+    return "PieceCipher";
+  }
+}

@@ -1,0 +1,249 @@
+package dev.parley.client.files;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.client.ApiException;
+import dev.parley.client.Attachment;
+import dev.parley.client.Content;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.files.FileException.Reason;
+import dev.parley.client.files.PieceReader.Chunk;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.streams.ReadStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+
+/**
+ * Sends and fetches files, with a few pieces in memory. Thread-safe.
+ *
+ * <p>A transfer outlasts broken connections and restarts of the node. Futures fail with {@link
+ * FileException}, or as those of {@link ParleyClient} do: for example with an {@link ApiException}
+ * whose code is {@code quota_exceeded} or {@code disk_low}.
+ */
+@Stable
+public final class FileClient {
+
+  /** The author chooses the size of a file, so {@link #read} needs a limit. */
+  public static final int MAX_READ_BYTES = 32 * 1024 * 1024;
+
+  private final EncryptedClient encrypted;
+  private final ParleyClient client;
+  private final Uploader uploader;
+
+  private FileClient(EncryptedClient encrypted, DeviceStore uploads) {
+    this.encrypted = encrypted;
+    this.client = encrypted.plain();
+    this.uploader = new Uploader(client, new UploadJournal(uploads));
+  }
+
+  /**
+   * @param uploads keeps the keys of unfinished uploads. If it outlasts the process, sending the
+   *     same path to the same chat resumes within a day.
+   */
+  public static FileClient of(EncryptedClient client, DeviceStore uploads) {
+    return new FileClient(client, uploads);
+  }
+
+  /**
+   * Uploads 1 to 32 files, and then sends one message with them. After a temporary failure, sending
+   * the same uploads again resumes them. After any other failure they are withdrawn.
+   *
+   * @param text may be empty
+   * @return also fails as {@link EncryptedClient#send} does
+   */
+  public Future<Sent> send(
+      Recipient to,
+      List<FileUpload> files,
+      Content.Text text,
+      WriteConcern concern,
+      Fallback fallback) {
+    return send(
+        to,
+        files,
+        text,
+        fallback,
+        items -> encrypted.send(to, text.withFiles(items).toDraft(), concern, fallback));
+  }
+
+  /** The same for a caller who sends the message, and may add a timer and the previous text. */
+  @Internal
+  public <T> Future<T> send(
+      Recipient to,
+      List<FileUpload> files,
+      Content.Text text,
+      Fallback fallback,
+      Function<List<Attachment>, Future<T>> message) {
+    List<FileUpload> all = List.copyOf(files);
+    return client
+        .compute(() -> longest(to, all, text).toDraft())
+        .compose(draft -> encrypted.check(to, draft, fallback))
+        .compose(allowed -> client.signedStatus())
+        .map(node -> requireAllowed(all, node))
+        .compose(allowed -> uploader.send(to, all, message));
+  }
+
+  /** The message at its largest, to refuse it before anything is uploaded. */
+  private static Content.Text longest(Recipient to, List<FileUpload> files, Content.Text text) {
+    if (files.isEmpty()) {
+      throw new Malformed("files", "must not be empty");
+    }
+    files.forEach(file -> Uploader.requireUnused(to, file));
+    return text.withFiles(files.stream().map(FileUpload::file).toList())
+        .withTimer(Duration.ofSeconds(1))
+        .withPrevious(new Content.Previous(Hash.of(new byte[Hash.LENGTH]), 0));
+  }
+
+  private static Void requireAllowed(List<FileUpload> files, JsonObject node) {
+    long limit = node.getValue("largest_file") instanceof Number bytes ? bytes.longValue() : 0;
+    for (FileUpload file : files) {
+      if (limit > 0 && file.file().size() > limit) {
+        throw FileUpload.tooLarge(file.file().title(), limit);
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Ends an upload and withdraws its file. Its {@link #send} fails, and withdraws the other files
+   * of the message. It has no effect once the message is on its way.
+   */
+  public Future<Void> cancel(FileUpload file) {
+    return uploader.cancel(file);
+  }
+
+  /** Makes all nodes delete files that the user has sent to a chat. That frees their quota. */
+  public Future<Void> withdraw(Recipient chat, List<Attachment> files) {
+    return Uploader.each(
+        files.stream().filter(file -> !file.isExpired()).toList(),
+        file -> uploader.withdraw(chat, file.id()));
+  }
+
+  /** Fetches a whole file of at most {@link #MAX_READ_BYTES} into memory. */
+  public Future<byte[]> read(FileDownload file) {
+    return read(file, 0, file.file().size());
+  }
+
+  /** Fetches the bytes from one position to before another, and only the pieces that hold them. */
+  public Future<byte[]> read(FileDownload file, long from, long to) {
+    Objects.checkFromToIndex(from, to, file.file().size());
+    if (to - from > MAX_READ_BYTES) {
+      return Future.failedFuture(
+          new FileException(
+              Reason.TOO_LARGE,
+              file.file().title() + " is too large to read into memory; save or stream it"));
+    }
+    PieceReader reader = new PieceReader(client, file);
+    return reader
+        .open()
+        .map(opened -> ByteBuffer.allocate((int) (to - from)))
+        .compose(
+            bytes ->
+                reader
+                    .range(from, to)
+                    .forEach(
+                        chunk -> {
+                          reader.report(bytes.put(chunk.bytes()).position(), to - from);
+                          return Future.succeededFuture();
+                        })
+                    .map(done -> bytes.array()))
+        .andThen(done -> reader.stop());
+  }
+
+  /** A whole file as a stream; see {@link #stream(FileDownload, long, long)}. */
+  public ReadStream<Buffer> stream(FileDownload file) {
+    return stream(file, 0, file.file().size());
+  }
+
+  /**
+   * A range of a file as a stream of verified bytes. It begins when it gets a handler, fetches only
+   * a few pieces ahead while it is paused, and stops when the handler is set to null.
+   */
+  public ReadStream<Buffer> stream(FileDownload file, long from, long to) {
+    Objects.checkFromToIndex(from, to, file.file().size());
+    return new ChunkStream(new PieceReader(client, file), from, to);
+  }
+
+  /**
+   * Saves a file in a directory, under its name. If another file has that name, a number is added:
+   * nothing is overwritten. Saving it again resumes, also in a later process, or finds the copy
+   * that is there.
+   */
+  public Future<Path> save(FileDownload file, Path directory) {
+    PieceReader reader = new PieceReader(client, file);
+    SavedFile saved = new SavedFile(reader, file, directory);
+    return reader
+        .open()
+        .compose(opened -> compute(saved::findWhole))
+        .compose(
+            whole ->
+                whole.isPresent()
+                    ? Future.succeededFuture(whole.get())
+                    : compute(saved::open)
+                        .map(valid -> reader.range(valid, file.file().size()))
+                        .compose(rest -> rest.forEach(chunk -> compute(() -> saved.write(chunk))))
+                        .compose(written -> compute(saved::publish)))
+        .recover(
+            failure -> {
+              reader.stop();
+              boolean isFinal =
+                  failure instanceof FileException it && it.reason() != Reason.INCOMPLETE;
+              return compute(() -> saved.abandon(!isFinal))
+                  .transform(done -> Future.failedFuture(failure));
+            });
+  }
+
+  /** Fetches a file, to send it to another chat. It gets a new key there. */
+  public Future<FileUpload> copy(FileDownload file) {
+    Attachment it = file.file();
+    PieceReader reader = new PieceReader(client, file);
+    return reader
+        .open()
+        .compose(opened -> compute(Spool::new))
+        .compose(
+            spool ->
+                reader
+                    .range(0, it.size())
+                    .forEach(chunk -> compute(() -> append(spool, chunk, reader, it.size())))
+                    .compose(
+                        done -> compute(() -> FileUpload.of(it.name(), spool, null)),
+                        failure -> discard(spool, failure)))
+        .andThen(done -> reader.stop())
+        .map(copy -> copy.describedAs(it.width(), it.height(), it.milliseconds(), it.preview()));
+  }
+
+  private static Void append(Spool spool, Chunk chunk, PieceReader reader, long size)
+      throws IOException {
+    spool.append(chunk.bytes());
+    reader.report(chunk.end(), size);
+    return null;
+  }
+
+  private <T> Future<T> discard(Spool spool, Throwable failure) {
+    return compute(
+            () -> {
+              spool.close();
+              return null;
+            })
+        .transform(closed -> Future.failedFuture(failure));
+  }
+
+  private <T> Future<T> compute(Callable<T> work) {
+    return FileRequests.compute(client, work);
+  }
+}

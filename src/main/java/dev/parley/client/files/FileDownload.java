@@ -1,0 +1,59 @@
+package dev.parley.client.files;
+
+import dev.parley.base.Stable;
+import dev.parley.client.Attachment;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** A file of a message, for {@link FileClient} to fetch. Creating it fetches nothing. */
+@Stable
+public final class FileDownload {
+
+  final Recipient chat;
+  final Address author;
+
+  volatile Duration patience = Patience.DEFAULT;
+  volatile Consumer<FileProgress> listener = progress -> {};
+  volatile boolean isCancelled;
+
+  /** Null until it is fetched and checked. It is kept for the next range. */
+  volatile PieceList list;
+
+  private final Attachment file;
+
+  private FileDownload(Recipient chat, Address author, Attachment file) {
+    this.chat = chat;
+    this.author = author;
+    this.file = file;
+  }
+
+  /**
+   * @param author of the message
+   */
+  public static FileDownload of(Recipient chat, Address author, Attachment file) {
+    return new FileDownload(chat, author, file);
+  }
+
+  public Attachment file() {
+    return file;
+  }
+
+  /** Sets who is told of the progress, on any thread. The listener must not block. */
+  public FileDownload onProgress(Consumer<FileProgress> newListener) {
+    listener = newListener;
+    return this;
+  }
+
+  /** Sets for how long it tries again to get a piece; by default a minute. */
+  public FileDownload retryFor(Duration time) {
+    patience = time;
+    return this;
+  }
+
+  /** Makes all transfers of this download fail, after the requests in flight. */
+  public void cancel() {
+    isCancelled = true;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.parley.client.files;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.SignedRequests;
+import dev.parley.client.UnconfirmedException;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.BitSet;
+import java.util.concurrent.Callable;
+
+/** The requests about one file. A node's answers are checked against the file id. */
+record FileRequests(ParleyClient client, Recipient chat, Address author, Hash id) {
+
+  /** What a node lacks. */
+  record State(boolean hasList, BitSet missing) {}
+
+  static boolean isRefusal(Throwable failure, String code) {
+    return failure instanceof ApiException refusal && refusal.code().equals(code);
+  }
+
+  /** Runs work that blocks, and reports a failure of the disk as unchecked. */
+  static <T> Future<T> compute(ParleyClient client, Callable<T> work) {
+    return client.compute(
+        () -> {
+          try {
+            return work.call();
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  /** Writes the record. Since a second one is harmless, a lost answer is a plain failure. */
+  Future<Void> announce(long size) {
+    return client
+        .putFile(chat, id, size)
+        .recover(
+            failure ->
+                Future.failedFuture(
+                    failure instanceof UnconfirmedException ? failure.getCause() : failure))
+        .mapEmpty();
+  }
+
+  Future<Void> withdraw() {
+    return announce(0);
+  }
+
+  Future<State> state(int pieces) {
+    return requests().get(path(), json -> state(json, pieces));
+  }
+
+  private static State state(JsonObject json, int pieces) {
+    BitSet missing = new BitSet(pieces);
+    for (Object item : json.getJsonArray("missing")) {
+      JsonArray range = (JsonArray) item;
+      if (range.size() != 2) {
+        throw new Malformed("missing", "must be pairs");
+      }
+      int from = range.getInteger(0);
+      int to = range.getInteger(1);
+      if (from < 0 || from > to || to > pieces) {
+        throw new Malformed("missing", "names pieces that the file does not have");
+      }
+      missing.set(from, to);
+    }
+    return new State(json.getBoolean("has_list"), missing);
+  }
+
+  Future<Void> putList(PieceList list) {
+    return requests().putBytes(path() + "/list", list.bytes());
+  }
+
+  Future<Void> putPiece(int index, byte[] piece) {
+    return requests().putBytes(path() + "/pieces/" + index, piece);
+  }
+
+  Future<PieceList> list() {
+    return requests()
+        .getBytes(path() + "/list", list -> new PieceList(list).fileId().equals(id))
+        .map(PieceList::new);
+  }
+
+  /** Every reader has the key, so only the list proves that a piece is the author's. */
+  Future<byte[]> piece(PieceList list, int index) {
+    return requests().getBytes(path() + "/pieces/" + index, piece -> list.has(index, piece));
+  }
+
+  SignedRequests requests() {
+    return client.requests();
+  }
+
+  private String path() {
+    return "/files/" + author + "/" + id;
+  }
+}

@@ -1,0 +1,207 @@
+package dev.parley.client.files;
+
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.client.Attachment;
+import dev.parley.client.files.FileException.Reason;
+import dev.parley.client.media.Picture;
+import dev.parley.client.media.PictureMetadata;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/**
+ * A file to send with one message. It remembers its key, so sending it again after a failure
+ * resumes. Metadata such as the location is removed from pictures.
+ */
+@Stable
+public final class FileUpload {
+
+  /** A picture is cleaned in memory. */
+  private static final int MAX_PICTURE_BYTES = 64 * 1024 * 1024;
+
+  private static final int MAX_SIDE = 0xffff;
+  private static final Hash NO_ID = Hash.of(new byte[Hash.LENGTH]);
+
+  final Slices content;
+
+  /** Lets a later process resume the upload; null if the content has no lasting place. */
+  final Path path;
+
+  volatile Duration patience = Patience.DEFAULT;
+
+  /** Null until the file is encrypted for a chat, and again when it is withdrawn. */
+  volatile SealedFile sealed;
+
+  /** Whether a message that names the file may be stored. Then it must not be withdrawn. */
+  volatile boolean mayBeSent;
+
+  /** Whether its message is being sent right now. */
+  volatile boolean isInMessage;
+
+  volatile boolean isSent;
+  volatile boolean isCancelled;
+
+  private volatile Attachment description;
+  private volatile Consumer<FileProgress> listener = progress -> {};
+
+  private FileUpload(String name, Slices content, Path path, int width, int height) {
+    this.content = content;
+    this.path = path;
+    description = new Attachment(NO_ID, NO_ID, content.size(), width, height, 0, Bytes.EMPTY, name);
+  }
+
+  /**
+   * A file on this machine, which must not change until it is sent. This method blocks.
+   *
+   * @throws Malformed if it is empty
+   * @throws FileException if it is too large
+   */
+  public static FileUpload of(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new Malformed(file + " is a directory");
+    }
+    String name = file.getFileName().toString();
+    if (Files.isRegularFile(file)) {
+      Path path = file.toRealPath();
+      return of(name, new PathSlices(path, Files.size(path)), path);
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return of(name, in);
+    }
+  }
+
+  /**
+   * The content of a stream. This method blocks: it copies all of it into an encrypted temporary
+   * file, because an upload reads its content twice. It does not close the stream.
+   */
+  public static FileUpload of(String name, InputStream content) throws IOException {
+    return of(name, Spool.of(content), null);
+  }
+
+  /** Content in memory, which must not change until it is sent. */
+  public static FileUpload of(String name, byte[] content) {
+    requireSize(name, content.length);
+    byte[] clean = PictureMetadata.remove(content);
+    return described(name, clean, Slices.of(clean), null);
+  }
+
+  /** Takes over the content, and closes it if it is refused or replaced. */
+  static FileUpload of(String name, Slices content, Path path) throws IOException {
+    FileUpload upload = null;
+    try {
+      requireSize(name, content.size());
+      if (Picture.Format.of(content.read(0)).isEmpty()) {
+        upload = new FileUpload(name, content, path, 0, 0);
+      } else {
+        byte[] clean = PictureMetadata.remove(wholePicture(name, content));
+        upload = described(name, clean, Spool.of(new ByteArrayInputStream(clean)), path);
+      }
+      return upload;
+    } finally {
+      if (upload == null || upload.content != content) {
+        content.close();
+      }
+    }
+  }
+
+  private static FileUpload described(String name, byte[] clean, Slices copy, Path path) {
+    Picture picture = Picture.of(clean).orElse(new Picture(null, 0, 0));
+    return new FileUpload(
+        name,
+        copy,
+        path,
+        Math.min(picture.width(), MAX_SIDE),
+        Math.min(picture.height(), MAX_SIDE));
+  }
+
+  private static byte[] wholePicture(String name, Slices content) throws IOException {
+    if (content.size() > MAX_PICTURE_BYTES) {
+      throw new FileException(
+          Reason.TOO_LARGE,
+          "%s is a picture of more than %s, whose metadata cannot be removed; put it in an archive"
+              .formatted(name, Attachment.describe(MAX_PICTURE_BYTES)));
+    }
+    ByteBuffer whole = ByteBuffer.allocate((int) content.size());
+    for (int index = 0; whole.hasRemaining(); index++) {
+      whole.put(content.read(index));
+    }
+    return whole.array();
+  }
+
+  private static void requireSize(String name, long size) {
+    if (size == 0) {
+      throw new Malformed(name + " is empty");
+    } else if (size > Attachment.MAX_BYTES) {
+      throw tooLarge(name, Attachment.MAX_BYTES);
+    }
+  }
+
+  static FileException tooLarge(String name, long limit) {
+    return new FileException(
+        Reason.TOO_LARGE,
+        "%s is too large: a file may have at most %s (%d bytes)"
+            .formatted(name, Attachment.describe(limit), limit));
+  }
+
+  /**
+   * Says how to draw a video or a sound before it is fetched; see {@link Attachment}. Without this,
+   * readers see it as a document.
+   */
+  public FileUpload describedAs(int width, int height, long milliseconds, Bytes preview) {
+    Attachment old = description;
+    description =
+        new Attachment(NO_ID, NO_ID, old.size(), width, height, milliseconds, preview, old.name());
+    return this;
+  }
+
+  /** Sets who is told of the progress, on any thread. The listener must not block. */
+  public FileUpload onProgress(Consumer<FileProgress> newListener) {
+    listener = newListener;
+    return this;
+  }
+
+  /** Sets for how long the upload tries again while it makes no progress; by default a minute. */
+  public FileUpload retryFor(Duration time) {
+    patience = time;
+    return this;
+  }
+
+  /** The file as the message will describe it, but with zeros as its key and id. */
+  public Attachment file() {
+    return description;
+  }
+
+  Attachment file(Bytes key, Hash id) {
+    Attachment it = description;
+    return new Attachment(
+        key, id, it.size(), it.width(), it.height(), it.milliseconds(), it.preview(), it.name());
+  }
+
+  void report(FileProgress.Stage stage, long done) {
+    listener.accept(new FileProgress(stage, done, content.size()));
+  }
+
+  void requireWanted() {
+    if (isCancelled) {
+      throw new FileException(Reason.CANCELLED, "sending " + file().title() + " was cancelled");
+    }
+  }
+
+  /** Deletes a temporary copy. It blocks. */
+  void close() {
+    try {
+      content.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.parley.client.files;
+
+import dev.parley.client.SignedRequests;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Repeats one step of a transfer, until it has failed for too long without progress. */
+final class Patience {
+
+  static final Duration DEFAULT = Duration.ofMinutes(1);
+
+  private static final long FIRST_PAUSE_MS = 100;
+  private static final long LONGEST_PAUSE_MS = 3_000;
+
+  private final SignedRequests requests;
+  private final Duration limit;
+  private final Predicate<Throwable> isTemporary;
+  private volatile int failures;
+  private volatile long failingSince;
+
+  Patience(SignedRequests requests, Duration limit, Predicate<Throwable> isTemporary) {
+    this.requests = requests;
+    this.limit = limit;
+    this.isTemporary = isTemporary;
+  }
+
+  <T> Future<T> run(Supplier<Future<T>> step) {
+    AtomicReference<T> result = new AtomicReference<>();
+    return Pipeline.repeat(
+            () ->
+                step.get()
+                    .map(
+                        value -> {
+                          result.set(value);
+                          return false;
+                        })
+                    .recover(failure -> pause(failure).map(true)))
+        .map(done -> result.get());
+  }
+
+  /** Starts the time anew. */
+  void progressed() {
+    failures = 0;
+  }
+
+  private Future<Void> pause(Throwable failure) {
+    if (failures == 0) {
+      failingSince = System.nanoTime();
+    }
+    boolean hasTime = Duration.ofNanos(System.nanoTime() - failingSince).compareTo(limit) < 0;
+    if (!hasTime || !isTemporary.test(failure)) {
+      return Future.failedFuture(failure);
+    }
+    long ms = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(failures++, 10));
+    return requests.pause(ms - ThreadLocalRandom.current().nextLong(ms / 2));
+  }
+}

@@ -1,0 +1,19 @@
+package dev.parley.client.files;
+
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Hash;
+import java.util.Arrays;
+
+/** The ids of a file's pieces, one after the other. */
+record PieceList(byte[] bytes) {
+
+  Hash fileId() {
+    return Hash.of(Blake3.hash(bytes));
+  }
+
+  /** Whether the list names this piece at this index. */
+  boolean has(int index, byte[] piece) {
+    int at = index * Hash.LENGTH;
+    return Arrays.equals(bytes, at, at + Hash.LENGTH, Blake3.hash(piece), 0, Hash.LENGTH);
+  }
+}

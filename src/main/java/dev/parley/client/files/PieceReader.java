@@ -1,0 +1,143 @@
+package dev.parley.client.files;
+
+import static dev.parley.client.files.FileRequests.isRefusal;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Retries;
+import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.files.FileException.Reason;
+import dev.parley.client.files.FileProgress.Stage;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** One transfer of a download: it fetches, checks and decrypts pieces. */
+final class PieceReader {
+
+  private final FileDownload download;
+  private final Attachment file;
+  private final FileRequests node;
+  private final PieceCipher cipher;
+  private volatile boolean isStopped;
+
+  /**
+   * Bytes of a range.
+   *
+   * @param position in the file
+   */
+  record Chunk(long position, byte[] bytes) {
+
+    long end() {
+      return position + bytes.length;
+    }
+  }
+
+  PieceReader(ParleyClient client, FileDownload download) {
+    this.download = download;
+    file = download.file();
+    node = new FileRequests(client, download.chat, download.author, file.id());
+    cipher = new PieceCipher(file.key(), download.chat.chat(client.address()), download.author);
+  }
+
+  /** Fetches the list. Call it before the other methods. */
+  Future<Void> open() {
+    if (file.isExpired()) {
+      return Future.failedFuture(gone());
+    } else if (download.list != null) {
+      return Future.succeededFuture();
+    }
+    return patiently(node::list)
+        .map(
+            list -> {
+              if (list.bytes().length != Slices.count(file.size()) * Hash.LENGTH) {
+                throw damaged();
+              }
+              download.list = list;
+              return null;
+            });
+  }
+
+  /** The bytes from one position to before another. */
+  Pipeline<Chunk> range(long from, long to) {
+    IntStream indexes =
+        IntStream.range((int) (from / Slices.BYTES), from == to ? 0 : Slices.count(to));
+    return new Pipeline<>(
+        indexes,
+        index ->
+            patiently(() -> node.piece(download.list, index))
+                .compose(piece -> node.client().compute(() -> chunk(index, piece, from, to))));
+  }
+
+  private Chunk chunk(int index, byte[] piece, long from, long to) {
+    byte[] slice;
+    try {
+      slice = cipher.open(index, piece, Slices.length(file.size(), index));
+    } catch (Malformed e) {
+      throw damaged();
+    }
+    long start = Slices.start(index);
+    int first = (int) Math.max(0, from - start);
+    int last = (int) Math.min(slice.length, to - start);
+    return new Chunk(
+        start + first,
+        last - first == slice.length ? slice : Arrays.copyOfRange(slice, first, last));
+  }
+
+  /** Whether these bytes are a slice of the file. It blocks. */
+  boolean isSlice(int index, byte[] slice) {
+    requireWanted();
+    return slice.length == Slices.length(file.size(), index)
+        && download.list.has(index, cipher.seal(index, slice));
+  }
+
+  void report(long done, long total) {
+    download.listener.accept(new FileProgress(Stage.FETCHING, done, total));
+  }
+
+  /** Ends the retries of the pieces that are still in flight. */
+  void stop() {
+    isStopped = true;
+  }
+
+  private void requireWanted() {
+    if (isStopped || download.isCancelled) {
+      throw new FileException(Reason.CANCELLED, "fetching " + file.title() + " was cancelled");
+    }
+  }
+
+  private <T> Future<T> patiently(Supplier<Future<T>> request) {
+    return new Patience(node.requests(), download.patience, PieceReader::isTemporary)
+        .run(
+            () -> {
+              requireWanted();
+              return request.get();
+            })
+        .recover(failure -> Future.failedFuture(explained(failure)));
+  }
+
+  private static boolean isTemporary(Throwable failure) {
+    return Retries.isTemporary(failure) || isRefusal(failure, "piece_missing");
+  }
+
+  private Throwable explained(Throwable failure) {
+    if (isRefusal(failure, "piece_missing")) {
+      return new FileException(
+          Reason.INCOMPLETE, file.title() + " has not arrived at this node yet; try again later");
+    }
+    return isRefusal(failure, "no_file") ? gone() : failure;
+  }
+
+  private FileException gone() {
+    return new FileException(
+        Reason.GONE, "the node does not have " + file.title() + ": it has expired or was deleted");
+  }
+
+  private FileException damaged() {
+    return new FileException(
+        Reason.DAMAGED, file.title() + " is damaged: it is not what its message says");
+  }
+}

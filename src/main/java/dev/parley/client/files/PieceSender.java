@@ -1,0 +1,114 @@
+package dev.parley.client.files;
+
+import static dev.parley.client.files.FileRequests.isRefusal;
+
+import dev.parley.client.Retries;
+import dev.parley.client.files.FileException.Reason;
+import dev.parley.client.files.FileProgress.Stage;
+import dev.parley.client.files.FileRequests.State;
+import dev.parley.protocol.Pieces;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.BitSet;
+
+/**
+ * Brings one encrypted file to a node. After each failure it asks what the node lacks, so only the
+ * pieces in flight are sent twice.
+ */
+final class PieceSender {
+
+  private final FileRequests node;
+  private final FileUpload upload;
+  private final SealedFile sealed;
+  private final long size;
+  private final Patience patience;
+
+  /** The bytes that the node has, now and at its best. */
+  private long done;
+
+  private long best;
+
+  PieceSender(FileRequests node, FileUpload upload, SealedFile sealed) {
+    this.node = node;
+    this.upload = upload;
+    this.sealed = sealed;
+    this.size = upload.content.size();
+    this.patience = new Patience(node.requests(), upload.patience, PieceSender::isTemporary);
+  }
+
+  /** A node that was restarted, or the next one after a failover, may lack what was sent. */
+  static boolean isTemporary(Throwable failure) {
+    return Retries.isTemporary(failure)
+        || isRefusal(failure, "no_file")
+        || isRefusal(failure, "list_missing")
+        || failure instanceof FileException file && file.reason() == Reason.INCOMPLETE;
+  }
+
+  Future<Void> send() {
+    return patience.run(
+        () -> {
+          upload.requireWanted();
+          return state().compose(this::complete);
+        });
+  }
+
+  private Future<State> state() {
+    return node.state(Slices.count(size))
+        .recover(
+            failure ->
+                isRefusal(failure, "no_file")
+                    ? node.announce(Pieces.sizeFor(size))
+                        .compose(written -> node.state(Slices.count(size)))
+                    : Future.failedFuture(failure));
+  }
+
+  private Future<Void> complete(State state) {
+    BitSet missing = state.missing();
+    done = size - missing.stream().mapToLong(index -> Slices.length(size, index)).sum();
+    advance(0);
+    if (state.hasList() && missing.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    Pipeline<Integer> pieces = new Pipeline<>(missing.stream(), this::send);
+    return (state.hasList() ? Future.succeededFuture() : node.putList(sealed.list()))
+        .compose(listed -> pieces.forEach(this::advance))
+        .eventually(pieces::settled)
+        .compose(sent -> node.state(Slices.count(size)))
+        .map(this::requireComplete);
+  }
+
+  private Void requireComplete(State state) {
+    if (!state.hasList() || !state.missing().isEmpty()) {
+      throw new FileException(
+          Reason.INCOMPLETE,
+          "the node has lost pieces of " + upload.file().title() + "; try again later");
+    }
+    return null;
+  }
+
+  private Future<Void> advance(int bytes) {
+    done += bytes;
+    if (done > best) {
+      best = done;
+      patience.progressed();
+    }
+    upload.report(Stage.SENDING, done);
+    return Future.succeededFuture();
+  }
+
+  private Future<Integer> send(int index) {
+    return FileRequests.compute(node.client(), () -> piece(index))
+        .compose(piece -> node.putPiece(index, piece))
+        .map(Slices.length(size, index));
+  }
+
+  /** Other bytes under the same key and index would reveal both, so they never leave. */
+  private byte[] piece(int index) throws IOException {
+    upload.requireWanted();
+    byte[] piece = sealed.cipher().seal(index, upload.content.read(index));
+    if (!sealed.list().has(index, piece)) {
+      throw PathSlices.changed(upload.file().title());
+    }
+    return piece;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.parley.client.files;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.PrimitiveIterator;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Runs a task for each piece, a few at a time, and hands out the results in order. That bounds the
+ * pieces in memory. Ask for the next result only when the last one is there.
+ */
+final class Pipeline<T> {
+
+  static final int MAX_IN_FLIGHT = 4;
+
+  private final PrimitiveIterator.OfInt indexes;
+  private final IntFunction<Future<T>> task;
+  private final Queue<Future<T>> running = new ArrayDeque<>();
+
+  Pipeline(IntStream indexes, IntFunction<Future<T>> task) {
+    this.indexes = indexes.iterator();
+    this.task = task;
+  }
+
+  boolean hasNext() {
+    return !running.isEmpty() || indexes.hasNext();
+  }
+
+  Future<T> next() {
+    while (running.size() < MAX_IN_FLIGHT
+        && indexes.hasNext()
+        && running.stream().noneMatch(Future::failed)) {
+      running.add(task.apply(indexes.nextInt()));
+    }
+    return running.remove();
+  }
+
+  /** Passes each result on, and waits for that before the next. It stops at the first failure. */
+  Future<Void> forEach(Function<T, Future<?>> use) {
+    return repeat(
+        () ->
+            hasNext()
+                ? next().compose(result -> use.apply(result).map(true))
+                : Future.succeededFuture(false));
+  }
+
+  /** Completes when the tasks that still run have ended. */
+  Future<Void> settled() {
+    return Future.join(running.stream().toList()).<Void>mapEmpty().otherwiseEmpty();
+  }
+
+  /**
+   * Repeats a step while its result is true. The futures of a blocking client are complete at once,
+   * so a recursion would overflow the stack.
+   */
+  static Future<Void> repeat(Supplier<Future<Boolean>> step) {
+    Promise<Void> done = Promise.promise();
+    repeat(step, done);
+    return done.future();
+  }
+
+  private static void repeat(Supplier<Future<Boolean>> step, Promise<Void> done) {
+    Future<Boolean> last;
+    do {
+      last = Future.succeededFuture().compose(start -> step.get());
+    } while (last.succeeded() && last.result());
+    last.onComplete(
+        more -> {
+          if (more) {
+            repeat(step, done);
+          } else {
+            done.complete();
+          }
+        },
+        done::fail);
+  }
+}

@@ -1,0 +1,165 @@
+package dev.parley.client.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Attachment;
+import dev.parley.client.files.PieceReader.Chunk;
+import dev.parley.protocol.Blake3;
+import dev.parley.protocol.Hash;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * A download on its way into a directory. It grows in a hidden file, which a later attempt checks
+ * and continues, and gets its name when it is whole. The methods block.
+ */
+final class SavedFile {
+
+  private static final int MAX_COPIES = 1_000;
+  private static final int ID_DIGITS = 16;
+
+  private final PieceReader reader;
+  private final Attachment file;
+  private final Path directory;
+  private final Path partial;
+
+  /** Null unless the partial file is open and locked. */
+  private FileChannel channel;
+
+  SavedFile(PieceReader reader, FileDownload download, Path directory) {
+    this.reader = reader;
+    this.file = download.file();
+    this.directory = directory;
+    byte[] name = (download.author + "/" + file.id()).getBytes(StandardCharsets.US_ASCII);
+    String id = Hash.of(Blake3.hash(name)).toHex().substring(0, ID_DIGITS);
+    partial = directory.resolve(".parley-" + id + ".part");
+  }
+
+  /** The copy that an earlier attempt has completed. */
+  Optional<Path> findWhole() throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new Malformed("there is no directory " + directory);
+    }
+    for (int copy = 1; copy <= MAX_COPIES && Files.exists(name(copy), NOFOLLOW_LINKS); copy++) {
+      if (isWhole(name(copy))) {
+        return Optional.of(name(copy));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isWhole(Path path) throws IOException {
+    if (!Files.isRegularFile(path, NOFOLLOW_LINKS) || Files.size(path) != file.size()) {
+      return false;
+    }
+    try (FileChannel existing = FileChannel.open(path)) {
+      return validBytes(existing) == file.size();
+    } catch (AccessDeniedException e) {
+      return false;
+    }
+  }
+
+  /** Opens the partial file, and returns how many of its bytes are right. */
+  long open() throws IOException {
+    FileChannel opened = FileChannel.open(partial, CREATE, READ, WRITE, NOFOLLOW_LINKS);
+    try {
+      channel = opened.tryLock() == null ? null : opened;
+    } catch (OverlappingFileLockException e) {
+      // This process holds the lock.
+    } finally {
+      if (channel == null) {
+        opened.close();
+      }
+    }
+    if (channel == null) {
+      throw new Malformed(file.title() + " is being saved there already");
+    }
+    long valid = validBytes(channel);
+    channel.truncate(valid);
+    return valid;
+  }
+
+  private long validBytes(FileChannel from) throws IOException {
+    long valid = 0;
+    for (int index = 0; valid < file.size(); index++) {
+      byte[] slice = Slices.read(from, valid, Slices.length(file.size(), index));
+      if (!reader.isSlice(index, slice)) {
+        break;
+      }
+      valid += slice.length;
+      reader.report(valid, file.size());
+    }
+    return valid;
+  }
+
+  Void write(Chunk chunk) throws IOException {
+    Slices.write(channel, chunk.position(), chunk.bytes());
+    reader.report(chunk.end(), file.size());
+    return null;
+  }
+
+  /** Gives the file its name, with a number if that is taken. */
+  Path publish() throws IOException {
+    channel.force(true);
+    for (int copy = 1; copy <= MAX_COPIES; copy++) {
+      try {
+        rename(name(copy));
+        channel.close();
+        return name(copy);
+      } catch (FileAlreadyExistsException e) {
+        // The next number may be free.
+      }
+    }
+    throw new Malformed("there are too many files called " + name(1));
+  }
+
+  /** A link, unlike a move, fails if the name is taken, even in a race with another process. */
+  private void rename(Path target) throws IOException {
+    try {
+      Files.createLink(target, partial);
+    } catch (FileAlreadyExistsException e) {
+      throw e;
+    } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
+      Files.move(partial, target);
+    }
+    Files.deleteIfExists(partial);
+  }
+
+  /**
+   * Ends a failed attempt.
+   *
+   * @param mayResume whether another attempt may succeed, so that what is there is kept
+   */
+  Void abandon(boolean mayResume) throws IOException {
+    if (channel == null && !mayResume && Files.exists(partial, NOFOLLOW_LINKS)) {
+      Files.delete(partial);
+    } else if (channel != null) {
+      try (FileChannel open = channel) {
+        if (!mayResume || open.size() == 0) {
+          Files.deleteIfExists(partial);
+        }
+      }
+    }
+    return null;
+  }
+
+  private Path name(int copy) {
+    String whole = file.title();
+    int dot = whole.lastIndexOf('.');
+    String start = dot > 0 ? whole.substring(0, dot) : whole;
+    String number = copy == 1 ? "" : " (" + copy + ")";
+    return directory.resolve(start + number + whole.substring(start.length()));
+  }
+}

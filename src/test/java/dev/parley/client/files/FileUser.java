@@ -1,0 +1,111 @@
+package dev.parley.client.files;
+
+import static dev.parley.client.TestNode.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
+import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.Outgoing;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/** A running program of a user who sends and fetches files. */
+record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
+
+  /** A new user with a published key and a blocking client. */
+  static FileUser create(URI node) {
+    ChatStorage storage = ChatStorage.inMemory();
+    OwnKeys.create(storage.keys(), new SecureRandom());
+    FileUser user = new FileUser(SigningKey.random(), storage, null).at(node);
+    await(user.chat.encrypted().keys().status());
+    return user;
+  }
+
+  /** Another program of this user, on the same device. */
+  FileUser at(URI... nodes) {
+    return at(ParleyClient::blocking, nodes);
+  }
+
+  FileUser at(Function<ClientOptions, ParleyClient> client, URI... nodes) {
+    ParleyClient plain = client.apply(ClientOptions.of(List.of(nodes), key));
+    return new FileUser(key, storage, ChatClient.of(plain, storage));
+  }
+
+  Recipient dialog() {
+    return new Recipient.Peer(key.address());
+  }
+
+  FileClient files() {
+    return chat.files();
+  }
+
+  Future<Sent> send(Recipient to, FileUpload... files) {
+    return chat.send(
+        to, new Outgoing("", null, List.of(files), WriteConcern.COMMITTED, Fallback.NONE));
+  }
+
+  /** The newest first. */
+  List<ChatMessage> read(Recipient with) {
+    return await(chat.messages(with, MessageFilter.latest(50))).page().messages();
+  }
+
+  FileDownload latest(Recipient with) {
+    return read(with).get(0).downloads().get(0);
+  }
+
+  /** Whether the node serves a file of this user. */
+  boolean isLive(Hash id) {
+    return await(
+        chat.encrypted()
+            .plain()
+            .requests()
+            .get(path(id), state -> true)
+            .recover(
+                failure ->
+                    FileRequests.isRefusal(failure, "no_file")
+                        ? Future.succeededFuture(false)
+                        : Future.failedFuture(failure)));
+  }
+
+  String path(Hash id) {
+    return "/files/" + key.address() + "/" + id;
+  }
+
+  static byte[] content(int size) {
+    byte[] content = new byte[size];
+    new Random(size).nextBytes(content);
+    return content;
+  }
+
+  static Throwable failure(Future<?> future) {
+    try {
+      await(future);
+    } catch (CompletionException e) {
+      return e.getCause();
+    }
+    throw new AssertionError("it has succeeded");
+  }
+
+  static FileException.Reason reason(Future<?> future) {
+    Throwable failure = failure(future);
+    if (failure instanceof FileException file) {
+      return file.reason();
+    }
+    throw new AssertionError(failure);
+  }
+}
