@@ -57,7 +57,7 @@ test('a long sound starts and is sought without all its pieces, on a first visit
   const pieceAt = seconds => Math.floor((sound.length * seconds) / SECONDS / SLICE_BYTES);
   assert.ok(fetched.includes(pieceAt(135)) && !fetched.includes(pieceAt(100)), `fetched ${fetched}`);
   assert.equal(new Set(fetched).size, fetched.length, `fetched ${fetched}`);
-  // An upload begins by asking for a file that the node does not have yet.
+  // A new user asks for an identity that the node does not have yet.
   assert.deepEqual(
     [...ada.errors, ...ken.errors].filter(error => !error.includes('404')),
     [],

@@ -67,7 +67,7 @@ export function Tile({ isSmall, ...props }: FileProps & { isSmall: boolean }): J
       {kindOf(props.file) === 'video' ? (
         <>
           <Preview {...props} />
-          <Video {...props} />
+          <Video {...props} isSmall={isSmall} />
         </>
       ) : (
         <Photo {...props} isSmall={isSmall} />

@@ -12,14 +12,15 @@ import { useFilePlayer } from './use-file-player';
 const INLINE_PX = 200;
 
 /** A button over the preview that its parent draws. After a tap the video plays there, with the browser's controls. */
-export function Video(props: FileProps): JSX.Element {
+export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): JSX.Element {
   const { name, size, milliseconds } = props.file;
   const { player, progress } = useFilePlayer(props);
   const frame = useRef<HTMLDivElement>(null);
   const isOpen = player.isOpen.value;
   const failure = player.failure.value;
   const label = name || t('media.video');
-  const facts = milliseconds > 1 ? `${playLength(milliseconds / 1000)} · ${bytes(size)}` : bytes(size);
+  const length = milliseconds > 1 ? playLength(milliseconds / 1000) : '';
+  const facts = length ? `${length} · ${bytes(size)}` : bytes(size);
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
     // The button and the video take turns.
@@ -61,7 +62,7 @@ export function Video(props: FileProps): JSX.Element {
         >
           <Icon name={player.isActive ? 'close' : 'play'} />
           <span class="video-facts">
-            <bdi>{progress ?? facts}</bdi>
+            <bdi>{progress ?? ((isSmall && length) || facts)}</bdi>
           </span>
         </button>
       )}
