@@ -41,6 +41,7 @@ export async function answerRange(request: Request, page: Page | undefined): Pro
   const isPlayer = request.destination === 'audio' || request.destination === 'video';
   if (!page || !isPlayer || request.mode === 'navigate' || request.method !== 'GET') return refuse(404);
   const range = /^bytes=(\d{1,15})-(\d{0,15})$/.exec(request.headers.get('range') ?? '');
+  // WebKit on Linux asks for the whole file. The page then gives it a blob.
   if (!range) return refuse(416);
   const from = Number(range[1]);
   const answer = await ask(page, { media: request.url, from, to: range[2] ? Number(range[2]) + 1 : Infinity });

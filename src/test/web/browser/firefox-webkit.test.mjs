@@ -217,7 +217,8 @@ test('both play what Chromium has recorded and seek in a long sound, and Chromiu
       return song.querySelector('audio').src;
     }, song);
     await playsIn(browser, 'song.wav', 135);
-    assert.ok(url.startsWith(`${address}media/`), `${url} in ${browser.name}`);
+    // The player of WebKitGTK asks for no ranges.
+    assert.ok(url.startsWith(browser.name === 'WebKit' ? 'blob:' : `${address}media/`), `${url} in ${browser.name}`);
     assert.equal(await errorsOf(browser), '', browser.name);
   }
 

@@ -28,7 +28,7 @@ export async function hasWorker(): Promise<boolean> {
 /** Serves one file until `signal` is aborted. */
 export class Stream {
   readonly url = newMediaUrl(pageBase());
-  /** False if the worker is of an earlier version, or if the browser lets its players bypass workers. */
+  /** False if the worker is of an earlier version, or if the browser's player asks for no ranges. */
   wasAsked = false;
   /** Why the latest read has failed. */
   error: unknown;
