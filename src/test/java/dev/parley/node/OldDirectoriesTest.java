@@ -27,6 +27,7 @@ import dev.parley.protocol.Message;
 import dev.parley.store.Verifier;
 import dev.parley.store.db.DirectoryDump;
 import dev.parley.store.rows.Column;
+import dev.parley.transfer.NodeFiles;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OldDirectoriesTest {
 
   private static final int FIRST_FORMAT = 8;
+  private static final int FIRST_WITH_FILES = 9;
 
   @TempDir Path data;
 
@@ -73,6 +75,9 @@ class OldDirectoriesTest {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
       assertNetwork();
       assertChats();
+      if (format >= FIRST_WITH_FILES) {
+        assertFiles();
+      }
     } finally {
       await(node.close());
     }
@@ -106,6 +111,12 @@ class OldDirectoriesTest {
     Recipient crew = new Recipient.Group(inbox.get(0).chat());
     await(client(ADA).send(crew, Draft.text("new"), WriteConcern.COMMITTED));
     assertThat(texts(ben, crew)).containsExactly("new", "Grüße 👋");
+  }
+
+  private void assertFiles() {
+    NodeFiles files = new NodeFiles(vertx, node);
+    files.awaitFile(SampleDirectory.FILE);
+    assertThat(files.live(SampleDirectory.WITHDRAWN)).isNull();
   }
 
   private List<String> disagreements() {

@@ -11,6 +11,7 @@ import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.Purge;
 import dev.parley.crypto.SigningKey;
 import dev.parley.demos.mail.SampleMail;
+import dev.parley.files.SampleFile;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -21,10 +22,12 @@ import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import dev.parley.store.db.DirectoryDump;
 import dev.parley.store.rows.Column;
+import dev.parley.transfer.NodeFiles;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +49,11 @@ final class SampleDirectory {
   static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
   static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000, true);
 
+  /** Since format 9. */
+  static final SampleFile FILE = SampleFile.of(ADA.address(), 1_040, 1);
+
+  static final SampleFile WITHDRAWN = SampleFile.of(ADA.address(), 1_040, 2);
+
   private SampleDirectory() {}
 
   public static void main(String[] arguments) throws Exception {
@@ -57,6 +65,7 @@ final class SampleDirectory {
     try {
       try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
         fill(network);
+        addFiles(new NodeFiles(vertx, network.first()));
         lines.add("time " + System.currentTimeMillis());
         lines.add("node " + network.first().peerId());
       }
@@ -94,6 +103,13 @@ final class SampleDirectory {
     await(admin.configure(SETTINGS));
     await(admin.remove(CEM.address()));
     await(admin.purge(new Purge(List.of(spam.key()), List.of(), List.of(), false)));
+  }
+
+  private static void addFiles(NodeFiles node) {
+    node.announce(ADA, FILE, FILE.size(), Duration.ZERO);
+    node.put(FILE);
+    node.announce(ADA, WITHDRAWN, WITHDRAWN.size(), Duration.ZERO);
+    node.announce(ADA, WITHDRAWN, 0, Duration.ZERO);
   }
 
   private static Receipt send(ParleyClient client, Recipient to, String text) {

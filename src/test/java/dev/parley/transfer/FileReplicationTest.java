@@ -4,6 +4,7 @@ import static dev.parley.node.PrivateNetwork.await;
 import static dev.parley.transfer.NodeFiles.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.ReaderClient;
 import dev.parley.bus.SyncQuery;
 import dev.parley.crypto.SigningKey;
 import dev.parley.files.FileDirectory;
@@ -52,6 +53,9 @@ class FileReplicationTest {
     ada = network.addPerson(Role.MEMBER);
     first = new NodeFiles(vertx, network.first());
     second = new NodeFiles(vertx, network.addNode("second"));
+    // A node that gets a file before the roster keeps all files for a week.
+    ReaderClient reader = new ReaderClient(vertx, second.node().addresses(), 1);
+    until(() -> await(reader.roster()).root() != null);
   }
 
   @AfterEach

@@ -26,7 +26,7 @@ import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
 /** The files of a real node, over its event bus. Its methods block. */
-record NodeFiles(Vertx vertx, Parley node) {
+public record NodeFiles(Vertx vertx, Parley node) {
 
   static void until(Callable<Boolean> condition) {
     Awaitility.await()
@@ -36,7 +36,7 @@ record NodeFiles(Vertx vertx, Parley node) {
   }
 
   /** Stores a record that was signed for this node some time ago; the size 0 withdraws. */
-  void announce(SigningKey author, SampleFile file, long size, Duration age) {
+  public void announce(SigningKey author, SampleFile file, long size, Duration age) {
     long ts = System.currentTimeMillis() - age.toMillis();
     SignedRecord record =
         new Author(author, SigningString.PLAIN, node.peerId())
@@ -52,7 +52,7 @@ record NodeFiles(Vertx vertx, Parley node) {
   }
 
   /** Stores the list and all pieces of a live file. */
-  void put(SampleFile file) {
+  public void put(SampleFile file) {
     LiveFile live = live(file);
     await(bytes().putList(live, file.list()));
     for (int index = 0; index < file.pieces().size(); index++) {
@@ -61,13 +61,13 @@ record NodeFiles(Vertx vertx, Parley node) {
   }
 
   /** Null unless the file is live here. */
-  LiveFile live(SampleFile file) {
+  public LiveFile live(SampleFile file) {
     ReaderClient reader = new ReaderClient(vertx, node.addresses(), 1);
     return await(reader.fileOf(new Query.FileOf(file.ref(), null)));
   }
 
   /** Waits until the node has the whole file, and compares its bytes. It asks no peer. */
-  void awaitFile(SampleFile file) {
+  public void awaitFile(SampleFile file) {
     until(() -> live(file) != null && await(bytes().state(live(file))).complete());
     for (int index = 0; index < file.pieces().size(); index++) {
       assertThat(await(bytes().piece(live(file), index))).isEqualTo(file.piece(index));
