@@ -146,7 +146,7 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
     .waitFor();
   await write(ken, 'The pier');
 
-  await openRequest(ada, 'page.html');
+  await openRequest(ada, 'The pier');
   await ada.getByRole('button', { name: 'Show photo' }).waitFor();
   assert.equal(await ada.locator('.message img').count(), 0, 'nothing of strangers is shown unasked');
   await ada.getByRole('button', { name: 'Accept' }).click();
