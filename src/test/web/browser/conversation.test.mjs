@@ -280,12 +280,12 @@ test('the first visit stays within its budget of bytes and requests', async () =
   const bytes = { Document: 0, Script: 0, Stylesheet: 0 };
   network.on('Network.responseReceived', ({ requestId, type }) => types.set(requestId, type));
   network.on('Network.loadingFinished', ({ requestId, encodedDataLength }) => {
-    bytes[types.get(requestId)] += encodedDataLength;
+    if (types.get(requestId) in bytes) bytes[types.get(requestId)] += encodedDataLength;
   });
   await page.goto(node, { waitUntil: 'networkidle' });
   await page.getByLabel('Your name').waitFor();
   const files = [...types.values()].filter(type => type in bytes);
-  assert.ok(files.length <= 6, `${files.length} requests`);
+  assert.ok(files.length <= 5, `${files.length} requests`);
   assert.ok(bytes.Script > 0 && bytes.Script <= 120_000, `${bytes.Script} bytes of script`);
   assert.ok(bytes.Stylesheet > 0 && bytes.Stylesheet <= 16_000, `${bytes.Stylesheet} bytes of styles`);
 });
