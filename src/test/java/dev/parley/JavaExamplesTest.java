@@ -64,7 +64,6 @@ public class JavaExamplesTest {
       import dev.parley.client.*;
       import dev.parley.client.chat.*;
       import dev.parley.client.e2ee.*;
-      import dev.parley.client.files.*;
       import dev.parley.client.history.*;
       import dev.parley.direct.*;
       import dev.parley.node.*;

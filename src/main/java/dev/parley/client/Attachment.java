@@ -49,7 +49,7 @@ public record Attachment(
   private static final int MAX_PREVIEW = 32;
   private static final int MAX_NAME = 146;
   private static final int MAX_SIDE = 0xffff;
-  private static final long MAX_MILLISECONDS = 0xffff_ffffL;
+  private static final long MAX_DURATION_MS = 0xffff_ffffL;
 
   /** Earlier versions attached files by this item. */
   private static final int OLD_ITEM = 2;
@@ -72,8 +72,8 @@ public record Attachment(
       throw new Malformed("key", "must be " + KEY_BYTES + " bytes");
     } else if (Math.min(width, height) < 0 || Math.max(width, height) > MAX_SIDE) {
       throw new Malformed("width and height", "must be 0 to " + MAX_SIDE);
-    } else if (milliseconds < 0 || milliseconds > MAX_MILLISECONDS) {
-      throw new Malformed("milliseconds", "must be 0 to " + MAX_MILLISECONDS);
+    } else if (milliseconds < 0 || milliseconds > MAX_DURATION_MS) {
+      throw new Malformed("milliseconds", "must be 0 to " + MAX_DURATION_MS);
     } else if (preview.length() > MAX_PREVIEW) {
       throw new Malformed("preview", "must be at most " + MAX_PREVIEW + " bytes");
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.parley.cli.Shell.Result;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,21 @@ class PrivateNetworkCommandsIT {
     return result.err();
   }
 
+  private void purgeAndLimitFiles(String mara, String group) throws IOException {
+    String file = Files.write(directory.resolve("a.bin"), new byte[300_000]).toString();
+    ok(chat("Mara", "send", group, "--committed", "--file", file));
+    JsonObject message = new JsonObject(ok(chat("Ada", "read", group, "--limit", "1", "--json")));
+    String id = message.getJsonArray("files").getJsonObject(0).getString("file_id");
+    ok(network("purge", "--file", mara + "/" + id, "--yes"));
+    String here = directory.toString();
+    await().until(() -> chat("Ada", "save", group, "--to", here).err().contains("was deleted"));
+
+    ok(network("set", "--quota", "200KB"));
+    assertThat(failure(chat("Mara", "send", group, "--file", file))).contains("quota_exceeded");
+    ok(network("set", "--quota", "2GB", "--largest-file", "100KB"));
+    assertThat(failure(chat("Mara", "send", group, "--file", file))).contains("at most 100 KB");
+  }
+
   @Test
   void a_club_is_run_with_commands() throws IOException {
     String ada = KeyFiles.create(key("Ada"), "secret");
@@ -93,6 +109,7 @@ class PrivateNetworkCommandsIT {
       assertThat(ok(join("Mara", link))).contains("the group \"Rowing\"", "from Ada (" + ada);
       ok(chat("Mara", "send", group, "hello"));
       assertThat(ok(chat("Ada", "read", group))).endsWith("Mara> hello");
+      purgeAndLimitFiles(mara, group);
       assertThat(ok(chat("Ada", "group", "members", group))).contains("by a link of " + ada);
       assertThat(ok(chat("Ada", "group", "link", group, "--list")))
           .contains("used 1 of 5", link, "joined: " + mara);
