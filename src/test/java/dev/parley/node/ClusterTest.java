@@ -20,6 +20,8 @@ import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.SigningKey;
+import dev.parley.files.FileDirectory;
+import dev.parley.files.SampleFile;
 import dev.parley.http.HttpOptions;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.cluster.ClusterOptions;
@@ -28,17 +30,25 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
+import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.SigningString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -225,6 +235,51 @@ class ClusterTest {
     await(bob.groups().leave(chat));
     assertThat(refusal(bob.send(group, Draft.text("still?"), WriteConcern.ACCEPTED)).code())
         .isEqualTo("not_member");
+  }
+
+  @Test
+  void the_bytes_of_a_file_reach_the_store_and_come_back() throws Exception {
+    SigningKey key = SigningKey.random();
+    SampleFile file = SampleFile.of(key.address(), Pieces.PIECE_BYTES, 1);
+    Signed signed =
+        new Signed(key.address(), System.currentTimeMillis(), front.peerId(), 1, null, 0);
+    FileRecord record = FileRecord.dialog(bob.address(), file.id(), file.size(), signed);
+    byte[] json =
+        new JsonObject()
+            .put("file_id", file.id().toHex())
+            .put("size", file.size())
+            .toBuffer()
+            .getBytes();
+    String piece = "/files/" + file.ref() + "/pieces/0";
+
+    call(key, "POST", "/dialogs/" + bob.address() + "/files", json, record);
+    assertThat(call(key, "PUT", piece, file.piece(0).view(), null).statusCode()).isEqualTo(409);
+    call(key, "PUT", "/files/" + file.ref() + "/list", file.list().view(), null);
+    assertThat(call(key, "PUT", piece, file.piece(0).view(), null).statusCode()).isEqualTo(204);
+
+    assertThat(call(key, "GET", piece, new byte[0], null).body()).isEqualTo(file.piece(0).view());
+    assertThat(FileDirectory.in(directory.resolve("store")).file(file.ref())).exists();
+  }
+
+  /** Sends a request that is signed as a record, or as a request if that is null. */
+  private static HttpResponse<byte[]> call(
+      SigningKey key, String method, String path, byte[] body, FileRecord record) throws Exception {
+    long ts = record == null ? System.currentTimeMillis() : record.signed().originTs();
+    String node = front.peerId().toString();
+    byte[] text =
+        record == null
+            ? SigningString.ofRequest(method, path, key.address(), ts, node, body)
+            : SigningString.ofRecord(record);
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://" + LOOPBACK + ":" + front.httpPort() + path))
+            .version(HttpClient.Version.HTTP_1_1)
+            .headers("X-User", key.address().toString(), "X-Ts", Long.toString(ts), "X-Node", node)
+            .headers("X-Sig", key.sign(1, text).toHex(), "X-Sig-Version", "1")
+            .header(
+                "Content-Type", record == null ? "application/octet-stream" : "application/json")
+            .method(method, HttpRequest.BodyPublishers.ofByteArray(body))
+            .build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofByteArray());
   }
 
   @Test

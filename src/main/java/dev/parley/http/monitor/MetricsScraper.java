@@ -25,19 +25,16 @@ public final class MetricsScraper {
     this.files = new FileMetrics(registry);
   }
 
-  /** Sets the statistics of files for the next scrape. */
-  void files(FileStats stats) {
-    files.update(stats);
-  }
-
   /**
    * Takes milliseconds, so call it on a worker thread.
    *
    * @param stats null if the store does not answer
    */
-  public String scrape(StoreStats stats, StoreCondition condition, NetworkState state) {
+  public String scrape(
+      StoreStats stats, FileStats ofFiles, StoreCondition condition, NetworkState state) {
     http.store(stats == null ? HttpMetrics.NO_STORE : stats, condition);
     http.network(state.discovery().warnings());
+    files.update(ofFiles);
     network.update(state);
     return registry.scrape(CONTENT_TYPE);
   }

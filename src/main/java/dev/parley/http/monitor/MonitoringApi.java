@@ -6,6 +6,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.bus.files.FileStats;
 import dev.parley.bus.files.FilesClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Cors;
@@ -135,8 +136,7 @@ public final class MonitoringApi {
     Future<NetworkState> networkState = network.state();
     Future<StoreStats> stats = reader.stats().otherwise(HttpMetrics.NO_STORE);
     Future<StoreCondition> condition = reader.condition().otherwise(StoreCondition.UNKNOWN);
-    // Without an answer, the last values stay.
-    Future<?> ofFiles = files.stats().onSuccess(scraper::files).otherwiseEmpty();
+    Future<FileStats> ofFiles = files.stats().otherwise(FileStats.NONE);
     Future<String> text =
         Future.all(stats, condition, networkState, ofFiles)
             .compose(
@@ -144,7 +144,10 @@ public final class MonitoringApi {
                     vertx.executeBlocking(
                         () ->
                             scraper.scrape(
-                                stats.result(), condition.result(), networkState.result())));
+                                stats.result(),
+                                ofFiles.result(),
+                                condition.result(),
+                                networkState.result())));
     call.then(text, scraped -> send(call, scraped));
   }
 

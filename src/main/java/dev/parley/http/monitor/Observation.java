@@ -3,6 +3,7 @@ package dev.parley.http.monitor;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
+import dev.parley.bus.files.FileStats;
 import dev.parley.http.server.Incidents;
 
 /**
@@ -13,6 +14,7 @@ import dev.parley.http.server.Incidents;
 public record Observation(
     long nowMs,
     StoreStats store,
+    FileStats files,
     StoreCondition condition,
     NetworkState network,
     boolean networkAnswers,

@@ -5,6 +5,8 @@ import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
+import dev.parley.bus.files.FileStats;
+import dev.parley.bus.files.FilesClient;
 import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.MetricsScraper;
 import dev.parley.http.monitor.NodeDescription;
@@ -47,6 +49,7 @@ public final class HealthVerticle extends VerticleBase {
   private final HealthMonitor monitor;
   private final long startedMs;
   private ReaderClient reader;
+  private FilesClient files;
   private NetworkClient network;
   private Future<HealthMonitor> refreshing = Future.succeededFuture();
 
@@ -71,6 +74,7 @@ public final class HealthVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     reader = new ReaderClient(vertx, node.addresses(), MAX_QUERIES);
+    files = new FilesClient(vertx, node.addresses(), MAX_QUERIES);
     network = new NetworkClient(vertx, node.addresses(), System::nanoTime);
     vertx.setPeriodic(PERIOD_MS, timer -> refresh());
     return vertx
@@ -97,7 +101,8 @@ public final class HealthVerticle extends VerticleBase {
     return vertx.executeBlocking(
         () ->
             Buffer.buffer(
-                report.with(scraper.scrape(now.store(), now.condition(), now.network()))));
+                report.with(
+                    scraper.scrape(now.store(), now.files(), now.condition(), now.network()))));
   }
 
   /** The latest health state, refreshed if it is older than a second. */
@@ -122,14 +127,17 @@ public final class HealthVerticle extends VerticleBase {
             .condition()
             .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
             .otherwise(StoreCondition.UNKNOWN);
+    Future<FileStats> ofFiles =
+        files.stats().timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS).otherwise(FileStats.NONE);
     refreshing =
-        Future.all(peers, stats, condition)
+        Future.all(peers, stats, ofFiles, condition)
             .map(
                 all -> {
                   monitor.observe(
                       new Observation(
                           clock.millis(),
                           stats.result(),
+                          ofFiles.result(),
                           condition.result(),
                           peers.result() == null ? lastNetwork() : peers.result(),
                           peers.result() != null,

@@ -5,6 +5,7 @@ import dev.parley.bus.NetworkState.Blocked;
 import dev.parley.bus.NetworkState.Bootstrap;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreCondition.TableCheck;
+import dev.parley.bus.files.FileStats;
 import dev.parley.http.monitor.HealthMonitor;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.monitor.PeerView;
@@ -138,10 +139,14 @@ final class OperatorJson {
       json.object().name("median").number(millis(condition.commitP50Micros()));
       json.name("p99").number(millis(condition.commitP99Micros())).end();
     }
+    FileStats files = seen.now().files();
     json.name("disk").object();
-    optional("used", seen.now().store() == null ? null : seen.now().store().diskBytes());
+    optional(
+        "used", seen.now().store() == null ? null : seen.now().store().diskBytes() + files.bytes());
     optional("free", condition.freeBytes() == 0 ? null : condition.freeBytes());
-    optional("purged", seen.now().store() == null ? null : seen.now().store().purgedBytes());
+    optional(
+        "purged",
+        seen.now().store() == null ? null : seen.now().store().purgedBytes() + files.heldBytes());
     optional("full_in_ms", seen.diskFullInMs());
     json.end();
     if (!condition.equals(StoreCondition.UNKNOWN)) {

@@ -9,6 +9,7 @@ import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreCondition.TableCheck;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
+import dev.parley.bus.files.FileStats;
 import dev.parley.http.monitor.Problem.Code;
 import dev.parley.http.server.Incidents;
 import dev.parley.protocol.Domain;
@@ -79,7 +80,14 @@ class HealthMonitorTest {
   @Test
   void a_store_that_does_not_answer_is_not_blamed_on_the_disk() {
     monitor.observe(
-        new Observation(now, null, StoreCondition.UNKNOWN, NetworkState.ALONE, true, incidents));
+        new Observation(
+            now,
+            null,
+            FileStats.NONE,
+            StoreCondition.UNKNOWN,
+            NetworkState.ALONE,
+            true,
+            incidents));
     assertThat(codes()).containsExactly(Code.STORE_SILENT);
     assertThat(monitor.state()).isEqualTo("failing");
     assertThat(Code.STORE_SILENT.remedy()).contains("start the process").doesNotContain("disk");
@@ -268,6 +276,7 @@ class HealthMonitorTest {
         new Observation(
             now,
             new StoreStats(List.of(1L, 0L, 0L, 0L, 0L), GB, 0, 0, 0, refusal.isEmpty(), warnings),
+            FileStats.NONE,
             new StoreCondition(
                 refusal,
                 free,
