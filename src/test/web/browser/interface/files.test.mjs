@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LOADING, photos, receive, share, textFile } from '../screens/files.mjs';
 import { chat, details, goTo } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { calls, loads, visit } from './visit.mjs';
 
 const attached = page => page.getByRole('list', { name: 'Attachments' }).getByRole('listitem');
 const called = async (page, name) => (await calls(page)).filter(call => call.startsWith(`${name} `));
@@ -165,7 +165,7 @@ test('a stranger’s photos are loaded one by one on request, also in the viewer
     await page.getByRole('button', { name: 'Show photo' }).first().click();
     await page.getByRole('button', { name: 'a.jpg' }).click();
     await page.getByRole('dialog').getByRole('img', { name: 'a.jpg' }).waitFor();
-    assert.deepEqual(await called(page, 'load'), [`load ${ids[0]} 0`]);
+    assert.deepEqual(await loads(page), [`load ${ids[0]} 0`]);
   });
 });
 
@@ -262,7 +262,7 @@ test('an album has full rows, loads only what is in view, and does not move when
     );
     await chat('Ada')(page);
     await page.locator('.message').last().locator('img').waitFor();
-    assert.deepEqual(await called(page, `load ${far}`), []);
+    assert.ok(!(await loads(page)).includes(`load ${far} 0`));
     await row(page, far).scrollIntoViewIfNeeded();
     await row(page, far).locator('img').waitFor();
   }));
@@ -273,7 +273,7 @@ test('a very large photo waits for a tap, and so does one whose download has fai
     const [small] = photos(1);
     const id = await receive(page, [small, { ...small, size: 90e6 }], { state: 'failed', reason: 'offline' });
     await row(page, id).getByRole('button', { name: 'Couldn’t download this file. Try again' }).click();
-    assert.deepEqual(await called(page, 'load'), [`load ${id} 0`]);
+    assert.deepEqual(await loads(page), [`load ${id} 0`]);
     await row(page, id).getByRole('button', { name: 'Show photo 90 MB' }).click();
     await row(page, id).locator('img').waitFor();
   }));

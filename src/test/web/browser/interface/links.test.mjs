@@ -145,7 +145,7 @@ test('a group’s link is reused, and another expiry replaces only a link that w
     await choose(/^30 days/, 'in 30 days');
     await press('Copy link')(page);
     await choose('1 week', /with it · Expires .in 6 days/);
-    const changes = (await calls(page)).filter(call => !call.startsWith('file'));
+    const changes = await calls(page);
     assert.deepEqual(changes, ['forGroup 1 100', 'forGroup 30 100', 'revoke']);
   }));
 
@@ -194,7 +194,7 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     await page.getByLabel('Also remove everyone').check();
     await press('Turn off and remove')(page);
     await sheet(page, 'Turn off this link?').waitFor({ state: 'detached' });
-    const changes = (await calls(page)).filter(call => !call.startsWith('file'));
+    const changes = await calls(page);
     assert.deepEqual(changes, ['revoke confirmed', 'revoke throwOut']);
   }));
 
@@ -211,7 +211,7 @@ test('a member of a network gets no long links, and removing somebody offers to 
     await sheet(page, /^Remove/)
       .getByRole('button', { name: 'Remove' })
       .click();
-    await page.waitForFunction(() => window.parley.calls.at(-1).startsWith('remove '));
+    await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('remove ')));
     assert.equal((await calls(page)).at(-2), 'revoke');
   }));
 

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { openPhoto, photos, receive } from '../screens/files.mjs';
 import { chat } from '../screens/steps.mjs';
 import { doubleTap, pinch, swipe } from '../touch.mjs';
-import { calls, visit } from './visit.mjs';
+import { calls, loads, visit } from './visit.mjs';
 
 const STILL = { reducedMotion: 'reduce' };
 const PHONE = { ...STILL, phone: true };
@@ -166,7 +166,7 @@ test('the viewer reaches photos outside the window, loads only those nearby, and
     for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowLeft');
     await viewer(page).getByRole('img', { name: 'old 15' }).waitFor();
     assert.ok(await viewer(page).evaluate(dialog => dialog.contains(document.activeElement)));
-    assert.equal(new Set((await calls(page)).filter(call => call.startsWith('load '))).size, 8);
+    assert.equal(new Set(await loads(page)).size, 8);
     await button(page, 'Close').click();
     await isClosed(page);
     await page.waitForFunction(() => window.urls === 1);

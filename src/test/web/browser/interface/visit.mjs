@@ -19,4 +19,10 @@ export async function visit(query, options, steps) {
   await page.context().close();
 }
 
-export const calls = page => page.evaluate(() => window.parley.calls);
+const isLoad = call => call.startsWith('load ');
+const allCalls = page => page.evaluate(() => window.parley.calls);
+
+/** Without the loads of files, which come whenever a photo is in view. */
+export const calls = async page => (await allCalls(page)).filter(call => !isLoad(call));
+
+export const loads = async page => (await allCalls(page)).filter(isLoad);
