@@ -254,7 +254,7 @@ class ForeignSyncIT {
                 // Digests before a Hello.
                 DIGESTS + "81" + EVERYTHING,
                 // Level1 of a domain that there is not.
-                "a1664c6576656c31a166646f6d61696e04",
+                "a1664c6576656c31a166646f6d61696e17",
                 // A request that there is not.
                 "a1664e6f626f6479a0",
                 ROOTS)
