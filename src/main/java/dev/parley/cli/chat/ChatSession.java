@@ -20,7 +20,6 @@ import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
-import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.Answer;
 import dev.parley.client.network.LinkPreview;
@@ -260,10 +259,12 @@ final class ChatSession implements Callable<Integer> {
   }
 
   private void save(String id) {
-    for (FileDownload file : new MessageLookup(link, partner()).file(id).downloads()) {
-      file.onProgress(new ProgressLines(this::say).of(file.file()));
-      say("Saved as " + link.await(link.chat().files().save(file, Path.of(""))));
-    }
+    MessageLookup lookup = new MessageLookup(link, partner());
+    lookup.save(
+        lookup.file(id),
+        Path.of(""),
+        new ProgressLines(this::say),
+        (file, saved) -> say("Saved as " + saved));
   }
 
   private void block(Address user) {

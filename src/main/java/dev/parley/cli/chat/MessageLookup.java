@@ -1,14 +1,20 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileException;
 import dev.parley.protocol.Hash;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Failure;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Finds the message of a chat whose id begins with what a user has typed. */
@@ -64,5 +70,28 @@ record MessageLookup(BlockingClient link, Recipient with) {
       filter = page.next() == null ? null : filter.next(page.next());
     }
     throw new Failure("there is no " + noun + ' ' + (id.isEmpty() ? "in this chat" : id));
+  }
+
+  /** Saves the files of a message. If some are lost, it fails after saving the others. */
+  void save(
+      ChatMessage message,
+      Path directory,
+      ProgressLines progress,
+      BiConsumer<Attachment, Path> saved) {
+    List<String> lost = new ArrayList<>();
+    for (FileDownload file : message.downloads()) {
+      file.onProgress(progress.of(file.file()));
+      try {
+        saved.accept(file.file(), link.await(link.chat().files().save(file, directory)));
+      } catch (FileException e) {
+        if (!e.isLost()) {
+          throw e;
+        }
+        lost.add(e.getMessage());
+      }
+    }
+    if (!lost.isEmpty()) {
+      throw new Failure(String.join("; ", lost));
+    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
-import dev.parley.client.files.FileDownload;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -36,20 +36,23 @@ final class SaveCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.openForFiles()) {
-      ChatMessage found =
-          new MessageLookup(link, with.get()).file(Objects.requireNonNullElse(id.get(), ""));
-      ProgressLines progress = ProgressLines.to(err());
-      for (FileDownload file : found.downloads()) {
-        file.onProgress(progress.of(file.file()));
-        Path saved = link.await(link.chat().files().save(file, directory.get()));
-        JsonObject json =
-            new JsonObject()
-                .put("msg_id", found.id().toHex())
-                .put("saved", saved.toString())
-                .put("size", file.file().size());
-        out().println(chat.json() ? Printable.json(json) : saved.toString());
-        out().flush();
-      }
+      MessageLookup lookup = new MessageLookup(link, with.get());
+      ChatMessage found = lookup.file(Objects.requireNonNullElse(id.get(), ""));
+      lookup.save(
+          found,
+          directory.get(),
+          ProgressLines.to(err()),
+          (file, path) -> print(found, file, path));
     }
+  }
+
+  private void print(ChatMessage message, Attachment file, Path saved) {
+    JsonObject json =
+        new JsonObject()
+            .put("msg_id", message.id().toHex())
+            .put("saved", saved.toString())
+            .put("size", file.size());
+    out().println(chat.json() ? Printable.json(json) : saved.toString());
+    out().flush();
   }
 }

@@ -33,4 +33,9 @@ public final class FileException extends RuntimeException {
   public Reason reason() {
     return reason;
   }
+
+  /** Whether the file can never be fetched. Other files of its message may still be there. */
+  public boolean isLost() {
+    return reason == Reason.GONE || reason == Reason.DAMAGED;
+  }
 }

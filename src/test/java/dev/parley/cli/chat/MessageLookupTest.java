@@ -1,12 +1,14 @@
 package dev.parley.cli.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
@@ -16,6 +18,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.shell.BlockingClient;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +45,32 @@ class MessageLookupTest {
       }
 
       assertThat(new MessageLookup(link, self).file("").files().get(0).name()).isEqualTo("old.txt");
+    }
+  }
+
+  @Test
+  void the_rest_of_an_album_is_saved_if_a_file_is_gone(@TempDir Path home) {
+    SigningKey alice = SigningKey.random();
+    Recipient self = new Recipient.Peer(alice.address());
+    ChatStorage storage = ChatStorage.inMemory();
+    OwnKeys.create(storage.keys(), new SecureRandom());
+    try (TestNode node = TestNode.start(home.resolve("data"));
+        BlockingClient link =
+            BlockingClient.blocking(ClientOptions.of(node.url(), alice), storage)) {
+      Outgoing album =
+          Outgoing.of("")
+              .withFile(FileUpload.of("a.txt", new byte[] {1}))
+              .withFile(FileUpload.of("b.txt", new byte[] {2}));
+      link.await(link.chat().send(self, album.withConcern(WriteConcern.COMMITTED)));
+      MessageLookup lookup = new MessageLookup(link, self);
+      ChatMessage message = lookup.file("");
+      link.await(link.chat().files().withdraw(self, List.of(message.files().get(0))));
+
+      assertThatThrownBy(
+              () -> lookup.save(message, home, new ProgressLines(line -> {}), (file, path) -> {}))
+          .hasMessageContaining("does not have a.txt");
+
+      assertThat(home.resolve("b.txt")).hasBinaryContent(new byte[] {2});
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +55,13 @@ final class FileCommands {
             .map(file -> FileDownload.of(chat.recipient(), entry.author(), file))
             .toList();
     fetching.addAll(files);
-    save(files, 0);
+    save(files, 0, null);
   }
 
-  private void save(List<FileDownload> files, int index) {
+  /**
+   * @param lost why an earlier file was skipped; null if none was
+   */
+  private void save(List<FileDownload> files, int index, FileException lost) {
     FileDownload file = files.get(index);
     String notice = "Fetching " + file.file().label() + " …";
     model.notice = notice;
@@ -72,16 +76,24 @@ final class FileCommands {
         model.core.save(file, downloads),
         saved -> {
           if (index + 1 < files.size()) {
-            save(files, index + 1);
+            save(files, index + 1, lost);
             return;
           }
           fetching.removeAll(files);
+          if (lost != null) {
+            model.notice = "Saved the other files, but " + lost.getMessage();
+            return;
+          }
           model.notice =
               index == 0
                   ? "Saved as " + saved.toAbsolutePath()
                   : "Saved " + files.size() + " files in " + downloads.toAbsolutePath();
         },
         failure -> {
+          if (index + 1 < files.size() && failure instanceof FileException it && it.isLost()) {
+            save(files, index + 1, it);
+            return;
+          }
           fetching.removeAll(files);
           model.failed(failure);
         });
