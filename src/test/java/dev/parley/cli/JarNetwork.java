@@ -45,6 +45,7 @@ final class JarNetwork implements AutoCloseable {
   private final Vertx vertx;
   private final Path directory;
   private final List<Place> places = new ArrayList<>();
+  private final Map<String, String> settings = new HashMap<>(JarNode.UNLIMITED);
   private boolean hidden;
 
   JarNetwork(Vertx vertx, Path directory, int count) throws Exception {
@@ -97,7 +98,7 @@ final class JarNetwork implements AutoCloseable {
     place.cables.forEach(
         (to, cable) ->
             bootstrap.add("/ip4/127.0.0.1/tcp/" + cable.port() + "/p2p/" + places.get(to).peerId));
-    Map<String, String> environment = new HashMap<>(JarNode.UNLIMITED);
+    Map<String, String> environment = new HashMap<>(settings);
     environment.put("PARLEY_P2P_LISTEN", "/ip4/127.0.0.1/tcp/" + place.port);
     environment.put("PARLEY_P2P_BOOTSTRAP", String.join(",", bootstrap));
     if (hidden) {
@@ -106,6 +107,11 @@ final class JarNetwork implements AutoCloseable {
     environment.put("PARLEY_P2P_KADEMLIA", "false");
     environment.put("PARLEY_P2P_REMEMBER_PEERS", "false");
     return environment;
+  }
+
+  /** Sets an environment variable for the nodes that start from now on. */
+  void set(String name, String value) {
+    settings.put(name, value);
   }
 
   /** From the next start on nobody finds a way around the cables. */
