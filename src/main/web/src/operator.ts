@@ -63,6 +63,7 @@ export interface NodeState {
     readonly used: number | null;
     readonly free: number | null;
     readonly purged: number | null;
+    readonly files_missing: number;
     readonly full_in_ms: number | null;
   };
   /** Null if there was none; missing while the store does not answer. */

@@ -55,7 +55,7 @@ export function well(now: number): NodeState {
     blocked: [],
     messages: { total: 1_203_344, per_minute: 1_204 },
     commit_ms: { median: 2.1, p99: 9.8 },
-    disk: { used: 41e9, free: 380e9, purged: 12e6, full_in_ms: 210 * DAY },
+    disk: { used: 41e9, free: 380e9, purged: 12e6, files_missing: 25e6, full_in_ms: 210 * DAY },
     last_backup: now - DAY / 8,
     join: [`/ip4/192.0.2.1/tcp/4001/p2p/${SELF}`, `/ip6/2001:db8::1/tcp/4001/p2p/${SELF}`],
     check: null,
@@ -78,7 +78,7 @@ export function alone(now: number): NodeState {
     bootstrap: [],
     messages: { total: 0, per_minute: null },
     commit_ms: null,
-    disk: { used: 2e5, free: 380e9, purged: 0, full_in_ms: null },
+    disk: { used: 2e5, free: 380e9, purged: 0, files_missing: 0, full_in_ms: null },
     last_backup: null,
     join: [`/ip4/127.0.0.1/tcp/4001/p2p/${SELF}`],
   };
@@ -135,7 +135,7 @@ export function troubled(now: number): NodeState {
     ],
     blocked: [{ peer_id: '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr', by: 'operator' }],
     node: { ...state.node, log: { level: 'debug', until: now + 8 * MINUTE } },
-    disk: { used: 41e9, free: 3.2e9, purged: 12e6, full_in_ms: null },
+    disk: { used: 41e9, free: 3.2e9, purged: 12e6, files_missing: 0, full_in_ms: null },
     check: { running: false, started: now - HOUR, tables: 40, read: 40, damaged: [] },
   };
 }

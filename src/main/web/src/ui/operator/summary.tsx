@@ -76,6 +76,7 @@ export function NodeFigures({ state: { messages, commit_ms: commit, disk } }: { 
       </Figure>
       <Figure name={t('figure.storage')} value={disk.used === null ? null : bytes(disk.used)}>
         {disk.free !== null && t('figure.storage.free', { size: bytes(disk.free) })}
+        {disk.files_missing > 0 && ` · ${t('figure.storage.missing', { size: bytes(disk.files_missing) })}`}
       </Figure>
       <Figure
         name={t('figure.full')}

@@ -147,6 +147,7 @@ final class OperatorJson {
     optional(
         "purged",
         seen.now().store() == null ? null : seen.now().store().purgedBytes() + files.heldBytes());
+    json.field("files_missing", seen.now().network().files().missingBytes());
     optional("full_in_ms", seen.diskFullInMs());
     json.end();
     if (!condition.equals(StoreCondition.UNKNOWN)) {
