@@ -6,27 +6,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.SyncQuery;
+import dev.parley.client.Attachment;
+import dev.parley.client.Content;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.files.FileClient;
+import dev.parley.client.files.FileDownload;
+import dev.parley.client.files.FileUpload;
 import dev.parley.crypto.SigningKey;
 import dev.parley.files.FileDirectory;
 import dev.parley.files.SampleFile;
 import dev.parley.libp2p.ConnectionRules;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
+import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.FileRef;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import dev.parley.store.Writers;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +77,35 @@ class FileReplicationTest {
   }
 
   @Test
+  void second_node_has_the_file_unasked_and_serves_it_when_the_first_is_gone() {
+    byte[] content = new byte[600_000];
+    new Random(1).nextBytes(content);
+    FileUpload upload = FileUpload.of("report.pdf", content);
+    Recipient chat = new Recipient.Peer(network.root().address());
+    Future<List<Attachment>> sent =
+        client(first.node())
+            .send(
+                chat,
+                List.of(upload),
+                Content.Text.of(""),
+                Fallback.PLAIN_TEXT,
+                Future::succeededFuture);
+    Attachment file = await(sent).get(0);
+
+    long size = Pieces.sizeFor(content.length);
+    until(() -> await(second.bytes().stats()).bytes() == size);
+    network.stop("first");
+
+    FileDownload download = FileDownload.of(chat, ada.address(), file);
+    assertThat(await(client(second.node()).read(download))).isEqualTo(content);
+  }
+
+  private FileClient client(Parley node) {
+    EncryptedClient client = EncryptedClient.of(network.client(node, ada), DeviceStore.inMemory());
+    return FileClient.of(client, DeviceStore.inMemory());
+  }
+
+  @Test
   void new_node_fetches_all_files_through_a_node_that_is_not_their_origin() {
     List<SampleFile> files =
         List.of(
@@ -100,7 +141,7 @@ class FileReplicationTest {
     first.announce(ada, withdrawn, 0, Duration.ZERO);
     until(() -> allHold(3));
 
-    Terms terms = Terms.NONE.with(Term.RECORDS, new FileRef(ada.address(), purged.id()).purgeId());
+    Terms terms = Terms.NONE.with(Term.RECORDS, purged.id());
     network.byRoot(OpType.PURGE, network.root().address(), Role.MEMBER, terms);
     until(() -> first.live(purged) == null && second.live(purged) == null);
     // A purge can be undone until the operator deletes the copies of its records.

@@ -73,6 +73,7 @@ class AdminApiTest {
     assertThat(seen.getJsonObject("messages").getInteger("total")).isEqualTo(1);
     assertThat(seen.getJsonObject("commit_ms").getDouble("median")).isPositive();
     assertThat(seen.getJsonObject("disk").getLong("free")).isPositive();
+    assertThat(seen.getJsonObject("disk").getLong("files_missing")).isZero();
     assertThat(seen.getJsonObject("node").getJsonObject("log").getString("level"))
         .isEqualTo("info");
   }
