@@ -89,7 +89,7 @@ final class FileBenchmark {
 
     network.hide();
     network.set("PARLEY_STORE_LARGEST_FILE_MB", "0");
-    network.start(0);
+    network.startAll();
     warmUp(network);
     sendAndSave(network, file);
     replicate(network);
@@ -133,6 +133,8 @@ final class FileBenchmark {
     for (int i = 0; i < WARM_UP_SENDS; i++) {
       sendText();
     }
+    // The second node has these texts now, and gets the file when the first is done with it.
+    network.partition(Set.of(1));
     Histogram idle = new Histogram(3);
     double cpu = cpuSeconds(network.node(0));
     long start = System.nanoTime();
@@ -179,7 +181,7 @@ final class FileBenchmark {
     Transfer transfer =
         measure(() -> !process.isAlive(), () -> cable.takeUploaded() + cable.takeDownloaded());
     requireSuccess(process);
-    report("chat " + verb, transfer);
+    report("chat " + verb, transfer.seconds(), transfer.wireBytes());
     reportCpu("node", cpuSeconds(network.node(0)) - cpu);
     return transfer;
   }
@@ -197,15 +199,18 @@ final class FileBenchmark {
     }
   }
 
-  /** The second node starts cut off, so that its start is not counted. */
   private void replicate(JarNetwork network) throws Exception {
-    network.partition(Set.of(1));
-    network.start(1);
     ParleyClient observer =
         ParleyClient.create(senders, ClientOptions.of(network.url(1), SigningKey.random()));
+    network.takeTraffic();
+    network.heal(Set.of(1));
+    long early = 0;
+    while (early == 0) {
+      Thread.sleep(1);
+      early = network.takeTraffic();
+    }
     double serving = cpuSeconds(network.node(0));
     double fetching = cpuSeconds(network.node(1));
-    network.heal(Set.of(1));
     long[] lookedAt = {0};
     Callable<Boolean> isFetched =
         () -> {
@@ -218,7 +223,7 @@ final class FileBenchmark {
               && state.getJsonObject("files").getLong("missing") == 0;
         };
     Transfer transfer = measure(isFetched, network::takeTraffic);
-    report("second node", transfer);
+    report("second node", transfer.seconds(), early + transfer.wireBytes());
     reportCpu("serving node", cpuSeconds(network.node(0)) - serving);
     reportCpu("fetching node", cpuSeconds(network.node(1)) - fetching);
     System.out.printf("  disk=%s%n", ofFile(diskBytes(network.data(1))));
@@ -249,9 +254,9 @@ final class FileBenchmark {
     }
   }
 
-  private void report(String what, Transfer transfer) {
-    System.out.printf("%s: %.1f s%n", what, transfer.seconds());
-    System.out.printf("  wire=%s%n", ofFile(transfer.wireBytes()));
+  private void report(String what, double seconds, long wireBytes) {
+    System.out.printf("%s: %.1f s%n", what, seconds);
+    System.out.printf("  wire=%s%n", ofFile(wireBytes));
   }
 
   private String ofFile(long bytes) {
