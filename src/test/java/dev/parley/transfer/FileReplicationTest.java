@@ -141,7 +141,7 @@ class FileReplicationTest {
     first.announce(ada, withdrawn, 0, Duration.ZERO);
     until(() -> allHold(3));
 
-    Terms terms = Terms.NONE.with(Term.RECORDS, purged.id());
+    Terms terms = Terms.NONE.with(Term.RECORDS, purged.ref().purgeId());
     network.byRoot(OpType.PURGE, network.root().address(), Role.MEMBER, terms);
     until(() -> first.live(purged) == null && second.live(purged) == null);
     // A purge can be undone until the operator deletes the copies of its records.
