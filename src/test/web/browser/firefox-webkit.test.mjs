@@ -197,7 +197,7 @@ test('both play what Chromium has recorded and seek in a long sound, and Chromiu
 
     await record(page);
     await user.press(page, 'Send voice message');
-    await browser.find('.sound');
+    await browser.find('button', 'Play voice message');
     await browser.run(() => {
       const audio = document.querySelector('.sound audio');
       // On a machine without speakers, Firefox plays to the end and then reports an error instead of `ended`.
