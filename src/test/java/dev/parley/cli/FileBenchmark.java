@@ -55,6 +55,7 @@ final class FileBenchmark {
 
   private final Recipient.Peer ben = new Recipient.Peer(SigningKey.random().address());
   private ParleyClient sender;
+  private int round;
   private double baseline;
   private double idleMillis;
 
@@ -91,9 +92,19 @@ final class FileBenchmark {
     network.set("PARLEY_STORE_LARGEST_FILE_MB", "0");
     network.startAll();
     warmUp(network);
-    sendAndSave(network, file);
-    replicate(network);
+    requireSuccess(command("key", "new", "--light", "--key", "ada.json"));
+    for (round = 1; round <= 2; round++) {
+      System.out.println(hasTexts() ? "== again, with texts meanwhile" : "== the file alone");
+      network.partition(Set.of(1));
+      sendAndSave(network, file);
+      replicate(network);
+    }
     network.terminateAll();
+  }
+
+  /** Texts cost CPU and bytes too, so they are measured in a round of their own. */
+  private boolean hasTexts() {
+    return round == 2;
   }
 
   private Path randomFile() throws IOException {
@@ -136,16 +147,12 @@ final class FileBenchmark {
     // The second node has these texts now, and gets the file when the first is done with it.
     network.partition(Set.of(1));
     Histogram idle = new Histogram(3);
-    double cpu = cpuSeconds(network.node(0));
-    long start = System.nanoTime();
     for (int i = 0; i < IDLE_SENDS; i++) {
       Thread.sleep(SEND_PAUSE_MILLIS);
       idle.recordValue(sendText());
     }
     idleMillis = idle.getValueAtPercentile(50) / 1e3;
-    System.out.printf(
-        "sends alone: p50=%.2f ms; they cost the node %.3f s of cpu each second%n",
-        idleMillis, (cpuSeconds(network.node(0)) - cpu) / ((System.nanoTime() - start) / 1e9));
+    System.out.printf("sends alone: p50=%.2f ms%n", idleMillis);
   }
 
   /** Returns the microseconds until the answer. */
@@ -157,10 +164,8 @@ final class FileBenchmark {
 
   private void sendAndSave(JarNetwork network, Path file) throws Exception {
     Cable cable = await(Cable.lay(cables, network.url(0).getPort()));
-    requireSuccess(command("key", "new", "--light", "--key", "ada.json"));
-
     Transfer sent = chat("send", network, cable, "--unencrypted", "--file", file.toString());
-    System.out.printf("  disk=%s%n", ofFile(diskBytes(network.data(0))));
+    reportDisk(network.data(0));
     reportSends(sent);
 
     Path saved = Files.createDirectory(directory.resolve("saved"));
@@ -219,25 +224,25 @@ final class FileBenchmark {
           }
           lookedAt[0] = System.currentTimeMillis();
           JsonObject state = await(observer.status()).getJsonObject("network");
-          return state.getJsonObject("files").getLong("fetched_bytes") >= size
+          return state.getJsonObject("files").getLong("fetched_bytes") >= round * size
               && state.getJsonObject("files").getLong("missing") == 0;
         };
     Transfer transfer = measure(isFetched, network::takeTraffic);
     report("second node", transfer.seconds(), early + transfer.wireBytes());
     reportCpu("serving node", cpuSeconds(network.node(0)) - serving);
     reportCpu("fetching node", cpuSeconds(network.node(1)) - fetching);
-    System.out.printf("  disk=%s%n", ofFile(diskBytes(network.data(1))));
+    reportDisk(network.data(1));
     reportSends(transfer);
   }
 
-  /** Sends texts until a transfer is done. Only those count beside which the file was moving. */
+  /** Waits until a transfer is done. Only those texts count beside which the file was moving. */
   private Transfer measure(Callable<Boolean> isDone, LongSupplier takeTraffic) throws Exception {
     Histogram sends = new Histogram(3);
     long start = System.nanoTime();
     long wireBytes = 0;
     while (!isDone.call()) {
       Thread.sleep(SEND_PAUSE_MILLIS);
-      long micros = sendText();
+      long micros = hasTexts() ? sendText() : 0;
       long moved = takeTraffic.getAsLong();
       wireBytes += moved;
       if (moved >= Pieces.PIECE_BYTES / 4) {
@@ -248,9 +253,10 @@ final class FileBenchmark {
     return new Transfer(seconds, wireBytes + takeTraffic.getAsLong(), sends);
   }
 
-  private static long diskBytes(Path data) throws IOException {
+  private void reportDisk(Path data) throws IOException {
     try (Stream<Path> files = Files.walk(data.resolve("files"))) {
-      return files.mapToLong(file -> file.toFile().length()).sum();
+      long bytes = files.mapToLong(file -> file.toFile().length()).sum();
+      System.out.printf("  disk=%s%n", ofFile(bytes / round));
     }
   }
 
@@ -269,6 +275,9 @@ final class FileBenchmark {
   }
 
   private void reportSends(Transfer transfer) {
+    if (!hasTexts()) {
+      return;
+    }
     double millis = transfer.sends().getValueAtPercentile(50) / 1e3;
     System.out.printf(
         "  %d sends meanwhile: p50=%.2f ms, %.1f times that of sends alone%n",
