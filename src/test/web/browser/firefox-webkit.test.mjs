@@ -1,6 +1,6 @@
 // One person in Firefox and one in WebKit talk through a node, which this test starts from target/parley. It needs
-// Debian's firefox-esr, webkit2gtk-driver, xvfb, xauth and chromium. If PARLEY_PICTURES names a directory, it gets
-// screenshots.
+// Debian's firefox-esr, webkit2gtk-driver, xvfb, xauth, pulseaudio and chromium. If PARLEY_PICTURES names a directory,
+// it gets screenshots.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -27,9 +27,17 @@ const node = spawn(fileURLToPath(new URL('../../../../target/parley', import.met
 });
 const [ready] = await once(createInterface(node.stdout), 'line');
 const address = `http://${/127\.0\.0\.1:\d+/.exec(ready)[0]}/`;
+// Firefox plays nothing without speakers, so it gets silent ones.
+const socket = join(directory, 'pulse');
+const modules = ['-L', 'module-null-sink', '-L', `module-native-protocol-unix auth-anonymous=1 socket=${socket}`];
+const speakers = spawn('pulseaudio', ['-n', '--exit-idle-time=-1', '--use-pid-file=no', ...modules], {
+  stdio: 'ignore',
+});
+process.env.PULSE_SERVER = `unix:${socket}`;
 const both = [];
 after(async () => {
   await Promise.all(both.map(browser => browser.close()));
+  speakers.kill();
   node.kill();
   await once(node, 'exit');
   rmSync(directory, { recursive: true });
@@ -200,8 +208,7 @@ test('both play what Chromium has recorded and seek in a long sound, and Chromiu
     await browser.find('button', 'Play voice message');
     await browser.run(() => {
       const audio = document.querySelector('.sound audio');
-      // On a machine without speakers, Firefox plays to the end and then reports an error instead of `ended`.
-      audio.addEventListener('timeupdate', () => audio.currentTime > 0 && (audio.dataset.heard = audio.currentTime));
+      audio.addEventListener('ended', () => (audio.dataset.heard = audio.currentTime));
     });
     await browser.click('button', 'Play voice message');
     await eventually(`the voice message in ${browser.name}`, () =>
