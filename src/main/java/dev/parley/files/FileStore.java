@@ -74,13 +74,13 @@ public final class FileStore {
     return syncer;
   }
 
+  /** It does not hash the list: one small request of a peer asks for the state of many files. */
   public FileState state(LiveFile file) throws IOException {
     int pieces = Pieces.count(file.size());
     return with(
         file,
         FileState.nothing(pieces),
         stored -> {
-          stored.list(file.ref().id());
           BitSet written = stored.marked(StoredFile.WRITTEN);
           for (int index : written.stream().toArray()) {
             has(file, stored, index);
