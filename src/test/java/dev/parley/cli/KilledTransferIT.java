@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * node killed, and with the command killed. The property {@code parley.file.mb} sets the size.
  */
 @Tag("soak")
+@Tag("slow")
 class KilledTransferIT {
 
   private static final int MEGABYTES = Integer.getInteger("parley.file.mb", 20);

@@ -215,8 +215,10 @@ class PagesTest {
   void the_node_tells_clients_what_they_need() {
     JsonObject facts = get("/node").json();
 
+    // These are absent while the store is busy.
+    List<String> ofStore = List.of("message_days", "file_days", "largest_file");
     assertThat(facts.fieldNames())
-        .filteredOn(name -> !name.equals("message_days")) // It is absent while the store is busy.
+        .filteredOn(name -> !ofStore.contains(name))
         .containsExactlyInAnyOrder(
             "peer_id",
             "addresses",
