@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 
 /**
  * A file to send with one message. It remembers its key, so sending it again after a failure
- * resumes. Metadata such as the location is removed from pictures.
+ * resumes. Metadata such as the location is removed from pictures. Videos and sounds are recognized
+ * by their first bytes.
  */
 @Stable
 public final class FileUpload {
@@ -90,8 +91,15 @@ public final class FileUpload {
   /** Content in memory, which must not change until it is sent. */
   public static FileUpload of(String name, byte[] content) {
     requireSize(name, content.length);
-    byte[] clean = PictureMetadata.remove(content);
-    return described(name, clean, Slices.of(clean), null);
+    if (Picture.Format.of(content).isPresent()) {
+      byte[] clean = PictureMetadata.remove(content);
+      return described(name, clean, Slices.of(clean), null);
+    }
+    try {
+      return unchanged(name, Slices.of(content), null);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Takes over the content, and closes it if it is refused or replaced. */
@@ -100,7 +108,7 @@ public final class FileUpload {
     try {
       requireSize(name, content.size());
       if (Picture.Format.of(content.read(0)).isEmpty()) {
-        upload = new FileUpload(name, content, path, 0, 0);
+        upload = unchanged(name, content, path);
       } else {
         byte[] clean = PictureMetadata.remove(wholePicture(name, content));
         upload = described(name, clean, Spool.of(new ByteArrayInputStream(clean)), path);
@@ -111,6 +119,14 @@ public final class FileUpload {
         content.close();
       }
     }
+  }
+
+  private static FileUpload unchanged(String name, Slices content, Path path) throws IOException {
+    FileUpload upload = new FileUpload(name, content, path, 0, 0);
+    Playable.of(content)
+        .ifPresent(
+            it -> upload.describedAs(it.width(), it.height(), it.milliseconds(), Bytes.EMPTY));
+    return upload;
   }
 
   private static FileUpload described(String name, byte[] clean, Slices copy, Path path) {
@@ -153,8 +169,8 @@ public final class FileUpload {
   }
 
   /**
-   * Says how to draw a video or a sound before it is fetched; see {@link Attachment}. Without this,
-   * readers see it as a document.
+   * Says how to draw a video or a sound before it is fetched; see {@link Attachment}. It replaces
+   * what was read from the content.
    */
   public FileUpload describedAs(int width, int height, long milliseconds, Bytes preview) {
     Attachment old = description;

@@ -1,9 +1,6 @@
 package dev.parley.client.files;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
@@ -33,7 +30,10 @@ final class SavedFile {
   private final PieceReader reader;
   private final Attachment file;
   private final Path directory;
-  private final Path partial;
+  private final String title;
+  private final String id;
+
+  private Path partial;
 
   /** Null unless the partial file is open and locked. */
   private FileChannel channel;
@@ -43,8 +43,9 @@ final class SavedFile {
     this.file = download.file();
     this.directory = directory;
     byte[] name = (download.author + "/" + file.id()).getBytes(StandardCharsets.US_ASCII);
-    String id = Hash.of(Blake3.hash(name)).toHex().substring(0, ID_DIGITS);
-    partial = directory.resolve(".parley-" + id + ".part");
+    id = Hash.of(Blake3.hash(name)).toHex().substring(0, ID_DIGITS);
+    title = SavedName.in(directory, file.title());
+    partial = partial(1);
   }
 
   /** The copy that an earlier attempt has completed. */
@@ -73,7 +74,7 @@ final class SavedFile {
 
   /** Opens the partial file, and returns how many of its bytes are right. */
   long open() throws IOException {
-    FileChannel opened = FileChannel.open(partial, CREATE, READ, WRITE, NOFOLLOW_LINKS);
+    FileChannel opened = openPartial();
     try {
       channel = opened.tryLock() == null ? null : opened;
     } catch (OverlappingFileLockException e) {
@@ -89,6 +90,18 @@ final class SavedFile {
     long valid = validBytes(channel);
     channel.truncate(valid);
     return valid;
+  }
+
+  /** Leaves alone what others have put there, and takes the next name. */
+  private FileChannel openPartial() throws IOException {
+    for (int copy = 1; copy <= MAX_COPIES; copy++) {
+      partial = partial(copy);
+      Optional<FileChannel> opened = OwnFile.open(partial);
+      if (opened.isPresent()) {
+        return opened.get();
+      }
+    }
+    throw new Malformed("there are too many files called " + partial(1));
   }
 
   private long validBytes(FileChannel from) throws IOException {
@@ -143,7 +156,7 @@ final class SavedFile {
    * @param mayResume whether another attempt may succeed, so that what is there is kept
    */
   Void abandon(boolean mayResume) throws IOException {
-    if (channel == null && !mayResume && Files.exists(partial, NOFOLLOW_LINKS)) {
+    if (channel == null && !mayResume && OwnFile.isAt(partial)) {
       Files.delete(partial);
     } else if (channel != null) {
       try (FileChannel open = channel) {
@@ -155,11 +168,14 @@ final class SavedFile {
     return null;
   }
 
+  private Path partial(int copy) {
+    return directory.resolve(".parley-" + id + (copy == 1 ? "" : "-" + copy) + ".part");
+  }
+
   private Path name(int copy) {
-    String whole = file.title();
-    int dot = whole.lastIndexOf('.');
-    String start = dot > 0 ? whole.substring(0, dot) : whole;
+    int dot = title.lastIndexOf('.');
+    String start = dot > 0 ? title.substring(0, dot) : title;
     String number = copy == 1 ? "" : " (" + copy + ")";
-    return directory.resolve(start + number + whole.substring(start.length()));
+    return directory.resolve(start + number + title.substring(start.length()));
   }
 }

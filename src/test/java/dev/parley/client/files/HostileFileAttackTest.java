@@ -5,6 +5,7 @@ import static dev.parley.client.files.FileUser.content;
 import static dev.parley.client.files.FileUser.failure;
 import static dev.parley.client.files.FileUser.reason;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
@@ -21,6 +22,8 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Pieces;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -182,5 +185,48 @@ class HostileFileAttackTest {
     assertThat(Files.readAllBytes(saved)).isEqualTo(CONTENT);
     assertThat(Files.isExecutable(saved)).isFalse();
     assertThat(outside).doesNotExist();
+  }
+
+  @Test
+  void a_name_that_is_an_option_is_saved_under_another_one() {
+    FileDownload option = claim(file.key(), file.size(), 0, "-rf");
+
+    assertThat(await(ben.files().save(option, downloads))).isEqualTo(downloads.resolve("_-rf"));
+  }
+
+  @Test
+  void links_that_pose_as_the_partial_file_are_left_alone(@TempDir Path elsewhere)
+      throws IOException {
+    Path linked = Files.writeString(elsewhere.resolve("linked"), "precious");
+    Path named = Files.writeString(elsewhere.resolve("named"), "precious");
+    Files.createLink(partial(""), linked);
+    Files.createSymbolicLink(partial("-2"), named);
+    Files.createSymbolicLink(partial("-3"), elsewhere.resolve("absent"));
+    Files.createDirectory(partial("-4"));
+
+    assertThat(await(ben.files().save(download(), downloads))).hasBinaryContent(CONTENT);
+    assertThat(linked).hasContent("precious");
+    assertThat(named).hasContent("precious");
+    assertThat(elsewhere.resolve("absent")).doesNotExist();
+    assertThat(downloads.toFile().list()).hasSize(5);
+  }
+
+  @Test
+  void a_partial_file_of_another_user_gets_no_bytes() throws IOException {
+    Path planted = Files.createFile(partial(""));
+    try {
+      Files.setAttribute(planted, "unix:uid", (int) Files.getAttribute(planted, "unix:uid") + 1);
+    } catch (FileSystemException e) {
+      abort("only root can give a file away");
+    }
+
+    assertThat(await(ben.files().save(download(), downloads))).hasBinaryContent(CONTENT);
+    assertThat(planted).isEmptyFile();
+  }
+
+  private Path partial(String number) {
+    byte[] name = (ada.key().address() + "/" + file.id()).getBytes(StandardCharsets.US_ASCII);
+    String id = Hash.of(Blake3.hash(name)).toHex().substring(0, 16);
+    return downloads.resolve(".parley-" + id + number + ".part");
   }
 }

@@ -1,0 +1,101 @@
+package dev.parley.client.files;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** Reads the size and duration of an MP4 file from its boxes (ISO/IEC 14496-12). */
+final class Mp4Boxes {
+
+  /** How many boxes are looked at, on all levels together. */
+  private static final int MAX_BOXES = 256;
+
+  private static final long MAX_DURATION_MS = 0xffff_ffffL;
+  private static final int HEADER_BYTES = 8;
+  private static final int LONG_HEADER_BYTES = 16;
+
+  /** Enough for the fields that are read from one box. */
+  private static final int FIELD_BYTES = 96;
+
+  private final Slices content;
+  private int boxes;
+  private int sliceIndex = -1;
+  private byte[] slice;
+
+  private int width;
+  private int height;
+  private long milliseconds = Playable.UNKNOWN_DURATION;
+
+  private Mp4Boxes(Slices content) {
+    this.content = content;
+  }
+
+  /** What the boxes do not tell is taken from the fallback, and a sound stays a sound. */
+  static Playable describe(Slices content, Playable fallback) throws IOException {
+    Mp4Boxes file = new Mp4Boxes(content);
+    file.walk("", 0, content.size());
+    return fallback.width() > 0 && file.width > 0
+        ? new Playable(file.width, file.height, file.milliseconds)
+        : new Playable(fallback.width(), fallback.height(), file.milliseconds);
+  }
+
+  /** Visits the boxes of a range, up to the first that does not fit into it. */
+  private void walk(String parent, long from, long to) throws IOException {
+    for (long at = from; to - at >= HEADER_BYTES && boxes++ < MAX_BOXES; ) {
+      ByteBuffer header = read(at, to, LONG_HEADER_BYTES);
+      long declared = Integer.toUnsignedLong(header.getInt(0));
+      long size = declared == 0 ? to - at : declared == 1 ? header.getLong(8) : declared;
+      int headerBytes = declared == 1 ? LONG_HEADER_BYTES : HEADER_BYTES;
+      if (size < headerBytes || size > to - at) {
+        return;
+      }
+      String path = parent + '/' + new String(header.array(), 4, 4, StandardCharsets.ISO_8859_1);
+      long body = at + headerBytes;
+      at += size;
+      switch (path) {
+        case "/moov", "/moov/trak" -> walk(path, body, at);
+        case "/moov/mvhd" -> readMovie(read(body, at, FIELD_BYTES));
+        case "/moov/trak/tkhd" -> readTrack(read(body, at, FIELD_BYTES));
+        default -> {}
+      }
+    }
+  }
+
+  /** Version 1 of a box has times of 64 bits. A duration of all ones is unknown. */
+  private void readMovie(ByteBuffer box) {
+    boolean isLong = box.get(0) == 1;
+    long perSecond = Integer.toUnsignedLong(box.getInt(isLong ? 20 : 12));
+    long ticks = isLong ? box.getLong(24) : Integer.toUnsignedLong(box.getInt(16));
+    if (perSecond > 0 && ticks > 0 && ticks != 0xffff_ffffL) {
+      long duration = Math.round(1_000.0 * ticks / perSecond);
+      milliseconds =
+          duration < 1 || duration > MAX_DURATION_MS ? Playable.UNKNOWN_DURATION : duration;
+    }
+  }
+
+  /** The first track with a size counts. Its matrix turns the video of an upright phone. */
+  private void readTrack(ByteBuffer box) {
+    int matrix = box.get(0) == 1 ? 52 : 40;
+    int across = Short.toUnsignedInt(box.getShort(matrix + 36));
+    int down = Short.toUnsignedInt(box.getShort(matrix + 40));
+    if (width == 0 && across > 0 && down > 0) {
+      boolean isTurned = box.getInt(matrix) == 0 && box.getInt(matrix + 4) != 0;
+      width = isTurned ? down : across;
+      height = isTurned ? across : down;
+    }
+  }
+
+  /** Bytes from a position, with zeros for those after the end. */
+  private ByteBuffer read(long from, long end, int length) throws IOException {
+    byte[] bytes = new byte[length];
+    for (int i = 0; i < length && from + i < end; i++) {
+      int index = (int) ((from + i) / Slices.BYTES);
+      if (index != sliceIndex) {
+        slice = content.read(index);
+        sliceIndex = index;
+      }
+      bytes[i] = slice[(int) (from + i - Slices.start(index))];
+    }
+    return ByteBuffer.wrap(bytes);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.parley.client.files;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
+import java.util.Set;
+
+/** Opens a file in a directory where others may have planted files and links. It blocks. */
+final class OwnFile {
+
+  private OwnFile() {}
+
+  /** Creates the file, or opens it if it {@link #isAt} the path; empty if something else is. */
+  static Optional<FileChannel> open(Path path) throws IOException {
+    try {
+      return Optional.of(FileChannel.open(path, CREATE_NEW, READ, WRITE));
+    } catch (FileAlreadyExistsException e) {
+      return isAt(path) ? reopen(path) : Optional.empty();
+    }
+  }
+
+  /** Java cannot ask an open file for its owner, so the path is checked again after opening. */
+  private static Optional<FileChannel> reopen(Path path) throws IOException {
+    FileChannel channel = FileChannel.open(path, READ, WRITE, NOFOLLOW_LINKS);
+    boolean isOwn = false;
+    try {
+      isOwn = isAt(path);
+      return isOwn ? Optional.of(channel) : Optional.empty();
+    } finally {
+      if (!isOwn) {
+        channel.close();
+      }
+    }
+  }
+
+  /** Whether this is a regular file of the user with one link, as far as the platform tells. */
+  static boolean isAt(Path path) throws IOException {
+    Set<String> views = path.getFileSystem().supportedFileAttributeViews();
+    try {
+      return Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS).isRegularFile()
+          && (!views.contains("unix")
+              || Files.getAttribute(path, "unix:nlink", NOFOLLOW_LINKS).equals(1))
+          && (!views.contains("owner") || hasOwnerOfNewFiles(path));
+    } catch (NoSuchFileException e) {
+      return false;
+    }
+  }
+
+  /** A new file shows who the user is, also without a user name or on a mount that maps users. */
+  private static boolean hasOwnerOfNewFiles(Path path) throws IOException {
+    Path probe = Files.createTempFile(path.toAbsolutePath().getParent(), ".parley-", ".tmp");
+    try {
+      return Files.getOwner(path, NOFOLLOW_LINKS).equals(Files.getOwner(probe, NOFOLLOW_LINKS));
+    } finally {
+      Files.deleteIfExists(probe);
+    }
+  }
+}

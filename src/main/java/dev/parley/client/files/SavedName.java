@@ -1,0 +1,47 @@
+package dev.parley.client.files;
+
+import dev.parley.client.Attachment;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
+/** Chooses the name under which a file is saved. */
+final class SavedName {
+
+  /** Windows takes these for devices, also with an extension. */
+  private static final Pattern DEVICE =
+      Pattern.compile(
+          "(?i)(CON|CONIN\\$|CONOUT\\$|PRN|AUX|NUL|(COM|LPT)[0-9\u00b9\u00b2\u00b3]) *(\\..*)?");
+
+  private static final Pattern ACCENTS = Pattern.compile("(?<=[A-Za-z])\\p{M}+");
+  private static final Pattern NOT_ASCII = Pattern.compile("\\P{ASCII}");
+
+  private SavedName() {}
+
+  /**
+   * A name that the directory's file system accepts, and that is neither a device nor an option.
+   *
+   * @param title as {@link Attachment#title} has cleaned it
+   */
+  static String in(Path directory, String title) {
+    String name = accepts(directory, title) ? title : ascii(title);
+    return name.startsWith("-") || DEVICE.matcher(name).matches() ? '_' + name : name;
+  }
+
+  /** The JVM encodes names as the locale says, which may be ASCII. */
+  private static boolean accepts(Path directory, String name) {
+    try {
+      directory.resolve(name);
+      return true;
+    } catch (InvalidPathException e) {
+      return false;
+    }
+  }
+
+  /** Cleans the name again, because decomposing a sign can give a forbidden character. */
+  static String ascii(String name) {
+    String plain = ACCENTS.matcher(Normalizer.normalize(name, Normalizer.Form.NFD)).replaceAll("");
+    return Attachment.clean(NOT_ASCII.matcher(plain).replaceAll("_"));
+  }
+}
