@@ -156,6 +156,9 @@ public final class FileStore {
       if (!space.has(room)) {
         throw diskLow();
       }
+      if (shards.usage().files() >= space.maxFiles()) {
+        throw Refusal.DISK_LOW.toException("the disk has too many files");
+      }
       collector.delete(ref);
       create(file, list);
       shards.of(ref).add(ref, new Usage(1, 0, 0));
@@ -292,7 +295,7 @@ public final class FileStore {
         readBytes.sum(),
         damaged.sum(),
         collector.freed(),
-        !space.has(Pieces.PIECE_BYTES));
+        !space.has(Pieces.PIECE_BYTES) || usage.files() >= space.maxFiles());
   }
 
   private static boolean isPiece(LiveFile file, int index) {

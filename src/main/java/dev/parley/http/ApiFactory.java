@@ -316,7 +316,7 @@ final class ApiFactory {
     RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
-    new FileRecordsApi(authenticator, submitter, kinds, writeLimit).addTo(actions);
+    new FileRecordsApi(authenticator, reader, submitter, kinds, writeLimit).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
     GroupOpsApi ops =
         new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock);

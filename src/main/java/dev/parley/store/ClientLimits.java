@@ -100,7 +100,7 @@ final class ClientLimits {
     long quota = network.id() == null ? 0 : network.settings().quota();
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
-    boolean isOver = payer != null && bytesOf(payer) + bytes + fileBytes > quota;
+    boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
     if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;
     }

@@ -2,6 +2,7 @@ package dev.parley.transfer;
 
 import dev.parley.bus.LiveFile;
 import dev.parley.bus.Refusal;
+import dev.parley.bus.files.FileRequest;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2pException;
@@ -10,6 +11,7 @@ import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
 import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Pieces;
 import io.vertx.core.Future;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -250,7 +252,10 @@ final class Source {
             stored -> {
               nextPause = FIRST_PAUSE_MILLIS;
               if (isLimited(download.file())) {
-                rules.charge(peer, bytes.length);
+                long size = download.file().size();
+                // The list creates the file on the disk, so it pays what a tiny file lacks.
+                long extra = index == FileRequest.LIST ? Pieces.charged(size) - size : 0;
+                rules.charge(peer, bytes.length + (int) extra);
               }
             });
   }

@@ -3,11 +3,14 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.DiskSpace;
+import dev.parley.bus.Submission.Source;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hlc;
 import dev.parley.store.Records;
 import dev.parley.store.db.StoreOptions;
 import io.vertx.core.json.JsonObject;
@@ -62,6 +65,43 @@ class ManyKeysAttackTest {
         .isEqualTo("rate_limited");
     assertThat(mallory.announce(to, Records.fileId(1), 0).status()).isEqualTo(202);
     assertThat(mallory.send(to, LARGE).status()).isEqualTo(202);
+  }
+
+  @Test
+  void tiny_files_pay_for_their_inodes() {
+    start(Access.OPEN);
+    TestUser mallory = new TestUser(node);
+
+    assertThat(
+            IntStream.range(0, 13)
+                .mapToObj(i -> mallory.announce(operator.address(), Records.fileId(i), 2).status()))
+        .endsWith(202, 429);
+  }
+
+  @Test
+  void retries_of_a_file_do_not_use_up_the_limit() {
+    start(Access.OPEN);
+    TestUser ada = new TestUser(node);
+    Address to = operator.address();
+    for (int i = 0; i < 3; i++) {
+      assertThat(ada.announce(to, Records.fileId(1), 150_000).status()).isEqualTo(202);
+    }
+
+    assertThat(ada.announce(to, Records.fileId(2), 40_000).status()).isEqualTo(202);
+    assertThat(ada.announce(to, Records.fileId(3), 40_000).code()).isEqualTo("rate_limited");
+  }
+
+  @Test
+  void keeping_an_old_file_for_longer_is_no_retry() {
+    start(Access.OPEN);
+    TestUser mallory = new TestUser(node);
+    Address to = operator.address();
+    long yesterday = mallory.ts - Hlc.DAY_MS;
+    FileRecord old = Records.file(mallory.address(), to, 1, 150_000, yesterday);
+    node.store(List.of(old.stamped(Hlc.of(yesterday, 0))), Source.REPLICA);
+
+    assertThat(mallory.announce(to, old.fileId(), 150_000).status()).isEqualTo(202);
+    assertThat(mallory.announce(to, old.fileId(), 150_000).code()).isEqualTo("rate_limited");
   }
 
   @Test

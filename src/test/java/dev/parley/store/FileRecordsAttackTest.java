@@ -90,7 +90,7 @@ class FileRecordsAttackTest {
 
     store.replica(stamped(file(mallory, 1, 400_000)));
     assertThat(store.file(small.ref(), null).size()).isOne();
-    assertThat(store.bytesOf(mallory)).isEqualTo(2 * RECORD + 1);
+    assertThat(store.bytesOf(mallory)).isEqualTo(2 * RECORD + Pieces.MIN_CHARGED_BYTES);
 
     store.replica(stamped(earlier));
     assertThat(store.file(small.ref(), null).size()).isEqualTo(300_000);
@@ -127,6 +127,19 @@ class FileRecordsAttackTest {
     assertThat(store.file(begun.get(0).ref(), null)).isNull();
     assertThat(store.bytesOf(mallory)).isEqualTo(RECORD + 2);
     assertThat(store.replica(stamped(begun.get(0))).refusal()).isEqualTo(Refusal.INVALID);
+  }
+
+  @Test
+  void tiny_files_pay_for_their_inodes() {
+    int each = RECORD + Pieces.MIN_CHARGED_BYTES;
+    int fitting = (int) (QUOTA / each);
+    List<FileRecord> tiny = IntStream.range(0, fitting).mapToObj(i -> file(mallory, i, 2)).toList();
+    assertThat(store.apply(tiny, Source.LOCAL)).allMatch(outcome -> outcome.refusal() == null);
+    assertThat(store.bytesOf(mallory)).isEqualTo((long) fitting * each);
+
+    assertThat(store.local(file(mallory, fitting, 2)).refusal()).isEqualTo(Refusal.QUOTA_EXCEEDED);
+    store.local(file(mallory, 0, 0));
+    assertThat(store.local(file(mallory, fitting, 2)).status()).isEqualTo(Status.STORED);
   }
 
   @Test

@@ -193,6 +193,19 @@ class FileTransferTest {
   }
 
   @Test
+  void tiny_files_pay_for_their_inodes_in_the_limit_of_bytes() {
+    Node limited = network.start(1);
+    network.connect(limited, origin);
+    network.run(SECOND);
+    List<LiveFile> files = Stream.generate(() -> network.upload(origin, 2)).limit(70).toList();
+    network.run(MINUTE);
+
+    assertThat(limited.transfer().state().missing()).isPositive();
+    network.run(90 * MINUTE);
+    assertThat(files).allMatch(limited.files()::hasAll);
+  }
+
+  @Test
   void limit_of_bytes_slows_new_files_but_not_those_that_a_new_node_fetches() {
     LiveFile old = network.upload(origin, pieces(6));
     network.run(SECOND);

@@ -1,6 +1,9 @@
 package dev.parley.http.api;
 
+import dev.parley.bus.LiveFile;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
@@ -9,6 +12,7 @@ import dev.parley.http.server.WriteLimit;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Pieces;
 import dev.parley.protocol.Signed;
 import java.util.Map;
@@ -18,17 +22,26 @@ import java.util.function.Consumer;
 public final class FileRecordsApi {
   private record Body(Hash fileId, long size) {}
 
+  /**
+   * A further record of a file is a retry for this long. A later one is charged, since it keeps the
+   * file for longer.
+   */
+  private static final long RETRY_MS = Hlc.DAY_MS / 4;
+
   private final Authenticator authenticator;
+  private final ReaderClient reader;
   private final RecordSubmitter submitter;
   private final GroupKindCache groupKinds;
   private final WriteLimit limit;
 
   public FileRecordsApi(
       Authenticator authenticator,
+      ReaderClient reader,
       RecordSubmitter submitter,
       GroupKindCache groupKinds,
       WriteLimit limit) {
     this.authenticator = authenticator;
+    this.reader = reader;
     this.submitter = submitter;
     this.groupKinds = groupKinds;
     this.limit = limit;
@@ -61,7 +74,23 @@ public final class FileRecordsApi {
   }
 
   private void submit(HttpCall call, FileRecord file) {
-    Runnable refund = limit.chargeFile(call, file.size());
+    if (limit.isOff() || file.isWithdrawal()) {
+      submit(call, file, 0);
+      return;
+    }
+    call.then(
+        reader.fileOf(new Query.FileOf(file.ref(), file.author())),
+        live -> submit(call, file, isRetry(file, live) ? 0 : file.size()));
+  }
+
+  private static boolean isRetry(FileRecord file, LiveFile live) {
+    return live != null
+        && live.size() == file.size()
+        && file.signed().originTs() - Hlc.physicalMs(live.hlc()) < RETRY_MS;
+  }
+
+  private void submit(HttpCall call, FileRecord file, long unpaidBytes) {
+    Runnable refund = limit.chargeFile(call, unpaidBytes);
     submitter.submitVerified(
         call,
         file,

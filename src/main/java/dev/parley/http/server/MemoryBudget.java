@@ -1,10 +1,12 @@
 package dev.parley.http.server;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,7 +15,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the memory that requests and responses of one event loop use together. Requests that get
- * none wait in a fair queue: round robin by IP address, and by user within an address.
+ * none wait in a fair queue: round robin by IP address, and by user within an address. A user's
+ * small requests overtake the large ones, and those without a long body overtake those with one.
  *
  * <p>Shares are dynamic thresholds: an IP address may take as much memory as remains free
  * afterwards, and each of its users as much as remains of the address's share. So one address alone
@@ -31,6 +34,9 @@ public final class MemoryBudget {
 
   /** A stalled client that holds less memory than this is not disconnected. */
   private static final int MIN_STALLED_BYTES = 4 * MIN_BYTES;
+
+  /** A request that needs more memory than this is large. */
+  private static final int SMALL_BYTES = 8 * MIN_BYTES;
 
   /** The maximum number of waiting requests that are tried in one pass. */
   private static final int MAX_TRIED = 32;
@@ -57,6 +63,9 @@ public final class MemoryBudget {
   private long arriving;
 
   private int waiting;
+
+  /** Whether memory that becomes free is kept for one waiting request. */
+  private boolean isDisplacing;
 
   /** Metrics of all event loops together. */
   record Gauges(AtomicLong used, AtomicInteger waiting, AtomicLong refused) {
@@ -86,12 +95,12 @@ public final class MemoryBudget {
    * @param bytes a lower estimate
    * @param body whether the request has a body. Long bodies get at most half of all memory, so that
    *     slow senders cannot starve readers
-   * @return null if there is not enough, or other requests of this user wait
+   * @return null if there is not enough, or it must wait behind other requests of this user
    */
   Lease take(Object ip, Object user, long bytes, boolean body) {
     User owner = user(ip, user);
     Lease lease = new Lease(owner, bytes, body, null, null);
-    if (owner.waiting.isEmpty() && fits(lease)) {
+    if (owner.placeOf(lease) == 0 && fits(lease)) {
       lease.hold();
       return lease;
     }
@@ -122,7 +131,7 @@ public final class MemoryBudget {
     return address.users.computeIfAbsent(user, key -> new User(address, key));
   }
 
-  /** Refuses requests that waited too long, and disconnects stalled clients. Call it regularly. */
+  /** Refuses requests that waited too long, and disconnects slow clients. Call it regularly. */
   void tick() {
     long now = nanoTime.getAsLong();
     while (!arrivals.isEmpty()
@@ -135,6 +144,11 @@ public final class MemoryBudget {
     }
     closeStalled(now);
     serve();
+    for (Address address : turns.stream().limit(MAX_TRIED).toList()) {
+      if (address.waiting > 0) {
+        displaceFor(address.turns.peek().waiting.get(0), now);
+      }
+    }
   }
 
   int waiting() {
@@ -151,12 +165,14 @@ public final class MemoryBudget {
   }
 
   private boolean fits(Lease lease) {
-    if (used == 0) {
-      return true;
-    }
-    if (lease.arriving && arriving + lease.bytes > total / 2) {
-      return false;
-    }
+    return used == 0 || !isOneBodyTooMany(lease) && isWithinShare(lease);
+  }
+
+  private boolean isOneBodyTooMany(Lease lease) {
+    return lease.arriving && arriving + lease.bytes > total / 2;
+  }
+
+  private boolean isWithinShare(Lease lease) {
     long left = total - used - lease.bytes;
     long leftToAddress = left - lease.user.address.used - lease.bytes;
     return leftToAddress >= lease.user.used + lease.bytes;
@@ -173,7 +189,7 @@ public final class MemoryBudget {
         turns.add(user.address);
       }
     }
-    user.waiting.add(lease);
+    user.waiting.add(user.placeOf(lease), lease);
     user.address.waiting++;
     waiting++;
     gauges.waiting.incrementAndGet();
@@ -195,12 +211,12 @@ public final class MemoryBudget {
 
   /** Gives free memory to waiting requests: each address in turn, and within it each user. */
   private void serve() {
-    for (int tried = 0; waiting > 0 && tried < MAX_TRIED; tried++) {
+    for (int tried = 0; waiting > 0 && !isDisplacing && tried < MAX_TRIED; tried++) {
       Address address = turns.poll();
       turns.add(address);
       User user = address.turns.poll();
       address.turns.add(user);
-      Lease first = user.waiting.peek();
+      Lease first = user.waiting.get(0);
       if (fits(first)) {
         dequeue(first);
         first.grant();
@@ -208,9 +224,7 @@ public final class MemoryBudget {
     }
   }
 
-  /**
-   * Evicts the newest request of the user with the longest queue, unless that is {@code asking}.
-   */
+  /** Evicts the last request of the user with the longest queue, unless that is {@code asking}. */
   private boolean makesRoom(User asking) {
     Address most = asking.address;
     for (Address address : turns) {
@@ -223,7 +237,7 @@ public final class MemoryBudget {
     if (worst == asking) {
       return false;
     }
-    Lease last = worst.waiting.peekLast();
+    Lease last = worst.waiting.get(worst.waiting.size() - 1);
     dequeue(last);
     last.refuse();
     return true;
@@ -247,6 +261,50 @@ public final class MemoryBudget {
     }
   }
 
+  /**
+   * Makes room for a long body by disconnecting slow senders of addresses that have more. A body is
+   * read before its signature is checked, so anybody can send many of them just fast enough not to
+   * stall.
+   */
+  private void displaceFor(Lease lease, long now) {
+    isDisplacing = true;
+    try {
+      while (lease.waits && isOneBodyTooMany(lease) && isWithinShare(lease)) {
+        Lease slow = slowBodyAbove(lease.user.address.arriving + lease.bytes, now);
+        if (slow == null) {
+          break;
+        }
+        Runnable disconnect = slow.stalled;
+        slow.endTransfer();
+        disconnect.run();
+      }
+    } finally {
+      isDisplacing = false;
+    }
+    if (lease.waits && fits(lease)) {
+      dequeue(lease);
+      lease.grant();
+    }
+  }
+
+  /**
+   * A slow body of the address with the most, if that address has {@code kept} bytes of other
+   * bodies; otherwise null. So two addresses never displace each other in turn.
+   */
+  private Lease slowBodyAbove(long kept, long now) {
+    Lease found = null;
+    for (Lease lease : transfers) {
+      long ofAddress = lease.user.address.arriving;
+      if (lease.arriving
+          && now - lease.began >= STALL_NANOS
+          && ofAddress - lease.bytes >= kept
+          && (found == null || ofAddress > found.user.address.arriving)) {
+        found = lease;
+      }
+    }
+    return found;
+  }
+
   /** Memory and waiting requests of one IP address. */
   private static final class Address {
 
@@ -254,6 +312,7 @@ public final class MemoryBudget {
     private final Map<Object, User> users = new HashMap<>(2);
     private final Deque<User> turns = new ArrayDeque<>(2);
     private long used;
+    private long arriving;
     private int waiting;
 
     private Address(Object key) {
@@ -266,7 +325,7 @@ public final class MemoryBudget {
 
     private final Address address;
     private final Object key;
-    private final Deque<Lease> waiting = new ArrayDeque<>(2);
+    private final List<Lease> waiting = new ArrayList<>(2);
     private long used;
     private int leases;
 
@@ -274,12 +333,25 @@ public final class MemoryBudget {
       this.address = address;
       this.key = key;
     }
+
+    /** How many of the waiting requests come before this one. */
+    private int placeOf(Lease lease) {
+      int place = waiting.size();
+      while (place > 0 && waiting.get(place - 1).rank > lease.rank) {
+        place--;
+      }
+      return place;
+    }
   }
 
   /** Memory of one request, or its place in the queue. */
   public final class Lease {
 
     private final User user;
+
+    /** Among the requests of a user, the lowest rank is served first. */
+    private final int rank;
+
     private Runnable granted;
     private Runnable refused;
     private long bytes;
@@ -287,6 +359,7 @@ public final class MemoryBudget {
     private boolean holds;
     private boolean arriving;
     private long since;
+    private long began;
     private Runnable stalled;
 
     private Lease(User user, long bytes, boolean body, Runnable granted, Runnable refused) {
@@ -294,6 +367,7 @@ public final class MemoryBudget {
       this.user = user;
       this.bytes = Math.max(minBytes, bytes);
       this.arriving = body && bytes >= MIN_STALLED_BYTES;
+      this.rank = (bytes > SMALL_BYTES ? 1 : 0) + (arriving ? 1 : 0);
       this.granted = granted;
       this.refused = refused;
     }
@@ -314,11 +388,12 @@ public final class MemoryBudget {
     /**
      * Starts to watch the client for stalls: from now on the lease depends on its speed.
      *
-     * @param onStall run if the client makes no progress while others wait
+     * @param onStall run if the client is too slow while others wait
      */
     public void startTransfer(Runnable onStall) {
       if (holds && bytes >= MIN_STALLED_BYTES) {
         stalled = onStall;
+        began = nanoTime.getAsLong();
         progress();
       }
     }
@@ -366,13 +441,17 @@ public final class MemoryBudget {
     private void hold() {
       take(bytes);
       holds = true;
-      MemoryBudget.this.arriving += arriving ? bytes : 0;
+      if (arriving) {
+        MemoryBudget.this.arriving += bytes;
+        user.address.arriving += bytes;
+      }
     }
 
     private void arrived() {
       if (holds && arriving) {
         arriving = false;
         MemoryBudget.this.arriving -= bytes;
+        user.address.arriving -= bytes;
       }
     }
 

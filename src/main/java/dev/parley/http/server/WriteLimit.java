@@ -1,5 +1,6 @@
 package dev.parley.http.server;
 
+import dev.parley.protocol.Pieces;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -35,6 +36,10 @@ public final class WriteLimit {
     this.clientIp = clientIp;
   }
 
+  public boolean isOff() {
+    return isOff;
+  }
+
   /** Counts a call that stores records. Throws if its IP address has written too much. */
   public void charge(HttpCall call) {
     if (!call.endpoint().storesRecords()) {
@@ -59,7 +64,7 @@ public final class WriteLimit {
       return () -> {};
     }
     Object ip = clientIp.of(call.request());
-    int bytes = (int) Math.min(size, Integer.MAX_VALUE);
+    int bytes = (int) Math.min(Pieces.charged(size), Integer.MAX_VALUE);
     long waitNanos = files.take(ip, bytes);
     if (waitNanos > 0) {
       throw HttpError.tooMuchWritten(waitNanos);

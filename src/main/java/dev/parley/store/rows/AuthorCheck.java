@@ -2,6 +2,7 @@ package dev.parley.store.rows;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Pieces;
 import dev.parley.store.db.Database;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
@@ -36,8 +37,9 @@ public final class AuthorCheck {
 
   /** Call it for the first record of each file. */
   public void file(FileRecord first) {
-    add(first.author(), first.size());
-    total += first.size();
+    long bytes = Pieces.charged(first.size());
+    add(first.author(), bytes);
+    total += bytes;
   }
 
   /** Call it for each row of the column. */

@@ -6,6 +6,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Pieces;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.sync.Fingerprint;
 import dev.parley.store.db.Database;
@@ -20,7 +21,8 @@ import org.rocksdb.RocksIterator;
  * key[32] chat[32]}, so the first row of a file decides about it: a withdrawal if there is one, and
  * otherwise the record with the lowest {@code (ts, key)}.
  *
- * <p>The size in that first record counts for the author, besides what each record counts.
+ * <p>The size in that first record is {@linkplain Pieces#charged charged} to the author, besides
+ * what each record counts.
  */
 public final class FileRows {
   /** The length of the part of a key that names the file. */
@@ -113,7 +115,7 @@ public final class FileRows {
   }
 
   private static long sizeOf(FileRecord first) {
-    return first == null ? 0 : first.size();
+    return first == null ? 0 : Pieces.charged(first.size());
   }
 
   private static FileRef refOf(byte[] key) {
