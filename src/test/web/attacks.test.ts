@@ -6,7 +6,7 @@ import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import { AccountActions } from 'engine/actions/account';
-import { Api } from 'engine/node/api';
+import { Api, Unreachable } from 'engine/node/api';
 import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/bytes';
 import { Device } from 'engine/device';
 import { agree, derive } from 'engine/e2ee/keys';
@@ -675,6 +675,12 @@ for (const [what, piece] of [
     await assert.rejects(readEvents(body, () => undefined).next(), /without end/);
   });
 }
+
+test('a stream of events that breaks off is a lost connection, not a failure to show', async () => {
+  const body = new ReadableStream<Uint8Array>({ pull: stream => stream.error(new TypeError('network error')) });
+
+  await assert.rejects(readEvents(body, () => undefined).next(), Unreachable);
+});
 
 test('stamps from the future and the past neither defeat a deletion nor hide later messages', async context => {
   const { ada, address, tell } = await victim(context);

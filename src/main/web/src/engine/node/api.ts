@@ -108,17 +108,17 @@ export class Api {
     const date = Date.parse(response.headers.get('date') ?? '');
     // The Date header has a resolution of one second.
     if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + Date.now()) / 2;
-    return response.json();
+    return jsonOf(response);
   }
 
   /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
   async get<T>(path: string): Promise<T> {
-    return (await this.request('GET', path)).json();
+    return jsonOf(await this.request('GET', path));
   }
 
   /** Sends a signed POST whose body is not itself a record. */
   async post<T>(path: string, body: unknown): Promise<T> {
-    return (await this.request('POST', path, JSON.stringify(body))).json();
+    return jsonOf(await this.request('POST', path, JSON.stringify(body)));
   }
 
   /** Sends a signed request; resolves when the headers of the response have arrived. */
@@ -172,7 +172,7 @@ export class Api {
 
   async write<T>(write: SignedWrite): Promise<T> {
     const init = { method: write.method, body: write.body || null, headers: this.headers(write, write.body) };
-    return (await this.fetch(write.path, init)).json();
+    return jsonOf(await this.fetch(write.path, init));
   }
 
   /** Creates a signature. Group ops need it directly, because their signature is in the body. */
@@ -208,6 +208,12 @@ export class Api {
     throw await errorOf(response);
   }
 }
+
+/** The connection can break after the status has arrived. */
+const jsonOf = <T>(response: Response): Promise<T> =>
+  response
+    .json()
+    .catch(cause => Promise.reject(cause instanceof SyntaxError ? cause : new Unreachable('broken off', { cause })));
 
 async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   const problem = await response.json().catch(() => ({}));

@@ -1,4 +1,5 @@
 /** Reads a stream of server-sent events, as {@link fetch} gives it. */
+import { Unreachable } from './api';
 
 export interface ServerEvent {
   /** The cursor after this event. */
@@ -25,7 +26,9 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
   let changed = false;
   try {
     for (;;) {
-      const { done, value } = await reader.read();
+      const { done, value } = await reader
+        .read()
+        .catch(cause => Promise.reject(new Unreachable('broken off', { cause })));
       if (done) return;
       heard();
       const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);

@@ -138,7 +138,7 @@ export class Sync {
       signal,
       headers: { Accept: 'text/event-stream' },
     });
-    this.report(undefined, 'not_invited', 'node_removed');
+    this.report(undefined, 'not_invited', 'node_removed', 'refused');
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
