@@ -66,7 +66,7 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     await until(() => !ada.found.value!.searching, 'the second search');
     assert.deepEqual(ada.found.value!.messages, []);
     assert.doesNotMatch(await storedIn(ada), /old /);
-    assert.deepEqual((await ada.files.usage()).chats, [{ chat: other.id, bytes: 1040 }]);
+    assert.deepEqual((await ada.files.usage()).chats, [{ chat: other.id, bytes: 1040, expired: 0 }]);
     assert.equal((await heldBy(ada)).pieces, 2);
   });
 

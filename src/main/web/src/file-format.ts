@@ -42,3 +42,6 @@ export function formatOf(firstBytes: Uint8Array): Format {
   const type = playableType(firstBytes);
   return type ? { kind: 'playable', type } : OTHER;
 }
+
+/** Whether the nodes have deleted a file that was sent at `time`, if they keep files for so many days. */
+export const hasExpired = (time: number, days = Infinity): boolean => Date.now() - time > days * 86_400_000;

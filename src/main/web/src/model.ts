@@ -141,8 +141,9 @@ export type Problem =
   | { readonly code: 'node_withholds'; readonly chat: ChatId }
   /** Secrets can be entered only over HTTPS or on this machine. */
   | { readonly code: 'exposed' }
-  /** `limit` is in bytes. */
-  | { readonly code: 'file_too_large' | 'too_many_files'; readonly limit: number }
+  /** `limit` is in bytes. `names` are those of the files, if they are known. */
+  | { readonly code: 'file_too_large'; readonly limit: number; readonly names?: readonly string[] }
+  | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
   /** The page was closed before a file was encrypted, or the browser has deleted it before it was sent. */
   | { readonly code: 'file_lost' }
@@ -365,8 +366,8 @@ export interface Chat {
   excess(text: string): number;
   /** Retries a failed message; `plain` if the user agreed to send it without encryption. */
   retry(message: MessageId, plain?: boolean): Promise<void>;
-  /** Deletes a message of the user that failed, or whose file is still being sent. */
-  discard(message: MessageId): Promise<void>;
+  /** Deletes a message of the user that failed, or whose file is still being sent. False if the message stays. */
+  discard(message: MessageId): Promise<boolean>;
 
   /** What the user may do with a message now. It reads signals, so it is reactive. */
   can(message: Message): { react: boolean; edit: boolean; delete: boolean; forward: boolean };
@@ -487,10 +488,15 @@ export interface ChatFile {
 export interface Files {
   /** The size in bytes of the largest file that can be sent. */
   readonly largest: ReadonlySignal<number>;
-  /** The bytes that files take, without those that are not sent yet. The largest chat comes first. */
+  /** For how many days the nodes keep files; undefined if the node has not said it yet. */
+  readonly days: ReadonlySignal<number | undefined>;
+  /**
+   * The bytes that files take, without those that are not sent yet. The largest chat comes first. `expired` is the part
+   * that is older than `days`, and so cannot be loaded again.
+   */
   usage(): Promise<{
     readonly total: number;
-    readonly chats: readonly { readonly chat: ChatId; readonly bytes: number }[];
+    readonly chats: readonly { readonly chat: ChatId; readonly bytes: number; readonly expired: number }[];
   }>;
   /** Deletes the files of a chat, or of all chats. They can be loaded again while the nodes keep them. */
   clear(chat?: ChatId): Promise<void>;
@@ -599,8 +605,11 @@ export interface Quote {
 export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 
 export type Delivery =
-  /** In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer. */
-  | { readonly state: 'waiting'; readonly offline: boolean }
+  /**
+   * In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer.
+   * `uploaded` is the part of its files that was sent before the connection broke, from 0 to 1.
+   */
+  | { readonly state: 'waiting'; readonly offline: boolean; readonly uploaded?: number }
   /** This many bytes of its files have been sent. */
   | { readonly state: 'sending'; readonly done: number; readonly of: number }
   | { readonly state: 'sent' }

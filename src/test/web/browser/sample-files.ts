@@ -9,7 +9,7 @@ import {
   type MessageId,
   Refusal,
 } from 'model';
-import { formatOf, kindOf } from '../../../main/web/src/file-format';
+import { formatOf, hasExpired, kindOf } from '../../../main/web/src/file-format';
 import { paintPhoto } from './scenery';
 
 type Called = (name: string, ...values: unknown[]) => void;
@@ -96,6 +96,7 @@ const KINDS = { media: ['picture', 'video'], files: ['document', 'sound'], voice
 /** The files of all chats. Their calls are noted as `load MESSAGE INDEX`, `cancel …` and `read … FROM TO`. */
 export class SampleFiles implements Files {
   readonly largest = signal(100 * 1024 * 1024);
+  readonly days = signal<number | undefined>(30);
   private readonly known = new Map<string, SampleFile>();
   private readonly cleared = new Set<string>();
 
@@ -128,8 +129,13 @@ export class SampleFiles implements Files {
   }
 
   async usage(): ReturnType<Files['usage']> {
+    const bytesOf = (messages: readonly Message[]) => messages.flatMap(filesIn).reduce((n, { size }) => n + size, 0);
     const chats = [...this.chats()]
-      .map(([chat, { messages }]) => ({ chat, bytes: messages.flatMap(filesIn).reduce((n, { size }) => n + size, 0) }))
+      .map(([chat, { messages }]) => ({
+        chat,
+        bytes: bytesOf(messages),
+        expired: bytesOf(messages.filter(({ time }) => hasExpired(time, this.days.peek()))),
+      }))
       .filter(({ chat, bytes }) => bytes > 0 && !this.cleared.has(chat))
       .sort((a, b) => b.bytes - a.bytes);
     return { total: chats.reduce((sum, { bytes }) => sum + bytes, 0), chats };

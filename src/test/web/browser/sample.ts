@@ -323,12 +323,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         return next.id;
       },
       retry: async (which, plain) => called('retry', which, plain),
-      discard: async which =>
+      discard: async which => {
         change(
           id,
           {},
           scenes.get(id)!.messages.filter(one => one.id !== which),
-        ),
+        );
+        return true;
+      },
       ...sampleChanges({
         called,
         scene: () => scenes.get(id)!,

@@ -193,6 +193,75 @@ test('the menu saves and shares a photo under the ending of what it is, and only
   });
 });
 
+test('a document waits for a lost connection, and is saved when it has arrived', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    const id = await receive(page, { name: 'Tides.pdf' }, { state: 'absent', stored: false });
+    await row(page, id).getByRole('button', { name: 'Save' }).click();
+    await setState(page, { state: 'failed', reason: 'offline' });
+    await row(page, id).getByText('Couldn’t download').waitFor();
+    await page.evaluate(
+      () => (window.parley.connection.value = { ...window.parley.connection.value, state: 'offline' }),
+    );
+    await row(page, id).getByText('Waiting for connection').waitFor();
+    assert.equal(await row(page, id).getByRole('alert').count(), 0);
+    const download = page.waitForEvent('download');
+    await setState(page, LOADING);
+    await page.evaluate(id => window.parley.files.of(id).finish(), id);
+    assert.equal((await download).suggestedFilename(), 'Tides.pdf');
+  }));
+
+test('old files that the device lacks show as expired, and the storage page warns before it clears the others', () =>
+  visit('', { phone: true }, async page => {
+    await chat('Ada')(page);
+    const video = { width: 16, height: 9, milliseconds: 5_000 };
+    const lacking = await receive(page, [{ name: 'Tides.pdf' }, video, { milliseconds: 5_000 }]);
+    const kept = await receive(page, { name: 'Crew.ods' }, { state: 'absent', stored: true });
+    await row(page, lacking).locator('.video').waitFor();
+    assert.equal(await page.locator('.log').getByText('Expired').count(), 0);
+    await page.evaluate(() => {
+      const now = Date.now;
+      Date.now = () => now() + 3 * 86_400_000;
+      window.parley.files.days.value = 2;
+    });
+    await row(page, lacking).getByText('Expired').nth(2).waitFor();
+    assert.equal(await row(page, kept).getByText('Expired').count(), 0);
+
+    await goTo({ at: 'settings', page: 'storage' })(page);
+    await page.getByText('Files are kept for 2 days').waitFor();
+    await page.locator('.page').getByRole('button', { name: 'Ada Ferreira' }).click();
+    await page.getByText(/5.6 MB. of them have expired on the server, and will be lost for good/).waitFor();
+  }));
+
+test('an upload keeps its progress without a connection, and a cancel puts its caption back', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    await page.locator('input[type=file]').setInputFiles(textFile('tides.txt'));
+    await page.locator('#composer').fill('For Sunday');
+    await page.keyboard.press('Enter');
+    await page.locator('.own .document').waitFor();
+    await page.evaluate(() =>
+      window.parley.deliver(window.parley.opened.value.id, { state: 'waiting', offline: true, uploaded: 0.5 }),
+    );
+    assert.equal(await page.getByRole('progressbar', { name: 'Sending' }).evaluate(({ value }) => value), 0.5);
+    await page.locator('#composer').fill('And then');
+    await page.getByRole('button', { name: 'Cancel sending' }).click();
+    await page.waitForFunction(() => document.querySelector('#composer').value === 'For Sunday\nAnd then');
+  }));
+
+test('a quote shows that a text has photos, and a voice message is saved under its date', () =>
+  visit('', {}, async page => {
+    await chat('Ada')(page);
+    await row(page, await receive(page, photos(3), [], 'This morning')).press('r');
+    await page.locator('#reply-bar').getByRole('img', { name: '3 photos' }).waitFor();
+    await row(page, await receive(page, { milliseconds: 5_000 }))
+      .getByRole('button', { name: 'Play' })
+      .click({ button: 'right' });
+    const download = page.waitForEvent('download');
+    await page.getByRole('menuitem', { name: 'Save' }).click();
+    assert.match((await download).suggestedFilename(), /^Voice message \d{4}-\d\d-\d\d \d\d\.\d\d\.\d\d/);
+  }));
+
 test('a file that is being sent can be cancelled', async () => {
   await visit('', { phone: true }, async page => {
     await chat('نور')(page);
@@ -213,12 +282,18 @@ test('an unreadable file, a large one and the 33rd are refused with a reason, an
 
     await page.evaluate(() => (window.parley.files.largest.value = 5_000));
     await choose([5_001, 5_000].map(size => ({ ...textFile(`${size}.txt`), buffer: Buffer.alloc(size) })));
-    await page.getByText(/The limit is .5 kB/).waitFor();
+    await page.getByText(/5001.txt. is too large. The limit is .5 kB/).waitFor();
 
     await choose(Array.from({ length: 31 }, (_, index) => textFile(`${index}.txt`)));
     await page.getByText('You can send up to 32 files at once.').waitFor();
     const names = await attached(page).locator('bdi').allTextContents();
     assert.deepEqual([names.length, names[0], names[1]], [32, 'full.txt', '5000.txt']);
+
+    await page.locator('#composer').press('Enter');
+    await page.getByText('You can send up to 32 files at once.').waitFor({ state: 'detached' });
+    await page.locator('.own .document').first().click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'Delete…' }).click();
+    await page.getByRole('dialog').getByText('they are deleted from the server').waitFor();
   }));
 
 test('an album has full rows, loads only what is in view, and does not move when its photos arrive', () =>

@@ -1,5 +1,6 @@
 /** Keeps the files on this device within the user's budget, and says how much room they take. */
 import { computed } from '@preact/signals';
+import { hasExpired } from '../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../model';
 import type { HeldFile } from '../store/schema';
 import type { Store } from '../store/store';
@@ -90,13 +91,22 @@ export class Budget {
     }
   }
 
-  async usage(): ReturnType<Files['usage']> {
+  /** @param days for how long the nodes keep files */
+  async usage(days = Infinity): ReturnType<Files['usage']> {
     const table = this.store.tables.chat;
     const byNumber = await oldFileBytes(this.store.db);
-    for (const { chat, bytes } of await this.sentFiles()) byNumber.set(chat, (byNumber.get(chat) ?? 0) + bytes);
+    // No node has the files of earlier versions.
+    const expired = new Map(byNumber);
+    for (const { chat, bytes, time } of await this.sentFiles()) {
+      byNumber.set(chat, (byNumber.get(chat) ?? 0) + bytes);
+      if (hasExpired(time, days)) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
+    }
     const chats = table.ids
       .peek()
-      .map(chat => ({ chat, bytes: byNumber.get(table.numberOf(chat)!) ?? 0 }))
+      .map(chat => {
+        const number = table.numberOf(chat)!;
+        return { chat, bytes: byNumber.get(number) ?? 0, expired: expired.get(number) ?? 0 };
+      })
       .filter(({ bytes }) => bytes > 0)
       .sort((a, b) => b.bytes - a.bytes);
     return { total: chats.reduce((sum, { bytes }) => sum + bytes, 0), chats };

@@ -41,6 +41,9 @@ export class Files {
     const roster = this.tables.network.get('current')?.roster;
     return Math.min(MAX_FILE_BYTES, (this.status.value.largestFile ?? roster?.settings.largestFile) || Infinity);
   });
+  readonly days = computed(
+    () => this.status.value.fileDays ?? this.tables.network.get('current')?.roster?.settings.fileDays,
+  );
   readonly budget: Budget;
 
   private readonly isLive = computed(() => this.status.value.state === 'live');

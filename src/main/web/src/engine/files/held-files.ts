@@ -65,7 +65,14 @@ export class HeldFiles {
       if (!known && !(await hasMessage(write, source.message))) return;
       this.stored++;
       const { chat, item, time } = source;
-      const file = known ?? { name, chat: this.numberOf(chat), size: recordSize(item.size), bytes: 0, used: time };
+      const file = known ?? {
+        name,
+        chat: this.numberOf(chat),
+        size: recordSize(item.size),
+        bytes: 0,
+        time,
+        used: time,
+      };
       await addPiece(write, isAsked ? usedNow(file) : file, index, bytes);
     });
   }
@@ -90,7 +97,7 @@ export class HeldFiles {
     return this.db.write(async ({ tx, cipher }) => {
       if (!(await tx.objectStore('documents').index('tag').getKey(cipher.tag('outgoing', outgoing)))) return undefined;
       const file = { chat: this.numberOf(chat), unsent: outgoing, size: recordSize(size), bytes: 0, used: 0 };
-      return tx.objectStore('held').add(usedNow(file));
+      return tx.objectStore('held').add(usedNow({ ...file, time: Date.now() }));
     });
   }
 

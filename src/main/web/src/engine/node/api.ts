@@ -18,6 +18,7 @@ export interface NodeInfo {
   readonly version: string;
   readonly access?: Access;
   readonly message_days?: number;
+  readonly file_days?: number;
   readonly largest_file?: number;
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };

@@ -6,6 +6,7 @@ export interface Status {
   readonly state: 'connecting' | 'live' | 'offline';
   readonly catchingUp: boolean;
   readonly messageDays?: number;
+  readonly fileDays?: number;
   /** In bytes; 0 for no limit. */
   readonly largestFile?: number;
   /** For each other node, the time up to which it is known to have the same messages. */

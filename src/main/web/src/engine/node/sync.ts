@@ -349,6 +349,7 @@ export class Sync {
     this.change({
       catchingUp: info.network.catching_up,
       messageDays,
+      fileDays: Number.isInteger(info.file_days) ? info.file_days : undefined,
       largestFile,
       equal: equalSince(info, Date.now()),
     });

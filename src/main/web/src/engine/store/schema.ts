@@ -50,6 +50,8 @@ export interface HeldFile {
   /** The length of all its pieces, and of those that are here. */
   readonly size: number;
   readonly bytes: number;
+  /** When it was sent, or put into the outbox. */
+  readonly time: Time;
   /** When the user last opened it, or else when it was sent. */
   readonly used: Time;
   readonly wasOpened?: boolean;

@@ -483,9 +483,13 @@ export class ChatView implements Chat {
     await this.parts.session.store.tables.outgoing.changeAll(new Map(ids.map(id => [id, again])));
   }
 
-  async discard(message: MessageId): Promise<void> {
-    for (const id of [message, ...this.failedChanges(message)])
-      await discard(this.parts.session, id, one => Boolean(one.problem ?? (filesToSend(one) && !one.signed)));
+  async discard(message: MessageId): Promise<boolean> {
+    const take = (id: string): Promise<boolean> =>
+      discard(this.parts.session, id, one => Boolean(one.problem ?? (filesToSend(one) && !one.signed)));
+    const changes = this.failedChanges(message);
+    const isGone = await take(message);
+    for (const id of changes) await take(id);
+    return isGone;
   }
 
   typed(): void {

@@ -13,7 +13,8 @@ import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
 export function progressOf(outgoing: Outgoing, offline: boolean, done: number): Delivery {
   if (outgoing.problem) return { state: 'failed', problem: outgoing.problem };
   const of = bytesToSend(outgoing);
-  return of > 0 && !offline ? { state: 'sending', done, of } : { state: 'waiting', offline };
+  if (of > 0 && !offline) return { state: 'sending', done, of };
+  return { state: 'waiting', offline, ...(done > 0 && { uploaded: done / of }) };
 }
 
 /**

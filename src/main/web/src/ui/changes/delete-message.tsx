@@ -3,6 +3,7 @@ import { useMemo } from 'preact/hooks';
 import type { Chat, Message } from '../../model';
 import { Preview } from '../chat/quote';
 import { Confirm } from '../components/confirm';
+import { filesOf } from '../files/file-state';
 import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -21,6 +22,9 @@ export function DeleteMessage({
   const parley = useParley();
   const { id, own, author, encrypted } = message;
   const explains = useMemo(() => encrypted && !parley.settings.peek().serverCopyExplained, []);
+  const sentences = [t('deleteMessage.text'), describeServerCopy(parley, encrypted)];
+  // Only their author can withdraw files.
+  if (own && filesOf(message).length > 0) sentences.push(t('deleteMessage.files'));
   const confirm = async (): Promise<void> => {
     await chat.delete([id]);
     if (explains) parley.change({ serverCopyExplained: true });
@@ -28,7 +32,7 @@ export function DeleteMessage({
   return (
     <Confirm
       title={t('deleteMessage.title')}
-      text={`${t('deleteMessage.text')} ${describeServerCopy(parley, encrypted)}`}
+      text={sentences.join(' ')}
       action={t('deleteMessage.action')}
       danger
       onConfirm={confirm}

@@ -6,6 +6,7 @@ import { EditBar, editLastMessage, isEditing, stopEditing, useEditing } from '..
 import { Button, IconButton } from '../components/button';
 import { Icon } from '../components/icon';
 import { EmojiButton } from '../emoji/pick-emoji';
+import { useCancelledCaptions } from '../files/cancel-upload';
 import { DropTarget } from '../files/drop-target';
 import { useFiles } from '../files/use-files';
 import { useShared } from '../incoming/incoming';
@@ -77,6 +78,7 @@ function Form({ chat, onSend }: Props): JSX.Element {
     editing.changeDraft(draft => joined([draft, { text: shared.text, mentions: [] }]));
     files.add(shared.files);
   });
+  useCancelledCaptions(chat.id, texts => editing.changeDraft(draft => joined([...texts, draft])));
   const excess = chat.excess(text);
   const isEmpty = !text.trim() && (edited ? !editing.hasFile : files.files.length === 0 && !files.busy);
   const canSend = !isEmpty && excess === 0;

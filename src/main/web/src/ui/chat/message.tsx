@@ -147,6 +147,7 @@ function RepliedTo({
       author={isOwn ? undefined : author}
       heading={isOwn ? t('message.you') : <Name person={author} />}
       text={text || (files ? describeFiles(files) : '')}
+      files={files}
       onClick={jump}
     />
   );

@@ -1,6 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
-import type { Chat, Message, Person } from '../../model';
+import type { Attachment, Chat, Message, Person } from '../../model';
 import { currentOf } from '../changes/current';
+import { Icon } from '../components/icon';
+import { describeFiles, iconOf } from '../files/describe-files';
 import { line } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
@@ -13,16 +15,26 @@ interface Props {
   author: Person | undefined;
   heading: ComponentChildren;
   text: string;
+  files?: readonly Attachment[] | undefined;
   onClick?: () => void;
 }
 
 /** The beginning of a message, below the name of its author. */
-export function Quote({ author, heading, text, onClick }: Props): JSX.Element {
+export function Quote({ author, heading, text, files, onClick }: Props): JSX.Element {
   const Box = (onClick ? 'button' : 'div') as 'button';
   return (
     <Box type={onClick && 'button'} class={author ? `quote ${colourOf(author)}` : 'quote'} onClick={onClick}>
       {heading && <span class="name truncated">{heading}</span>}
       <span class="truncated" dir="auto">
+        {files && (
+          <>
+            <Icon
+              name={iconOf(files)}
+              inline
+              label={text === describeFiles(files) ? undefined : describeFiles(files)}
+            />{' '}
+          </>
+        )}
         {text.slice(0, MAX_LENGTH)}
       </span>
     </Box>
@@ -31,7 +43,9 @@ export function Quote({ author, heading, text, onClick }: Props): JSX.Element {
 
 export function QuoteOf({ message, heading }: { message: Message; heading: ComponentChildren }): JSX.Element {
   const { author, own, content } = message;
-  return <Quote author={own ? undefined : author} heading={heading} text={line(content, nameOf(author), own)} />;
+  const text = line(content, nameOf(author), own);
+  const files = content.type === 'text' ? content.files : undefined;
+  return <Quote author={own ? undefined : author} heading={heading} text={text} files={files} />;
 }
 
 /** Shows which message a sheet is about, until the message is deleted or disappears. */

@@ -8,9 +8,9 @@ import { t } from '../shared/texts';
 /** Keeps the focus in the chat when the button that has it disappears. */
 const focusLog = (): void => document.querySelector<HTMLElement>('.log')?.focus();
 
-export function discard(chat: Chat, { id }: Message): void {
+export function discard(chat: Chat, { id }: Message): Promise<boolean> {
   focusLog();
-  void chat.discard(id);
+  return chat.discard(id);
 }
 
 interface Props {
@@ -40,7 +40,7 @@ export function SendFailure({ chat, message, problem }: Props): JSX.Element {
           {t(plain ? 'message.sendPlain' : 'retry')}
         </Button>
       )}{' '}
-      <Button look="link" onClick={() => discard(chat, message)}>
+      <Button look="link" onClick={() => void discard(chat, message)}>
         {t(change ? 'cancel' : 'delete')}
       </Button>
     </div>

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { kindOf } from '../../file-format';
 import type { Attachment, Chat } from '../../model';
-import { discard } from '../chat/send-failure';
 import { IconButton } from '../components/button';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
+import { cancelUpload } from './cancel-upload';
 import { describeFiles } from './describe-files';
 import type { FileProps, Item } from './file-state';
 import { Photo, Preview } from './photo';
@@ -53,7 +53,11 @@ export function Album({ chat, items, sent }: Props): JSX.Element {
       {sent !== undefined && (
         <span class="photo-sending">
           <Meter value={sent} label={t('file.sending')} />
-          <IconButton icon="close" label={t('file.cancel')} onClick={() => discard(chat, items[0]!.message)} />
+          <IconButton
+            icon="close"
+            label={t('file.cancel')}
+            onClick={() => void cancelUpload(chat, items[0]!.message)}
+          />
         </span>
       )}
     </div>

@@ -1,15 +1,14 @@
 /** Saves and shares the files of a message. */
 import { kindOf } from '../../file-format';
-import type { Attachment, Chat, ChatFile, FileState, Format, Message } from '../../model';
-import { discard } from '../chat/send-failure';
+import type { Chat, ChatFile, FileState, Format, Message, Time } from '../../model';
 import type { MenuItem } from '../components/menu';
 import { showToast } from '../components/toast';
 import { download } from '../shared/download';
 import { t } from '../shared/texts';
+import { cancelUpload } from './cancel-upload';
 import { describeFiles } from './describe-files';
-import { describeFailure, filesOf, receivedOf, sentOf } from './file-state';
+import { describeFailure, filesOf, isInterrupted, receivedOf, sentOf } from './file-state';
 
-type Loaded = Extract<FileState, { state: 'here' }>;
 type OnFailure = (text: string) => void;
 
 /** Only photos are shared. Another app might run any other file. */
@@ -27,28 +26,34 @@ export function fileActions(chat: Chat, message: Message): MenuItem[] {
     items.push({ icon: 'share', label: t('file.share'), select: () => void sharePhotos(chat, message, indexes) });
   }
   if (sentOf(message) !== undefined) {
-    items.push({ icon: 'close', label: t('file.cancel'), select: () => discard(chat, message) });
+    items.push({ icon: 'close', label: t('file.cancel'), select: () => void cancelUpload(chat, message) });
   }
   return items;
 }
 
-/** The files that a click waits for. A second click must not save them twice. */
-const awaited = new WeakSet<ChatFile>();
-
-/** Loads a file. The result is undefined if that fails or is cancelled, or if an earlier call still waits for it. */
-async function load(chat: Chat, message: Message, index: number, onFailure: OnFailure): Promise<Loaded | undefined> {
-  const file = chat.file(message.id, index);
-  if (awaited.has(file)) return undefined;
-  awaited.add(file);
-  file.load();
+/** The first state of a file that `isEnd` accepts. */
+async function stateOf(file: ChatFile, isEnd: (state: FileState) => boolean): Promise<FileState> {
   let stop!: () => void;
   const result = await new Promise<FileState>(resolve => {
-    stop = file.state.subscribe(now => receivedOf(now) === undefined && resolve(now));
+    stop = file.state.subscribe(now => isEnd(now) && resolve(now));
   });
   stop();
+  return result;
+}
+
+const isAtRest = (state: FileState): boolean => receivedOf(state) === undefined;
+
+/** The files that a click waits for. A second click must not save or share them twice. */
+const awaited = new WeakSet<ChatFile>();
+
+/** Loads a file and waits for `isEnd`. The result is undefined if an earlier call still waits for it. */
+async function load(file: ChatFile, isEnd: (state: FileState) => boolean): Promise<FileState | undefined> {
+  file.load();
+  if (awaited.has(file)) return undefined;
+  awaited.add(file);
+  const result = await stateOf(file, isEnd);
   awaited.delete(file);
-  if (result.state === 'failed') onFailure(describeFailure(result, message));
-  return result.state === 'here' ? result : undefined;
+  return result;
 }
 
 /** By the second half of a MIME type, where the ending differs from it. The first one is the usual one. */
@@ -60,43 +65,60 @@ const ENDINGS: Record<string, readonly string[]> = {
   mpeg: ['mp3'],
 };
 
+/** For example "2026-12-27 10.57.03", in local time. A file's name cannot have colons. */
+function stampOf(time: Time): string {
+  const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
+  return local.toISOString().slice(0, 19).replace('T', ' ').replaceAll(':', '.');
+}
+
 /** What was shown or played gets the ending of what it really is, so that "photo.html" does not open as a page. */
-function nameFor(file: Attachment, { kind, type }: Format): string {
-  const name = file.name || describeFiles([file]);
+function nameFor(message: Message, index: number, { kind, type }: Format): string {
+  const file = filesOf(message)[index]!;
+  // Translations have soft hyphens.
+  const plain = file.name || describeFiles([file]).replaceAll('\u00ad', '');
+  const name = kindOf(file) === 'voice' ? `${plain} ${stampOf(message.time)}` : plain;
   if (kind === 'other' || (kind === 'playable' && kindOf(file) === 'document')) return name;
   const subtype = type.split('/')[1]!;
   const endings = ENDINGS[subtype] ?? [subtype];
   return endings.some(ending => name.toLowerCase().endsWith(`.${ending}`)) ? name : `${name}.${endings[0]}`;
 }
 
+/** Chromium drops downloads that start faster than ten in a second. */
+const SAVE_PAUSE_MS = 150;
+let nextSave: Promise<unknown> = Promise.resolve();
+
+/** Resolves when the download ends or loses the connection. In that case the file is saved when it has arrived. */
 export async function saveFile(
   chat: Chat,
   message: Message,
   index: number,
   onFailure: OnFailure = showToast,
 ): Promise<void> {
-  const loaded = await load(chat, message, index, onFailure);
-  if (loaded) download(loaded.file, nameFor(filesOf(message)[index]!, loaded.format));
+  const file = chat.file(message.id, index);
+  void load(file, state => isAtRest(state) && !isInterrupted(state)).then(end => {
+    if (end?.state === 'failed') onFailure(describeFailure(end, message));
+    if (end?.state !== 'here') return;
+    nextSave = nextSave.then(() => {
+      download(end.file, nameFor(message, index, end.format));
+      return new Promise(resolve => setTimeout(resolve, SAVE_PAUSE_MS));
+    });
+  });
+  if (isInterrupted(await stateOf(file, isAtRest))) onFailure(t('file.savedLater'));
 }
 
-/** Chromium drops downloads that start faster than ten in a second. */
-const SAVE_PAUSE_MS = 150;
-
 async function saveAll(chat: Chat, message: Message): Promise<void> {
-  for (const index of filesOf(message).keys()) {
-    await saveFile(chat, message, index);
-    await new Promise(resolve => setTimeout(resolve, SAVE_PAUSE_MS));
-  }
+  for (const index of filesOf(message).keys()) await saveFile(chat, message, index);
 }
 
 export async function sharePhotos(chat: Chat, message: Message, indexes: readonly number[]): Promise<void> {
   const files: File[] = [];
   for (const index of indexes) {
-    const loaded = await load(chat, message, index, showToast);
-    if (!loaded) return;
+    const loaded = await load(chat.file(message.id, index), isAtRest);
+    if (loaded?.state === 'failed') showToast(describeFailure(loaded, message));
+    if (loaded?.state !== 'here') return;
     const { file, format } = loaded;
     if (format.kind !== 'picture') return showToast(t('file.shareFailed'));
-    files.push(new File([file], nameFor(filesOf(message)[index]!, format), { type: format.type }));
+    files.push(new File([file], nameFor(message, index, format), { type: format.type }));
   }
   await navigator.share({ files }).catch((error: Error) => {
     // An AbortError means that the user has closed the browser's sheet.

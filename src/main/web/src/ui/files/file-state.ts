@@ -1,5 +1,7 @@
 /** The state of a message's files, and the words for it. */
+import { hasExpired } from '../../file-format';
 import type { Attachment, Chat, FileState, Format, Message } from '../../model';
+import { useParley } from '../shared/context';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
@@ -36,17 +38,33 @@ export function describeFailure({ reason }: Failed, { own, author }: Message): s
 
 export const canRetry = ({ reason }: Failed): boolean => reason === 'offline' || reason === 'no_space';
 
+/** The engine goes on with such a download when it has connected again. */
+export const isInterrupted = (state: FileState): boolean => state.state === 'failed' && state.reason === 'offline';
+
+/** Whether the node has said that a file is gone, or it is older than the nodes keep files and not on this device. */
+export function useIsExpired({ chat, message, index }: FileProps): boolean {
+  const days = useParley().files.days.value;
+  const state = chat.file(message.id, index).state.value;
+  if (state.state === 'failed') return state.reason === 'gone';
+  return state.state === 'absent' && !state.stored && hasExpired(message.time, days);
+}
+
 /** The part of a file that has arrived, from 0 to 1; undefined unless it is on its way. */
 export const receivedOf = (state: FileState): number | undefined =>
   state.state === 'loading' || state.state === 'arriving' ? state.done / (state.of || 1) : undefined;
 
 /** The part of a message's files that has been sent, from 0 to 1; undefined unless they are on their way. */
-export const sentOf = ({ delivery }: Message): number | undefined =>
-  delivery?.state === 'sending' ? delivery.done / (delivery.of || 1) : delivery?.state === 'waiting' ? 0 : undefined;
+export function sentOf({ delivery }: Message): number | undefined {
+  if (delivery?.state === 'sending') return delivery.done / (delivery.of || 1);
+  return delivery?.state === 'waiting' ? (delivery.uploaded ?? 0) : undefined;
+}
 
 /** For example "26 MB of 40 MB". */
 export const describeProgress = (part: number, size: number): string =>
   t('file.progress', { done: bytes(part * size), size: bytes(size) });
+
+/** For example "Expired · 40 MB". */
+export const describeExpired = (size: number): string => `${t('photo.gone')} · ${bytes(size)}`;
 
 /** The end of a file's name in capitals, such as "PDF". A long name may be cut off, so this is shown beside it. */
 const typeOf = (name: string): string | undefined => /.\.([a-z0-9]{1,10})$/i.exec(name)?.[1]!.toUpperCase();

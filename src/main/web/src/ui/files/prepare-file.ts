@@ -27,7 +27,7 @@ const ENDINGS: Record<string, string> = { 'image/jpeg': '.jpg', 'image/png': '.p
  */
 export async function prepareFile(file: File, largest: number): Promise<NewFile> {
   const prepared = (await asPicture(file, largest)) ?? { ...asDocument(file), ...(await probe(file)) };
-  if (prepared.blob.size > largest) throw new Refusal({ code: 'file_too_large', limit: largest });
+  if (prepared.blob.size > largest) throw new Refusal({ code: 'file_too_large', limit: largest, names: [file.name] });
   return prepared;
 }
 

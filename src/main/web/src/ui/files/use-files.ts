@@ -15,6 +15,12 @@ interface Files {
   putBack(files: readonly NewFile[]): void;
 }
 
+/** One problem names all files that are too large. */
+const merged = (earlier: Problem | null, next: Problem): Problem =>
+  earlier?.code === 'file_too_large' && next.code === 'file_too_large'
+    ? { ...next, names: [...(earlier.names ?? []), ...(next.names ?? [])] }
+    : next;
+
 /** The files attached to the next message: chosen, pasted or dropped. */
 export function useFiles(): Files {
   const { largest } = useParley().files;
@@ -23,7 +29,8 @@ export function useFiles(): Files {
   const [problem, setProblem] = useState<Problem | null>(null);
   const now = useRef({ files, ready: Promise.resolve() }).current;
   const set = (next: readonly NewFile[]): void => setFiles((now.files = next));
-  const fail = (error: unknown): void => setProblem(error instanceof Refusal ? error.problem : { code: 'offline' });
+  const fail = (error: unknown): void =>
+    setProblem(earlier => merged(earlier, error instanceof Refusal ? error.problem : { code: 'offline' }));
 
   const add = (chosen: Iterable<File> | null | undefined): void => {
     const news = [...(chosen ?? [])];
@@ -50,6 +57,8 @@ export function useFiles(): Files {
     add,
     remove: file => set(now.files.filter(other => other !== file)),
     take: async () => {
+      // Before the wait, so that the user still sees what is refused during it.
+      setProblem(null);
       await now.ready;
       const taken = now.files.slice(0, MAX_FILES);
       set(now.files.slice(MAX_FILES));

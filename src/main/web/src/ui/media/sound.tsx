@@ -18,19 +18,22 @@ const voiceSpeed = signal(1);
 /** A voice message, or a sound with a name. Its parent has the class `sound`. */
 export function Sound(props: FileProps): JSX.Element {
   const { name, size, preview } = props.file;
-  const { player, progress } = useFilePlayer(props);
+  const { player, progress, isExpired } = useFilePlayer(props);
   const failure = player.failure.value;
   const isStarted = player.isOpen.value;
   const duration = player.duration.value;
   const speed = name ? 1 : voiceSpeed.value;
   useLayoutEffect(() => player.setSpeed(speed), [player, speed]);
   const position = isStarted || player.seconds.value > 0 ? playTime(player.seconds.value) : '';
-  const times = [position, duration > 0 && playLength(duration)].filter(Boolean).join(' / ');
+  const times = isExpired
+    ? t('photo.gone')
+    : [position, duration > 0 && playLength(duration)].filter(Boolean).join(' / ');
   return (
     <>
       <IconButton
-        icon={player.isActive ? 'pause' : 'play'}
-        look="main"
+        icon={player.isActive ? 'pause' : isExpired ? 'clock' : 'play'}
+        look={isExpired ? undefined : 'main'}
+        data-expired={isExpired}
         label={player.isActive ? t('media.pause') : name ? t('media.play', { name }) : t('media.playVoice')}
         data-waiting={player.state.value === 'waiting'}
         onClick={() => player.toggle()}

@@ -1,11 +1,20 @@
-import { describeProgress, type FileProps, receivedOf } from '../files/file-state';
+import { describeProgress, type FileProps, receivedOf, useIsExpired } from '../files/file-state';
 import { type Player, usePlayer } from './player';
 import { fileSource } from './source';
 
-/** The player of a message's file. `progress` is set while it waits for the whole file, as it must without a worker. */
-export function useFilePlayer({ chat, message, index, file }: FileProps): { player: Player; progress?: string } {
+interface FilePlayer {
+  readonly player: Player;
+  /** Set while it waits for the whole file, as it must without a worker. */
+  readonly progress?: string;
+  readonly isExpired: boolean;
+}
+
+/** The player of a message's file. */
+export function useFilePlayer(props: FileProps): FilePlayer {
+  const { chat, message, index, file } = props;
   const content = chat.file(message.id, index);
   const player = usePlayer(content, signal => fileSource(content, file.size, signal), file.milliseconds);
   const received = player.state.value === 'waiting' ? receivedOf(content.state.value) : undefined;
-  return received === undefined ? { player } : { player, progress: describeProgress(received, file.size) };
+  const isExpired = (useIsExpired(props) || player.failure.value === 'gone') && player.state.value === 'idle';
+  return { player, isExpired, ...(received !== undefined && { progress: describeProgress(received, file.size) }) };
 }

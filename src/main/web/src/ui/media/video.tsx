@@ -14,12 +14,12 @@ const INLINE_PX = 200;
 /** A button over the preview that its parent draws. After a tap the video plays there, with the browser's controls. */
 export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): JSX.Element {
   const { name, size, milliseconds } = props.file;
-  const { player, progress } = useFilePlayer(props);
+  const { player, progress, isExpired } = useFilePlayer(props);
   const frame = useRef<HTMLDivElement>(null);
   const isOpen = player.isOpen.value;
   const failure = player.failure.value;
   const label = name || t('media.video');
-  const length = milliseconds > 1 ? playLength(milliseconds / 1000) : '';
+  const length = isExpired ? t('photo.gone') : milliseconds > 1 ? playLength(milliseconds / 1000) : '';
   const facts = length ? `${length} · ${bytes(size)}` : bytes(size);
   const hadFocus = frame.current?.contains(document.activeElement);
   useLayoutEffect(() => {
@@ -41,7 +41,7 @@ export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): 
     player.toggle();
   };
   return (
-    <div ref={frame} class="video">
+    <div ref={frame} class={isExpired ? 'video expired' : 'video'}>
       <video
         ref={player.attach}
         hidden={!isOpen}
@@ -60,7 +60,7 @@ export function Video({ isSmall, ...props }: FileProps & { isSmall: boolean }): 
           data-waiting={player.isActive}
           onClick={press}
         >
-          <Icon name={player.isActive ? 'close' : 'play'} />
+          <Icon name={player.isActive ? 'close' : isExpired ? 'clock' : 'play'} />
           <span class="video-facts">
             <bdi>{progress ?? ((isSmall && length) || facts)}</bdi>
           </span>

@@ -36,16 +36,19 @@ export function Storage(): JSX.Element {
   const { files, conversations, archived, requests, hidden } = parley;
   const budget = parley.settings.value.fileBudget;
   const network = parley.network.value;
-  const { value: usage, problem, reload } = useLoad(() => files.usage(), [budget]);
+  const days = files.days.value;
+  const { value: usage, problem, reload } = useLoad(() => files.usage(), [budget, days]);
   const chats = new Map(
     [conversations, archived, requests, hidden].flatMap(({ value }) => value).map(one => [one.id, one]),
   );
   const [shown, end] = usePaging(usage?.chats.filter(({ chat }) => chats.has(chat)) ?? []);
+  const expiredIn = (chat?: Conversation): number =>
+    usage!.chats.reduce((sum, one) => (!chat || one.chat === chat.id ? sum + one.expired : sum), 0);
   const clear = (size: number, chat?: Conversation): void =>
     present(close => (
       <Confirm
         title={chat ? t('storage.clearChat', { name: titleOf(chat) }) : t('storage.clearAll.title')}
-        text={t('storage.clear.text')}
+        text={t(expiredIn(chat) > 0 ? 'storage.clear.removed' : 'storage.clear.text')}
         action={t('storage.clear', { size: bytes(size) })}
         danger
         onConfirm={async () => {
@@ -55,7 +58,11 @@ export function Storage(): JSX.Element {
           requestAnimationFrame(() => document.querySelector<HTMLElement>('.main-pane h1')?.focus());
         }}
         onClose={close}
-      />
+      >
+        {expiredIn(chat) > 0 && (
+          <p class="centered alarm">{t('storage.clear.lost', { size: bytes(expiredIn(chat)) })}</p>
+        )}
+      </Confirm>
     ));
   return (
     <Page title={t('storage')}>
@@ -74,6 +81,12 @@ export function Storage(): JSX.Element {
         {!!usage?.total && <Row icon="trash" label={t('storage.clearAll')} danger onClick={() => clear(usage.total)} />}
       </Card>
       <ErrorMessage of={problem} />
+      {(days !== undefined || network) && (
+        <Card label={t('storage.server')} hint={network && t('storage.server.text')}>
+          {days !== undefined && <Row icon="clock" label={t('storage.days', { count: days })} />}
+          {network && <QuotaRow network={network} />}
+        </Card>
+      )}
       {shown.length > 0 && (
         <Card label={t('storage.chats')}>
           {shown.map(({ chat: id, bytes: size }) => {
@@ -95,11 +108,6 @@ export function Storage(): JSX.Element {
             );
           })}
           {end}
-        </Card>
-      )}
-      {network && (
-        <Card label={t('storage.server')} hint={t('storage.server.text')}>
-          <QuotaRow network={network} />
         </Card>
       )}
     </Page>

@@ -106,11 +106,15 @@ export function describeProblem(problem: Problem): string {
       return t('problem.too_long', { count: problem.bytes - problem.limit });
     case 'no_key':
       return t(problem.withdrawn ? 'problem.key_withdrawn' : 'problem.no_key', { names: names(problem.people) });
-    case 'file_too_large':
+    case 'file_too_large': {
       // Rounded down, so that a file of the size that is named fits.
-      return t('problem.file_too_large', {
-        size: bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6))),
-      });
+      const size = bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6)));
+      const count = problem.names?.length;
+      if (!count) return t('problem.file_too_large', { size });
+      const named = problem.names.slice(0, NAMED).join(', ');
+      const all = count > NAMED ? t('revert.more', { names: named, count: count - NAMED }) : named;
+      return t('problem.file_too_large.named', { names: all, count, size });
+    }
     case 'too_many_files':
       return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':

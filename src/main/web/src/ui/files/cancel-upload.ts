@@ -1,0 +1,26 @@
+/** Takes back a message whose files are being sent. Its caption returns to the composer. */
+import { signal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { Chat, ChatId, Message } from '../../model';
+import { discard } from '../chat/send-failure';
+import { type Written, writtenOf } from '../text/written';
+
+/** The captions that wait for the composers of their chats. */
+const captions = signal<readonly { readonly chat: ChatId; readonly written: Written }[]>([]);
+
+export async function cancelUpload(chat: Chat, message: Message): Promise<void> {
+  const { content } = message;
+  // The user has not typed the text of a forwarded message.
+  if ((await discard(chat, message)) && content.type === 'text' && content.text && !content.forwarded)
+    captions.value = [...captions.peek(), { chat: chat.id, written: writtenOf(content) }];
+}
+
+/** Calls `putBack` once with the captions of the uploads that were cancelled in this chat. */
+export function useCancelledCaptions(chat: ChatId, putBack: (texts: readonly Written[]) => void): void {
+  useEffect(() => {
+    const own = captions.peek().filter(one => one.chat === chat);
+    if (own.length === 0) return;
+    captions.value = captions.peek().filter(one => one.chat !== chat);
+    putBack(own.map(({ written }) => written));
+  }, [captions.value]);
+}
