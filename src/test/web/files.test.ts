@@ -1,6 +1,6 @@
 /** Files between browsers and a node. PARLEY_FILE_MB sets the size of the one whose connection breaks. */
 import assert from 'node:assert/strict';
-import { after, describe, mock, test, type TestContext } from 'node:test';
+import { after, describe, test, type TestContext } from 'node:test';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { signal } from '@preact/signals';
 import { hex, unhex } from 'engine/bytes';
@@ -11,6 +11,7 @@ import { keySigner } from 'engine/signing';
 import { Database } from 'engine/store/database';
 import { type Chat, type Delivery, type Draft, type Parley, Refusal } from 'model';
 import {
+  backdate,
   fileProxy,
   fileWith,
   heldBy,
@@ -379,10 +380,8 @@ describe('receiving files', { skip: nodes.length === 0 }, () => {
     const [one, two, three] = [await send('one'), await send('two'), await send('three')];
     for (const file of [one, two, three]) await loaded(file);
     assert.deepEqual(await ben.files.usage(), { total: 2 * SIZE, chats: [{ chat: id, bytes: 2 * SIZE, expired: 0 }] });
-    const later = Date.now() + (ben.files.days.value! + 1) * 86_400_000;
-    const clock = mock.method(Date, 'now', () => later);
-    const { chats } = await ben.files.usage().finally(() => clock.mock.restore());
-    assert.equal(chats[0]!.expired, 2 * SIZE);
+    await backdate(ben, ben.files.days.value! + 1);
+    assert.equal((await ben.files.usage()).chats[0]!.expired, 2 * SIZE);
     for (const file of [one, two, three]) file.cancel();
     await until(() => isStored(two) && isStored(three), 'the later files');
 

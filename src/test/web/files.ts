@@ -101,3 +101,12 @@ export async function talk(adasNode?: string, bensNode?: string) {
   await messageWith(atAda, 'hello');
   return { ada, ben, atAda, atBen, id: atAda.id };
 }
+
+/** Makes the files that a browser holds so many days older. */
+export async function backdate(one: Parley, days: number): Promise<void> {
+  const db = await openDB(databaseOf(one));
+  const tx = db.transaction('held', 'readwrite');
+  for (const file of await tx.store.getAll()) await tx.store.put({ ...file, time: file.time - days * 86_400_000 });
+  await tx.done;
+  db.close();
+}
