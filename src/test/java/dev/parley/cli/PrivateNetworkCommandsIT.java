@@ -77,7 +77,10 @@ class PrivateNetworkCommandsIT {
     ok(network("set", "--quota", "200KB"));
     assertThat(failure(chat("Mara", "send", group, "--file", file))).contains("quota_exceeded");
     ok(network("set", "--quota", "2GB", "--largest-file", "100KB"));
-    assertThat(failure(chat("Mara", "send", group, "--file", file))).contains("at most 100 KB");
+    // The node refuses at once, but GET /node names the new limit a moment later.
+    await()
+        .until(
+            () -> failure(chat("Mara", "send", group, "--file", file)).contains("at most 100 KB"));
   }
 
   @Test

@@ -118,8 +118,8 @@ class RunningNodesTest {
   void nodes_with_equal_records_pass_verify() {
     Result result = verify();
     assertThat(result.code()).as(result.err()).isZero();
-    assertThat(result.lines()).hasSize(5);
-    assertThat(result.lines().get(4)).startsWith("the same: all records up to ");
+    assertThat(result.lines()).hasSize(6);
+    assertThat(result.lines().get(5)).startsWith("the same: all records up to ");
   }
 
   @Test
