@@ -1,8 +1,14 @@
 // A Chromium for tests, and pages whose errors are failures.
 import { chromium } from 'playwright-core';
 
-// No page uses WebGL, and to emulate a GPU takes CPU time. The fake microphone beeps.
-const args = ['--disable-gpu', '--disable-software-rasterizer', '--use-fake-device-for-media-stream'];
+// No page uses WebGL, and to emulate a GPU takes CPU time. The fake microphone beeps. The headless shell
+// cannot ask for it, whatever permissions a page has.
+const args = [
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  '--use-fake-device-for-media-stream',
+  '--use-fake-ui-for-media-stream',
+];
 
 const options = { executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args };
 
