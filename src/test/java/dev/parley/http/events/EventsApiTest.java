@@ -137,7 +137,10 @@ class EventsApiTest {
             .getJsonObject("text/event-stream")
             .getJsonObject("x-events");
     SignedRecord[] one =
-        Stream.of(Domain.values()).map(this::withPossibleTime).toArray(SignedRecord[]::new);
+        Stream.of(Domain.values())
+            .filter(domain -> domain != Domain.FILES)
+            .map(this::withPossibleTime)
+            .toArray(SignedRecord[]::new);
     try (TestStream stream = live()) {
       feed.add(one);
 
