@@ -38,6 +38,6 @@ public final class StoreLiveness implements Liveness {
 
   @Override
   public long undoVersion() {
-    return store.health().purgedBytes();
+    return store.health().undoVersion();
   }
 }

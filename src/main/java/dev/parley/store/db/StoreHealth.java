@@ -23,6 +23,7 @@ public final class StoreHealth {
   private volatile Supplier<StoreCondition.Limits> limits = () -> StoreCondition.Limits.NONE;
   private volatile LongSupplier lastBackupMs = () -> 0;
   private volatile long purgedBytes;
+  private final AtomicLong undoVersion = new AtomicLong();
   private volatile String failure;
   private volatile String fullDisk;
   private volatile String missingFiles;
@@ -103,7 +104,21 @@ public final class StoreHealth {
   }
 
   public void setPurgedBytes(long bytes) {
-    purgedBytes = bytes;
+    if (bytes != purgedBytes) {
+      purgedBytes = bytes;
+      undoVersion.incrementAndGet();
+    }
+  }
+
+  /** Notes that the copies of purged records are gone, also those that were not counted yet. */
+  public void undoDeleted() {
+    purgedBytes = 0;
+    undoVersion.incrementAndGet();
+  }
+
+  /** Grows when the copies of purged records change. Their size may be the same as before. */
+  public long undoVersion() {
+    return undoVersion.get();
   }
 
   /** Counts new messages. */

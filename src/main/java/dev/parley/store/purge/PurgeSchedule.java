@@ -113,7 +113,7 @@ public final class PurgeSchedule {
   private void deleteUndo(Message<Void> request) {
     try {
       purger.deleteUndo();
-      health.setPurgedBytes(0);
+      health.undoDeleted();
       LOG.info("an operator has deleted the copies of purged records");
       request.reply(null);
     } catch (IOException e) {
