@@ -131,7 +131,10 @@ class FullDiskIT {
   void failing_disk_writes_are_refused_and_nothing_is_lost() throws Exception {
     Programs.assumeInstalled("prlimit");
     Path data = directory.resolve("data");
-    try (JarNode node = JarNode.start(data, minFree(0))) {
+    Map<String, String> environment = minFree(0);
+    // With small buffers, the store begins a new log before the old one reaches the limit.
+    environment.put("PARLEY_STORE_WRITE_BUFFER_MB", "32");
+    try (JarNode node = JarNode.start(data, environment)) {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
       Programs.run(new ProcessBuilder("prlimit", "--pid=" + node.pid(), "--fsize=" + MIB));
