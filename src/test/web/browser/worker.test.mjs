@@ -188,9 +188,16 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   await connected(page);
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
 
+  let requests = 0;
+  page.on('request', () => requests++);
   server.upgrade();
   await page.getByText('A new version is ready.').waitFor();
   assert.ok(await isWaiting());
+  // The requests that follow a reconnect would wake the old worker while the browser replaces it.
+  while (requests > 0) {
+    requests = 0;
+    await page.waitForTimeout(2_000);
+  }
   await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
   await connected(page);
   assert.equal(await page.getByText('A new version is ready.').count(), 0);

@@ -36,6 +36,8 @@ export function installWorker(isConnected: ReadonlySignal<boolean>): ReadonlySig
     update.value = () => {
       container!.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('update');
+      // The new worker takes over only when the old one is idle, and the page's requests can keep that busy.
+      setTimeout(() => location.reload(), 10_000);
     };
   };
   container
