@@ -50,11 +50,13 @@ class ForeignWebSocketIT {
     JsOptions js = JsOptions.of(JsStack.JS3).withWebSockets(tls.certificate());
     try (JavaNode node = JavaNode.start(ParleyOptions.fromJson(settings));
         JsNode foreigner = JsNode.join(js)) {
-      // Together they need several frames in each direction.
+      // Together they need several frames in each direction. The texts differ, or two messages of
+      // the same millisecond would be one.
       String text = "x".repeat(990);
+      String foreignText = "y".repeat(990);
       for (int i = 1; i <= MESSAGES; i++) {
         node.hold(users.ann, i * 60_000L, signed -> users.message(text, signed));
-        foreigner.write(users.ann, Domain.MESSAGES, users.message(text), i * 60_000L);
+        foreigner.write(users.ann, Domain.MESSAGES, users.message(foreignText), i * 60_000L);
       }
       String address = "/ip4/127.0.0.1/tcp/" + (layers.equals("/ws") ? plain : secure) + layers;
 
