@@ -37,6 +37,7 @@
     <vertx.version>5.2.3</vertx.version>
     <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
     <secp256k1.version>0.22.0</secp256k1.version>
+    <infinispan.version>15.2.6.Final</infinispan.version>
     <jline.version>3.29.0</jline.version>
     <commonmark.version>0.27.0</commonmark.version>
     <google-java-format.version>1.28.0</google-java-format.version>
@@ -95,14 +96,36 @@
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version><optional>true</optional></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.3.1</version><optional>true</optional></dependency>
 
-    <!-- A program adds these if it wants certificates by ACME, the RxJava API, a cluster, or faster connections. -->
+    <!-- A program adds these if it wants certificates by ACME, the RxJava API, or faster connections. -->
     <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>4.0.0</version><optional>true</optional></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-rx-java3</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-hazelcast</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.9.0</version><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier><optional>true</optional></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier><optional>true</optional></dependency>
+
+    <!-- A program adds these if it wants a cluster. The manager would bring Infinispan 14, which does not start on Java 25. -->
+    <dependency>
+      <groupId>io.vertx</groupId><artifactId>vertx-infinispan</artifactId><version>5.0.7</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId><artifactId>infinispan-core</artifactId><version>${infinispan.version}</version><optional>true</optional>
+      <!-- javac would run this annotation processor for everybody who compiles against the jar. -->
+      <exclusions><exclusion><groupId>org.infinispan.protostream</groupId><artifactId>protostream-processor</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId><artifactId>infinispan-multimap</artifactId><version>${infinispan.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId><artifactId>infinispan-clustered-lock</artifactId><version>${infinispan.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.infinispan</groupId><artifactId>infinispan-clustered-counter</artifactId><version>${infinispan.version}</version><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
 
     <!-- Only the command line needs these. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version><optional>true</optional></dependency>
@@ -119,6 +142,9 @@
       <groupId>com.scalar.maven</groupId><artifactId>scalar</artifactId><version>0.4.4</version><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+
+    <!-- javac warns without the annotations of Infinispan's classes. -->
+    <dependency><groupId>org.infinispan</groupId><artifactId>infinispan-component-annotations</artifactId><version>${infinispan.version}</version><scope>provided</scope></dependency>
 
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.vertx</groupId><artifactId>vertx-launcher-application</artifactId><scope>test</scope></dependency>
@@ -356,9 +382,6 @@
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <!-- Hazelcast warns without these, which only a cluster uses. -->
-                    <Add-Exports>java.base/jdk.internal.ref</Add-Exports>
-                    <Add-Opens>java.base/java.lang java.base/sun.nio.ch java.management/sun.management jdk.management/com.sun.management.internal</Add-Opens>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -380,6 +403,16 @@
                   <!-- Only Ethereum's blob transactions need this file. -->
                   <artifact>org.web3j:crypto</artifact>
                   <excludes><exclude>trusted_setup.txt</exclude></excludes>
+                </filter>
+                <filter>
+                  <!-- Vert.x would load the cluster manager at every start, also without a cluster. -->
+                  <artifact>io.vertx:vertx-infinispan</artifact>
+                  <excludes><exclude>META-INF/services/**</exclude></excludes>
+                </filter>
+                <filter>
+                  <!-- Without its sample configurations, whose names could hide the files of a program. -->
+                  <artifact>org.jgroups:jgroups</artifact>
+                  <includes><include>org/**</include><include>jg-*</include><include>JGROUPS_VERSION.properties</include></includes>
                 </filter>
                 <filter>
                   <artifact>org.rocksdb:rocksdbjni</artifact>

@@ -52,6 +52,7 @@ class LayersTest {
           Map.entry("replica", "protocol crypto bus"),
           Map.entry("gossip", "protocol bus libp2p replica"),
           Map.entry("sync", "protocol bus libp2p replica"),
+          Map.entry("confirm", "protocol bus libp2p replica"),
           Map.entry("transfer", "protocol bus libp2p replica"),
           Map.entry("roster", "protocol crypto bus libp2p replica"),
           Map.entry("http", "protocol crypto bus"),
@@ -61,7 +62,7 @@ class LayersTest {
           Map.entry("shell", "protocol crypto store http client node"),
           Map.entry(
               "node",
-              "protocol crypto bus store files libp2p replica gossip sync transfer roster http client"),
+              "protocol crypto bus store files libp2p replica gossip sync confirm transfer roster http client"),
           Map.entry("load", "protocol crypto client"),
           Map.entry("rxjava3", "protocol crypto bus client node"),
           Map.entry(
@@ -75,7 +76,7 @@ class LayersTest {
   private static final Map<String, String> SUB_LAYERS =
       Map.ofEntries(
           Map.entry("store", "db rows inbox group purge events"),
-          Map.entry("http", "server tls monitor api events push operator network pages"),
+          Map.entry("http", "pool server tls monitor api events push operator network pages"),
           Map.entry("demos", "proof bus mail server client cli"),
           Map.entry("cli", "key link chat node network direct bench"));
 
@@ -135,9 +136,11 @@ class LayersTest {
             "client.network",
             "client.conversation",
             "client.e2ee",
+            "client.devices",
             "client.files",
             "client.history",
-            "client.chat")) {
+            "client.chat",
+            "client.archive")) {
       allowed.add(ROOT + name);
       noClasses()
           .that(resideInAPackage(ROOT + name))

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Finds and runs other programs for tests. */
 public final class Programs {
 
-  private static final long TIMEOUT_MINUTES = 20;
+  private static final long TIMEOUT_MINUTES = 30;
 
   private Programs() {}
 

@@ -23,6 +23,7 @@ import dev.parley.protocol.NodeId;
  * @param network answers {@link NetworkQuery}
  * @param peers takes {@link PeerCommand}s
  * @param mesh answers {@link MeshQuery}
+ * @param confirm takes {@code ConfirmRequest}s
  * @param signals takes the {@link EventQuery.Relay}s of this node's clients, for its peers
  * @param guests where the HTTP servers of a cluster publish the guests that they let in
  * @param health reports problems to operators; local
@@ -46,13 +47,16 @@ public record Addresses(
     String network,
     String peers,
     String mesh,
+    String confirm,
     String signals,
     String guests,
     String health,
     String warnings) {
 
+  private static final String ROOT = "parley.";
+
   public static Addresses of(NodeId node) {
-    String base = "parley." + node + ".";
+    String base = ROOT + node + ".";
     return new Addresses(
         base,
         base + "writer",
@@ -71,9 +75,23 @@ public record Addresses(
         base + "network",
         base + "peers",
         base + "mesh",
+        base + "confirm",
         base + "signals",
         base + "guests",
         base + "health",
         base + "warnings");
+  }
+
+  /**
+   * Where the writer publishes the part of {@link Committed} that this node has stamped. The origin
+   * of a record does not say that: its author may have signed it for a sibling.
+   */
+  public String stamped() {
+    return prefix + "stamped";
+  }
+
+  /** The peer id of the node. */
+  public String peerId() {
+    return prefix.substring(ROOT.length(), prefix.length() - 1);
   }
 }

@@ -2,6 +2,7 @@ package dev.parley.bus;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
+import dev.parley.bus.confirm.ConfirmRequest;
 import dev.parley.bus.files.FileBytes;
 import dev.parley.bus.files.FileRequest;
 import dev.parley.bus.files.FileState;
@@ -29,13 +30,16 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Committed.class,
           EventQuery.class,
           EventQuery.Checked.class,
+          EventQuery.Position.class,
           EventPage.class,
           LiveEvents.class,
           Query.class,
+          Query.Arrivals.Page.class,
           PeerClocks.class,
           SyncAnswer.class,
           MessagesPage.class,
           ConversationsPage.class,
+          News.Notices.class,
           MembersPage.class,
           GroupOpsPage.class,
           Invitation.Page.class,
@@ -61,6 +65,8 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Compaction.class,
           Compaction.Request.class,
           MeshQuery.class,
+          ConfirmRequest.class,
+          ConfirmRequest.Answer.class,
           NetworkQuery.class,
           NetworkState.class,
           PeerCommand.class,

@@ -13,7 +13,12 @@ import dev.parley.protocol.signal.Signal;
  * flight cannot be mistaken for new ones.
  */
 public sealed interface EventQuery
-    permits EventQuery.Read, EventQuery.Close, EventQuery.Check, EventQuery.Relay {
+    permits EventQuery.Read,
+        EventQuery.Close,
+        EventQuery.Check,
+        EventQuery.Relay,
+        EventQuery.OlderPosition,
+        EventQuery.Confirm {
 
   /**
    * Asks for the events after a cursor, answered by {@link EventPage}.
@@ -51,6 +56,24 @@ public sealed interface EventQuery
    * Refusal#NOT_MEMBER} or {@link Refusal#NOT_ADMIN} if the author may not write there.
    */
   record Relay(Signal signal) implements EventQuery {}
+
+  /** Asks for the newest {@link Position} whose stamps are all older than this. */
+  record OlderPosition(long ageMs) implements EventQuery {}
+
+  /**
+   * A position in a node's arrival log.
+   *
+   * @param stampMs no record up to there has a later stamp
+   */
+  record Position(String cursor, long stampMs) {
+    public static final Position NONE = new Position(null, 0);
+  }
+
+  /**
+   * Says that the store has all that a sibling had at a {@link Position#cursor}. There is no
+   * answer.
+   */
+  record Confirm(String peerId, String cursor) implements EventQuery {}
 
   long CHECK_MS = 10_000;
 }

@@ -13,7 +13,10 @@ import java.util.List;
  */
 public record GroupOpsPage(List<Hash> heads, List<MemberOp> ops, Bytes cursor, boolean hasMore) {
 
-  public static final int CURSOR_BYTES = 16;
+  /** A cursor has a position for each node that has served it, the latest first. */
+  public static final int POSITION_BYTES = 16;
+
+  public static final int MAX_POSITIONS = 16;
 
   public GroupOpsPage {
     heads = List.copyOf(heads);

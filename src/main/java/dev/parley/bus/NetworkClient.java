@@ -97,10 +97,11 @@ public final class NetworkClient {
   public Future<Boolean> fetch(Domain domain, List<Hash> keys) {
     return state()
         .compose(
-            state -> state.catchingUp() ? fetchOnce(domain, keys) : Future.succeededFuture(false));
+            state -> state.catchingUp() ? askPeers(domain, keys) : Future.succeededFuture(false));
   }
 
-  private Future<Boolean> fetchOnce(Domain domain, List<Hash> keys) {
+  /** The same whether or not the node is catching up, for records that are known to exist. */
+  public Future<Boolean> askPeers(Domain domain, List<Hash> keys) {
     Future<Boolean> running = fetches.get(keys);
     if (running != null) {
       return running;

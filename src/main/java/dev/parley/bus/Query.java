@@ -2,9 +2,12 @@ package dev.parley.bus;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.ReadMark;
+import dev.parley.protocol.SignedRecord;
 import java.util.List;
 
 /** A query to the store. */
@@ -21,10 +24,12 @@ public sealed interface Query
         Query.StoredBy,
         Query.LargestAuthors,
         Query.UnusedGroups,
+        Query.MissingWrites,
         Query.KindOf,
         Query.IdentityOf,
         Query.FileOf,
         Query.LiveFiles,
+        Query.Arrivals,
         Query.Stats,
         Query.Condition,
         RosterQuery,
@@ -49,10 +54,7 @@ public sealed interface Query
    */
   record Conversations(Address user, InboxFilter only, int limit, Bytes after) implements Query {}
 
-  /**
-   * Whether anything that has arrived for a user deserves a notification, answered by a {@link
-   * Boolean}.
-   */
+  /** Which of a user's news deserve a notification, answered by {@link News.Notices}. */
   record ShouldNotify(Address user, List<News> news) implements Query {}
 
   /**
@@ -131,9 +133,45 @@ public sealed interface Query
    */
   record LiveFiles(FileRef after, int limit) implements Query {}
 
+  /** The records of all users that have reached the node after a cursor, in that order. */
+  record Arrivals(String after) implements Query {
+
+    /**
+     * The answer.
+     *
+     * @param cursor the position after this page; null if the store does not know {@code after}
+     * @param more whether the next page can be read at once
+     */
+    public record Page(List<SignedRecord> records, String cursor, boolean more) {}
+  }
+
   /** Statistics of the store, answered by {@link StoreStats}. */
   record Stats() implements Query {}
 
   /** The condition of the store, answered by {@link StoreCondition}. */
   record Condition() implements Query {}
+
+  /**
+   * Asks which writes the store does not show yet, answered by the same query with only those. An
+   * op must have taken effect, and may be anybody's. Other records must be the user's own.
+   */
+  record MissingWrites(Address user, List<Write> writes) implements Query {}
+
+  /**
+   * Names a record that was written.
+   *
+   * @param version what a record that replaces it has at least; 0 if none can
+   */
+  record Write(Domain domain, Hash key, long version) {
+
+    public static Write of(SignedRecord record) {
+      long version =
+          switch (record.domain()) {
+            case READS -> ((ReadMark) record).position();
+            case IDENTITY -> record.signed().originTs();
+            case MESSAGES, MEMBERS, FILES -> 0;
+          };
+      return new Write(record.domain(), record.key(), version);
+    }
+  }
 }

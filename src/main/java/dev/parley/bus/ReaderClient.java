@@ -47,7 +47,7 @@ public final class ReaderClient {
     return ask(query);
   }
 
-  public Future<Boolean> shouldNotify(Query.ShouldNotify query) {
+  public Future<News.Notices> shouldNotify(Query.ShouldNotify query) {
     return ask(query);
   }
 
@@ -67,8 +67,17 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<Query.Arrivals.Page> arrivals(Query.Arrivals query) {
+    return ask(query);
+  }
+
   public Future<Roster> roster() {
     return ask(new Query.CurrentRoster());
+  }
+
+  /** The ids of some ops of the roster. */
+  public Future<List<Hash>> rosterOps(RosterQuery query) {
+    return this.<RosterQuery.Ops>ask(query).map(RosterQuery.Ops::ids);
   }
 
   /** What these keys are in the roster, in the same order. */
@@ -118,6 +127,12 @@ public final class ReaderClient {
     return this.<SyncAnswer.Records>ask(new SyncQuery.ByKey(domain, keys, Integer.MAX_VALUE))
         .map(
             found -> found.records().stream().map(one -> RecordCodec.decode(domain, one)).toList());
+  }
+
+  /** The writes of a user that the store does not show yet. */
+  public Future<List<Query.Write>> missingWrites(Address user, List<Query.Write> writes) {
+    return this.<Query.MissingWrites>ask(new Query.MissingWrites(user, writes))
+        .map(Query.MissingWrites::writes);
   }
 
   /** Statistics of the store, with the warnings of this process. */

@@ -31,6 +31,12 @@ public enum Refusal {
   GROUP_FULL,
   /** The member has too many live invitations, or has asked for too many in a day. */
   TOO_MANY_INVITATIONS,
+  /** The successor is or was in the roster, or the key to replace is still in it. */
+  KEY_IN_USE,
+  /** The op adds a key that has named a successor. */
+  KEY_RETIRED,
+  /** The key that names a successor came in as one less than a day ago. */
+  SUCCESSOR_TOO_SOON,
   /** The file or large message does not fit into its author's quota. */
   QUOTA_EXCEEDED,
   /** The author is above the quota, and has used up the little that is allowed then. */

@@ -24,4 +24,20 @@ public sealed interface RosterQuery extends Query {
 
   /** The ops by which admins first took back the adds of a node; no later ones. */
   record RemovalsOf(Address node) implements RosterQuery {}
+
+  /** An op by which a key is retired; none if it is not. */
+  record Retiring(Address key) implements RosterQuery {}
+
+  /** A key's leaves with a successor: one for each successor, and at most two. */
+  record LeavesOf(Address key) implements RosterQuery {}
+
+  /**
+   * The same for keys that have been members, by address.
+   *
+   * @param after the last key of an earlier page, null for the first
+   */
+  record Leaves(int keys, Address after) implements RosterQuery {}
+
+  /** Those leaves of admins with a successor that no op of a senior admin is after. */
+  record LeavesWithoutEnd() implements RosterQuery {}
 }

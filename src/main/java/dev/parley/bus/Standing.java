@@ -8,7 +8,10 @@ public enum Standing {
   ADMIN,
   MEMBER,
   NODE,
-  /** It has an add that counts, but none of these roles now. The keys of links are here too. */
+  /**
+   * It has an add that counts, but none of these roles now, or it is retired. The keys of links are
+   * here too.
+   */
   FORMER,
   /** It has no add that counts. */
   STRANGER;

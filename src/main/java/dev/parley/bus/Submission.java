@@ -22,7 +22,17 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
      */
     UNDO,
     /** From another replica: stamped by their origin, and stored without a permission check. */
-    REPLICA
+    REPLICA,
+    /**
+     * Like {@link #REPLICA}, for a sibling that waits for a confirmation. A record that has no
+     * effect without further ops of its group is stored, but gets {@link Refusal#STALE_PREV}.
+     */
+    SIBLING;
+
+    /** Whether this node stamps the records. */
+    public boolean isClient() {
+      return this == LOCAL || this == UNDO;
+    }
   }
 
   /** The approximate size of a record without text and control. */

@@ -27,6 +27,7 @@ public final class WriterClient {
   private final Batch applied = new Batch(false);
   private final Batch durable = new Batch(true);
   private int inFlight;
+  private Promise<Void> nextSync;
 
   /**
    * @param maxInFlight how many records may wait for the writer; above it, submissions fail with
@@ -52,6 +53,22 @@ public final class WriterClient {
     }
     inFlight++;
     return (untilDurable ? durable : applied).add(record);
+  }
+
+  /** Completes when the records whose outcomes have arrived so far are durable. */
+  public Future<Void> sync() {
+    if (nextSync == null) {
+      nextSync = Promise.promise();
+      vertx.getOrCreateContext().runOnContext(turn -> sendSync());
+    }
+    return nextSync.future();
+  }
+
+  private void sendSync() {
+    Promise<Void> waiting = nextSync;
+    nextSync = null;
+    Submission nothing = new Submission(List.of(), source, true);
+    vertx.eventBus().request(address, nothing, timeout).<Void>mapEmpty().onComplete(waiting);
   }
 
   private final class Batch {

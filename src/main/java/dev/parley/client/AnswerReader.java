@@ -5,6 +5,7 @@ import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessagePage.Rejected;
+import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -22,15 +23,17 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Parses the node's responses. */
 public final class AnswerReader {
+
+  private static final Pattern OPS_CURSOR = Pattern.compile("(?:[0-9a-fA-F]{32}){1,16}");
 
   private AnswerReader() {}
 
@@ -55,7 +58,8 @@ public final class AnswerReader {
         json.getJsonArray("addresses", new JsonArray()).stream().map(String.class::cast).toList(),
         RecordJson.text(json, "protocol"),
         json.getString("version", ""),
-        limits);
+        limits,
+        Access.PRIVATE.toString().equals(json.getValue("access")));
   }
 
   static MessagePage messages(JsonObject json, Hash chat, boolean isDialog) {
@@ -222,11 +226,16 @@ public final class AnswerReader {
         json.getString("next") != null);
   }
 
+  /** The verified ops of a list that has neither heads nor a cursor. */
+  public static List<MemberOp> plainOps(JsonObject json, Hash chat) {
+    return objects(json, "ops").stream().map(op -> RecordJson.readOp(op, chat)).toList();
+  }
+
   private static String cursor(JsonObject json) {
     String cursor = json.getString("cursor", "");
     // It is kept and sent again, perhaps to another node, which must not refuse it.
-    if (cursor.length() != 32 || !cursor.chars().allMatch(HexFormat::isHexDigit)) {
-      throw new Malformed("cursor", "must be 32 hex digits");
+    if (!OPS_CURSOR.matcher(cursor).matches()) {
+      throw new Malformed("cursor", "must be 32 hex digits for each of up to 16 nodes");
     }
     return cursor;
   }

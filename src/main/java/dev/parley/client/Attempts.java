@@ -13,6 +13,10 @@ final class Attempts {
   /** Errors that leave open whether a record was stored. An error of a proxy has no code. */
   private static final Set<String> INCONCLUSIVE = Set.of("", "store_timeout");
 
+  /** Errors of a node that is joining or leaving its network. */
+  private static final Set<String> OF_ONE_NODE =
+      Set.of("unavailable", "not_ready", "node_removed", "wrong_node");
+
   /** The nodes that may have stored the record. */
   private final Set<URI> unconfirmed = ConcurrentHashMap.newKeySet();
 
@@ -23,7 +27,21 @@ final class Attempts {
   static boolean isFaultOfNode(Throwable failure) {
     return failure instanceof UnreachableException
         || failure instanceof UntrustedAnswerException
-        || failure instanceof ApiException refusal && refusal.status() >= 500;
+        || failure instanceof ApiException refusal
+            && (refusal.status() >= 500 || refusal.code().equals("wrong_node"));
+  }
+
+  /**
+   * Whether a load balancer may do better at once: its node has failed, is leaving, or has broken
+   * the connection. A timeout is left out, since it has used up the time.
+   */
+  static boolean maySucceedAtSibling(Throwable failure) {
+    if (failure instanceof ApiException refusal) {
+      return refusal.code().isEmpty()
+          ? refusal.status() >= 502 && refusal.status() <= 504
+          : OF_ONE_NODE.contains(refusal.code());
+    }
+    return failure instanceof UnreachableException absent && absent.isBrokenOff();
   }
 
   void failed(URI node, Throwable failure) {

@@ -24,8 +24,10 @@ import java.util.concurrent.Callable;
 final class BlockingHttp implements HttpTransport.Http {
 
   private final ClientOptions options;
+  private final NodeList nodes;
 
-  BlockingHttp(ClientOptions options) {
+  BlockingHttp(ClientOptions options, NodeList nodes) {
+    this.nodes = nodes;
     this.options = options;
   }
 
@@ -54,7 +56,7 @@ final class BlockingHttp implements HttpTransport.Http {
     HttpURLConnection request = connection(BaseUrl.resolve(node, path));
     request.setInstanceFollowRedirects(false);
     request.setConnectTimeout((int) options.connectTimeout().toMillis());
-    request.setReadTimeout((int) options.nodeTimeout().toMillis());
+    request.setReadTimeout((int) readTimeoutMs(node, path));
     request.setRequestMethod(method);
     request.setRequestProperty("Accept", "application/json");
     headers.forEach(request::setRequestProperty);
@@ -68,8 +70,20 @@ final class BlockingHttp implements HttpTransport.Http {
     int status = request.getResponseCode();
     try (InputStream in = status < 400 ? request.getInputStream() : request.getErrorStream()) {
       byte[] answer = in == null ? new byte[0] : read(in, deadline, maxBytes);
-      return new Answer(status, request.getHeaderField("Date"), answer);
+      return new Answer(
+          status,
+          request.getHeaderField("Date"),
+          request.getHeaderField(HttpTransport.WRITTEN),
+          answer);
     }
+  }
+
+  /** A command begins with this cheap request, so it shows early that the first node hangs. */
+  private long readTimeoutMs(URI node, String path) {
+    boolean isProbe =
+        path.equals("/node") && node.equals(nodes.given().get(0)) && nodes.hasSeveral();
+    long wholeMs = options.nodeTimeout().toMillis();
+    return isProbe ? Math.min(wholeMs, options.hangTimeout().toMillis()) : wholeMs;
   }
 
   private static HttpURLConnection connection(URI url) throws IOException {

@@ -33,12 +33,10 @@ public record ClientOptions(
     Duration maxClockCorrection,
     Duration retry) {
 
-  private static final int MAX_NODES = 16;
-
   public ClientOptions {
     nodes = List.copyOf(nodes);
-    if (nodes.isEmpty() || nodes.size() > MAX_NODES) {
-      throw new IllegalArgumentException("a client needs 1 to " + MAX_NODES + " nodes");
+    if (nodes.isEmpty() || nodes.size() > NodeList.MAX_NODES) {
+      throw new IllegalArgumentException("a client needs 1 to " + NodeList.MAX_NODES + " nodes");
     }
     nodes.forEach(ClientOptions::requireBase);
     if (signatureVersion != SigningString.PLAIN
@@ -135,6 +133,11 @@ public record ClientOptions(
   /** Each node's share of {@link #requestTimeout}. */
   Duration nodeTimeout() {
     return requestTimeout.dividedBy(nodes.size());
+  }
+
+  /** How long a node may answer nothing at all, if there is another one: 9 s by default. */
+  Duration hangTimeout() {
+    return requestTimeout.multipliedBy(3).dividedBy(10);
   }
 
   private static void requireBase(URI url) {

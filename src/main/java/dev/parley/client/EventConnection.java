@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,9 @@ final class EventConnection {
 
   /** A node sends at least a comment every 15 seconds. */
   private static final long MAX_SILENCE_SECONDS = 45;
+
+  /** With another node at hand, one missing comment is enough. */
+  private static final long SHORT_SILENCE_SECONDS = 20;
 
   private final NettyContext context = NettyContext.of(Vertx.currentContext());
   private final HttpClientResponse response;
@@ -39,7 +43,7 @@ final class EventConnection {
    *
    * @param after the cursor to resume from, null to start now
    */
-  static Future<EventConnection> open(SignedRequests requests, int node, String after) {
+  static Future<EventConnection> open(SignedRequests requests, URI node, String after) {
     return requests
         .open(node, after == null ? "/events" : "/events?after=" + after)
         .map(response -> new EventConnection(response, requests));
@@ -54,7 +58,9 @@ final class EventConnection {
     response.fetch(1);
     return chunk
         .future()
-        .timeout(MAX_SILENCE_SECONDS, TimeUnit.SECONDS)
+        .timeout(
+            requests.nodes().hasSeveral() ? SHORT_SILENCE_SECONDS : MAX_SILENCE_SECONDS,
+            TimeUnit.SECONDS)
         .compose(bytes -> requests.compute(() -> parse(bytes)));
   }
 
@@ -65,6 +71,11 @@ final class EventConnection {
 
   private List<LiveEvent> parse(Buffer bytes) {
     List<LiveEvent> events = reader.read(parser.parse(bytes.getBytes()));
+    for (LiveEvent event : events) {
+      if (event instanceof LiveEvent.GroupChange change) {
+        requests.saw(change.op().key());
+      }
+    }
     cursor = LiveEventReader.isCursor(parser.lastId()) ? parser.lastId() : null;
     return events;
   }

@@ -2,7 +2,9 @@ package dev.parley.client;
 
 import dev.parley.client.LiveEvent.Resync;
 import io.vertx.core.Future;
+import java.net.URI;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Reads the events of one user without duplicates, from any node that answers. When a connection is
@@ -19,10 +21,10 @@ final class EventSource {
   /** The cursor that the program passed in, until a node accepts it; then null. */
   private String given;
 
-  /** The number of other nodes that have not been tried with that cursor yet. */
-  private int unasked;
+  /** The number of nodes that did not know that cursor. */
+  private int asked;
 
-  private int node;
+  private URI node;
   private EventConnection connection;
 
   /** Whether this connection has delivered a cursor. */
@@ -35,11 +37,11 @@ final class EventSource {
    */
   EventSource(SignedRequests requests, String after) {
     this.requests = requests;
-    this.progress = new StreamCursors(requests.nodes());
+    this.progress = new StreamCursors();
     this.filter = new EventFilter(progress, after);
     this.others = new StandbyCursorRefresher(requests, progress);
     this.given = after;
-    this.unasked = requests.nodes() - 1;
+    this.node = requests.nodes().current();
   }
 
   /**
@@ -51,7 +53,8 @@ final class EventSource {
     if (connection == null) {
       return requests
           .pause(backoff.delayMs())
-          .compose(rested -> connect(requests.nodes()))
+          .compose(rested -> requests.nodes().loaded())
+          .compose(loaded -> connect(requests.nodes().all().size()))
           .recover(this::notConnected);
     }
     EventConnection from = connection;
@@ -107,21 +110,27 @@ final class EventSource {
   private List<LiveEvent> lost(Throwable reason) {
     disconnect();
     backoff.lost();
-    if (useful && !(reason instanceof UntrustedAnswerException)) {
+    boolean isSilent =
+        reason instanceof TimeoutException || reason.getCause() instanceof TimeoutException;
+    if (isSilent && requests.nodes().hasSeveral()) {
+      // Otherwise the next request would wait for the same node again.
+      if (node.equals(requests.nodes().current())) {
+        requests.nodes().leave(node);
+      }
+    } else if (useful && !(reason instanceof UntrustedAnswerException)) {
       return List.of();
     }
     node = nextNode();
     return filter.interrupted(reason);
   }
 
-  private int nextNode() {
-    return (node + 1) % requests.nodes();
+  private URI nextNode() {
+    return requests.nodes().after(node);
   }
 
   private List<LiveEvent> accept(List<LiveEvent> events, String reached) {
     if (!events.isEmpty() && given != null) {
-      if (unasked > 0 && isUnknown(events.get(0))) {
-        unasked--;
+      if (isUnknown(events.get(0)) && ++asked < requests.nodes().all().size()) {
         disconnect();
         node = nextNode();
         return List.of();

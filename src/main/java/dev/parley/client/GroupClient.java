@@ -42,6 +42,9 @@ public final class GroupClient {
   private static final int CACHED = 4_096;
   private static final int PAGE = 500;
 
+  /** Behind a load balancer, each of up to so many nodes lists all ops of a group once. */
+  private static final int MAX_LISTING_NODES = 16;
+
   /** More ops than an honest group has; a hostile node could send pages forever. */
   private static final int MAX_OPS = 500_000;
 
@@ -285,7 +288,9 @@ public final class GroupClient {
         .compose(
             page -> {
               page.ops().forEach(op -> read.put(op.key(), op));
-              if (read.size() > MAX_OPS || pages > MAX_OPS / PAGE) {
+              NodeList nodes = requests.nodes();
+              int lists = nodes.mayHaveSiblings(nodes.current()) ? MAX_LISTING_NODES : 1;
+              if (read.size() > MAX_OPS || pages > lists * MAX_OPS / PAGE) {
                 throw new UntrustedAnswerException("it has too many ops");
               }
               return page.hasMore()

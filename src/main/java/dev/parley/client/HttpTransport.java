@@ -1,6 +1,10 @@
 package dev.parley.client;
 
+import dev.parley.base.RecentValues;
 import dev.parley.client.ApiException.FieldError;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Signed;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,12 +28,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends HTTP requests with signature headers, and returns the JSON of the responses. */
 final class HttpTransport {
 
   /** About 500 messages of the largest size. */
   static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
+
+  static final String WRITTEN = "X-Written";
+
+  /** How many own writes a request names, and how many ops that were events. */
+  private static final int MAX_WRITES = 8;
+
+  private static final int MAX_SEEN_OPS = 4;
+
+  /** By then every node has a record, by sync if gossip has lost it. */
+  static final long WRITE_LIFETIME_MS = 30_000;
+
+  private static final Pattern TOKEN = Pattern.compile("[a-z0-9.]{1,128}");
+  private static final String OP_TOKEN = Domain.MEMBERS.kind() + ".";
 
   private static final String BYTES = "application/octet-stream";
   private static final String EVENTS = "text/event-stream";
@@ -61,17 +81,46 @@ final class HttpTransport {
    * A response of the node.
    *
    * @param date the header, null if there was none
+   * @param written the header {@code X-Written}, null if there was none
    */
-  record Answer(int status, String date, byte[] body) {}
+  record Answer(int status, String date, String written, byte[] body) {}
+
+  /** A token with which the node has named a write, and who has signed that request. */
+  private record Write(Address user, String token) {}
 
   private final Http http;
   private final ClientOptions options;
   private final Set<Runnable> closeTasks = ConcurrentHashMap.newKeySet();
+  private final RecentValues<Write> writes;
+  private final RecentValues<String> seenOps;
   private volatile boolean closed;
 
   HttpTransport(Http http, ClientOptions options) {
     this.http = http;
     this.options = options;
+    this.writes = new RecentValues<>(MAX_WRITES, WRITE_LIFETIME_MS, options.clock());
+    this.seenOps = new RecentValues<>(MAX_SEEN_OPS, WRITE_LIFETIME_MS, options.clock());
+  }
+
+  /** Keeps the tokens of a header, so that a sibling waits for these records. */
+  void wrote(Address user, String header) {
+    Stream.of(header.split(",", MAX_WRITES + MAX_SEEN_OPS + 1))
+        .filter(TOKEN.asMatchPredicate())
+        .forEach(token -> writes.add(new Write(user, token)));
+  }
+
+  /** The same for an op that one node has sent, since the next request may be about its group. */
+  void saw(Hash op) {
+    seenOps.add(OP_TOKEN + op.toHex());
+  }
+
+  /** The header for a request of a user; empty for none. An op may let another key in. */
+  String written(Address user) {
+    Stream<String> own =
+        writes.list().stream()
+            .filter(write -> write.user().equals(user) || write.token().startsWith(OP_TOKEN))
+            .map(Write::token);
+    return Stream.concat(seenOps.list().stream(), own).distinct().collect(Collectors.joining(","));
   }
 
   /**
@@ -86,7 +135,13 @@ final class HttpTransport {
         () ->
             http.send(node, method, pathAndQuery, headers(signed, body), body)
                 .recover(failure -> unreachable(node, failure))
-                .map(answer -> interpret(node, answer)));
+                .map(
+                    answer -> {
+                      if (signed != null && answer.written() != null) {
+                        wrote(signed.author(), answer.written());
+                      }
+                      return interpret(node, answer);
+                    }));
   }
 
   /** Sends a request whose body, or whose response if it succeeds, is not JSON. */
@@ -185,7 +240,7 @@ final class HttpTransport {
     return http.close();
   }
 
-  private static Map<String, String> headers(Signed signed, byte[] body) {
+  private Map<String, String> headers(Signed signed, byte[] body) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (signed != null) {
       headers.put("X-User", signed.author().toString());
@@ -193,6 +248,10 @@ final class HttpTransport {
       headers.put("X-Node", signed.origin().toString());
       headers.put("X-Sig", signed.signature().toHex());
       headers.put("X-Sig-Version", Integer.toString(signed.version()));
+      String written = written(signed.author());
+      if (!written.isEmpty()) {
+        headers.put(WRITTEN, written);
+      }
     }
     if (body != null) {
       headers.put("Content-Type", "application/json");

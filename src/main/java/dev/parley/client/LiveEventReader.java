@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /** Converts events of a node for one user, and verifies the records in them. */
 final class LiveEventReader {
 
-  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
 
   private final Address self;
 

@@ -9,6 +9,7 @@ import java.util.Map;
  * The fields of {@code GET /node} that do not change while a node runs.
  *
  * @param limits limits by their name in the API
+ * @param isPrivate whether it serves only the members of a network
  */
 @Stable
 public record NodeInfo(
@@ -16,7 +17,8 @@ public record NodeInfo(
     List<String> addresses,
     String protocol,
     String version,
-    Map<String, Long> limits) {
+    Map<String, Long> limits,
+    boolean isPrivate) {
 
   public NodeInfo {
     addresses = List.copyOf(addresses);

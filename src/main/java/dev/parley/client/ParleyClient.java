@@ -73,7 +73,8 @@ public final class ParleyClient {
 
   /** Creates a client. It connects with the first request. */
   public static ParleyClient create(Vertx vertx, ClientOptions options) {
-    return new ParleyClient(vertx, new SignedRequests(new VertxHttp(vertx, options), options));
+    return new ParleyClient(
+        vertx, new SignedRequests(nodes -> new VertxHttp(vertx, options, nodes), options));
   }
 
   /**
@@ -81,7 +82,8 @@ public final class ParleyClient {
    * starts much faster, for programs that send a few requests and end. It has no {@link #events}.
    */
   public static ParleyClient blocking(ClientOptions options) {
-    return new ParleyClient(null, new SignedRequests(new BlockingHttp(options), options));
+    return new ParleyClient(
+        null, new SignedRequests(nodes -> new BlockingHttp(options, nodes), options));
   }
 
   /** The user's address. */
@@ -138,13 +140,12 @@ public final class ParleyClient {
       body.put("control", RecordJson.base64(draft.control()));
     }
     String path = to.path() + (controlOnly ? "/control" : "/messages");
-    String wait = concern == WriteConcern.COMMITTED ? "?wait=committed" : "";
     return kindOf(to)
         .compose(
             kind ->
                 requests.write(
                     "POST",
-                    path + wait,
+                    path + concern.query(),
                     replacedTs,
                     signed -> message(to, kind, draft, signed),
                     body,
@@ -429,10 +430,10 @@ public final class ParleyClient {
     return requests;
   }
 
-  /** The URLs of the nodes. */
+  /** The URLs of the nodes in the options. */
   @Internal
   public List<URI> urls() {
-    return requests.urls();
+    return requests.nodes().given();
   }
 
   /** The time that this client signs, in Unix milliseconds. */

@@ -10,7 +10,13 @@ import dev.parley.protocol.Hash;
  * @param chat the chat of the record, null for an identity
  * @param ts the signed time
  * @param hlc the record's hybrid logical timestamp, 0 for a read position
- * @param status {@code accepted}, {@code committed} or {@code known}
+ * @param status {@code accepted}, {@code committed}, {@code replicated} or {@code known}
  */
 @Stable
-public record Receipt(Hash key, Hash chat, long ts, long hlc, String status) {}
+public record Receipt(Hash key, Hash chat, long ts, long hlc, String status) {
+
+  /** Whether a second node has confirmed the record. Only {@link WriteConcern#REPLICATED} asks. */
+  public boolean isReplicated() {
+    return status.equals("replicated");
+  }
+}

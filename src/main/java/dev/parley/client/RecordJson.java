@@ -103,6 +103,11 @@ public final class RecordJson {
 
   /** Parses and verifies an op of a group. */
   static MemberOp readOp(JsonObject json, Hash chat) {
+    return verified(readOp(json, chat, signed(json, "author")));
+  }
+
+  /** Parses an op and checks its id, but not its signature. */
+  public static MemberOp readOp(JsonObject json, Hash chat, Signed signed) {
     String nonce = json.getString("nonce");
     MemberOp op =
         MemberOp.of(
@@ -115,11 +120,11 @@ public final class RecordJson {
             json.getString("title", ""),
             json.containsKey("prev") ? hashes(json, "prev") : List.of(),
             json.containsKey("terms") ? new Terms(bytes(json, "terms")) : Terms.NONE,
-            signed(json, "author"));
+            signed);
     if (!op.key().equals(hash(json, "op_id"))) {
       throw new Malformed("op_id", "does not belong to the op");
     }
-    return verified(op);
+    return op;
   }
 
   /** Parses and verifies an identity. */
@@ -208,11 +213,11 @@ public final class RecordJson {
   }
 
   /** The control of a message, empty if there is none. */
-  static Bytes control(JsonObject json) {
+  public static Bytes control(JsonObject json) {
     return json.getString("control") == null ? Bytes.EMPTY : bytes(json, "control");
   }
 
-  private static Bytes bytes(JsonObject json, String field) {
+  public static Bytes bytes(JsonObject json, String field) {
     try {
       return Bytes.of(Base64.getDecoder().decode(text(json, field)));
     } catch (IllegalArgumentException e) {
@@ -220,7 +225,7 @@ public final class RecordJson {
     }
   }
 
-  static String base64(Bytes bytes) {
+  public static String base64(Bytes bytes) {
     return Base64.getEncoder().encodeToString(bytes.view());
   }
 }

@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +22,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Signs and sends the requests of one user. If a node doesn't answer, the request is signed again
@@ -36,26 +36,29 @@ public final class SignedRequests {
   /** A little more than nodes demand, since a signal is signed a moment after the call. */
   private static final long SIGNAL_PAUSE_MS = Signal.INTERVAL_MS + 1_000;
 
+  /** How often a request is sent to one URL while a balancer may have a better node for it. */
+  private static final int BALANCER_ATTEMPTS = 3;
+
   /** A signed request; the body is null for none. */
   private record Outgoing(Signed signed, byte[] body) {}
 
   private final ClientOptions options;
   private final SigningKey key;
   private final HttpTransport transport;
+  private final NodeList nodes;
   private final Map<URI, NodeInfo> descriptions;
   private final AtomicLong lastTs = new AtomicLong();
   private final AtomicLong lastSignalMs = new AtomicLong();
 
-  /** The index of the node that gets the next request. */
-  private volatile int current;
-
   /** The offset that is added to this machine's clock after a node has refused its time. */
   private volatile Duration correction = Duration.ZERO;
 
-  SignedRequests(HttpTransport.Http http, ClientOptions options) {
+  SignedRequests(Function<NodeList, HttpTransport.Http> http, ClientOptions options) {
     this.options = options;
     this.key = options.key();
-    this.transport = new HttpTransport(http, options);
+
+    this.nodes = new NodeList(options.nodes());
+    this.transport = new HttpTransport(http.apply(nodes), options);
     this.descriptions = new ConcurrentHashMap<>();
   }
 
@@ -64,7 +67,7 @@ public final class SignedRequests {
     this.key = key;
     this.transport = shared.transport;
     this.descriptions = shared.descriptions;
-    this.current = shared.current;
+    this.nodes = shared.nodes;
     this.correction = shared.correction;
   }
 
@@ -81,12 +84,24 @@ public final class SignedRequests {
     return key.address();
   }
 
-  int nodes() {
-    return options.nodes().size();
+  public NodeList nodes() {
+    return nodes;
   }
 
-  List<URI> urls() {
-    return options.nodes();
+  /** The tokens that name the user's latest writes, as a text; empty for none. */
+  public String written() {
+    return transport.written(address());
+  }
+
+  /** Takes what {@link #written} has returned in an earlier process, unless it is too old. */
+  public void wrote(String tokens, long savedMs) {
+    if (Math.abs(nowMs() - savedMs) <= HttpTransport.WRITE_LIFETIME_MS) {
+      transport.wrote(address(), tokens);
+    }
+  }
+
+  void saw(Hash op) {
+    transport.saw(op);
   }
 
   Future<NodeInfo> node() {
@@ -98,7 +113,8 @@ public final class SignedRequests {
   }
 
   private Future<JsonObject> status(URI node) {
-    return transport.send(node, "GET", "/node", null, null);
+    return repeated(node, 1, () -> transport.send(node, "GET", "/node", null, null))
+        .map(json -> nodes.described(node, json));
   }
 
   private Future<NodeInfo> describe(URI node) {
@@ -106,7 +122,7 @@ public final class SignedRequests {
     return known != null
         ? Future.succeededFuture(known)
         : status(node)
-            .map(json -> AnswerReader.read(json, AnswerReader::node))
+            .map(json -> nodes.checked(node, AnswerReader.read(json, AnswerReader::node)))
             .onSuccess(description -> descriptions.put(node, description));
   }
 
@@ -158,7 +174,7 @@ public final class SignedRequests {
 
   /** Puts the list or a piece of a file to the current node, once. */
   public Future<Void> putBytes(String path, byte[] body) {
-    return transfer(options.nodes().get(current), "PUT", path, body).mapEmpty();
+    return transfer(nodes.current(), "PUT", path, body).mapEmpty();
   }
 
   private Future<byte[]> transfer(URI node, String method, String path, byte[] body) {
@@ -179,18 +195,17 @@ public final class SignedRequests {
     Function<Author, Outgoing> signing =
         author -> new Outgoing(author.signal(nowMs(), content), utf8(new JsonObject()));
     return request(new Attempts(), "POST", path, signing, json -> json)
-        .apply(options.nodes().get(current))
+        .apply(nodes.current())
         .mapEmpty();
   }
 
   /** Opens a stream of events at one of the nodes. */
-  Future<HttpClientResponse> open(int node, String path) {
-    URI url = options.nodes().get(node);
+  Future<HttpClientResponse> open(URI node, String path) {
     return signed(
-        url,
+        node,
         author ->
             compute(() -> get(author, path))
-                .compose(request -> transport.open(url, path, request.signed())));
+                .compose(request -> transport.open(node, path, request.signed())));
   }
 
   /**
@@ -295,30 +310,67 @@ public final class SignedRequests {
 
   /** Tries the nodes in turn, beginning with the current one. */
   private <T> Future<T> atAnyNode(Function<URI, Future<T>> request) {
-    return atNode(current, nodes() - 1, request);
+    return atNode(nodes.current(), 1, request);
   }
 
-  private <T> Future<T> atNode(int node, int others, Function<URI, Future<T>> request) {
+  private <T> Future<T> atNode(URI node, int tried, Function<URI, Future<T>> request) {
     return request
-        .apply(options.nodes().get(node))
+        .apply(node)
         .recover(
-            failure -> {
-              if (others == 0 || !Attempts.isFaultOfNode(failure)) {
-                return Future.failedFuture(failure);
-              }
-              current = (node + 1) % nodes();
-              return atNode(current, others - 1, request);
-            });
+            failure ->
+                Attempts.isFaultOfNode(failure)
+                    ? nodes
+                        .loaded()
+                        .compose(
+                            loaded ->
+                                tried < nodes.all().size()
+                                    ? atNode(nodes.leave(node), tried + 1, request)
+                                    : noneServed(failure))
+                    : Future.failedFuture(failure));
+  }
+
+  private <T> Future<T> noneServed(Throwable failure) {
+    nodes.returnToGiven();
+    return Future.failedFuture(failure);
   }
 
   /** Signs and sends a request. Retries once if the node's peer id or clock is not as expected. */
   private <T> Future<T> signed(URI node, Function<Author, Future<T>> request) {
+    Supplier<Future<T>> attempt = () -> describe(node).compose(info -> request.apply(author(info)));
+    Supplier<Future<T>> corrected =
+        () ->
+            attempt
+                .get()
+                .recover(
+                    failure ->
+                        failure instanceof ApiException refusal && learn(node, refusal)
+                            ? attempt.get()
+                            : Future.failedFuture(failure));
+    // The stored state has the writes of the last process.
+    Future<?> loaded = nodes.loaded().isComplete() ? Future.succeededFuture() : nodes.loaded();
     return describe(node)
-        .compose(info -> request.apply(author(info)))
+        .compose(known -> loaded)
+        .compose(ready -> repeated(node, 1, corrected))
+        .andThen(
+            result -> {
+              if (result.succeeded()) {
+                nodes.answered();
+              }
+            });
+  }
+
+  /**
+   * Sends a request again at once, if the URL may be a load balancer with other nodes behind it.
+   */
+  private <T> Future<T> repeated(URI node, int attempt, Supplier<Future<T>> request) {
+    return request
+        .get()
         .recover(
             failure ->
-                failure instanceof ApiException refusal && learn(node, refusal)
-                    ? describe(node).compose(info -> request.apply(author(info)))
+                attempt < BALANCER_ATTEMPTS
+                        && nodes.mayHaveSiblings(node)
+                        && Attempts.maySucceedAtSibling(failure)
+                    ? repeated(node, attempt + 1, request)
                     : Future.failedFuture(failure));
   }
 

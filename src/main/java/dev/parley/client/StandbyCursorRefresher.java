@@ -1,7 +1,9 @@
 package dev.parley.client;
 
 import io.vertx.core.Future;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Periodically fetches a cursor from each standby node, so that the stream can fail over to any of
@@ -16,6 +18,7 @@ final class StandbyCursorRefresher {
 
   private final SignedRequests requests;
   private final StreamCursors progress;
+  private List<URI> asked = List.of();
   private long renewedMs;
   private long renewedTold;
 
@@ -25,24 +28,24 @@ final class StandbyCursorRefresher {
   }
 
   /** Asks the other nodes, unless it is too early. */
-  void renew(int current) {
+  void renew(URI current) {
     long now = requests.nowMs();
+    List<URI> nodes = requests.nodes().all();
     boolean isDue =
-        Math.abs(now - renewedMs) > RENEWAL_MS
+        !nodes.equals(asked)
+            || Math.abs(now - renewedMs) > RENEWAL_MS
             || progress.delivered() - renewedTold > StreamCursors.REFRESH_INTERVAL;
     if (!isDue) {
       return;
     }
     renewedMs = now;
     renewedTold = progress.delivered();
-    for (int node = 0; node < requests.nodes(); node++) {
-      if (node != current) {
-        ask(node);
-      }
-    }
+    asked = nodes;
+    progress.retain(nodes);
+    nodes.stream().filter(node -> !node.equals(current)).forEach(this::ask);
   }
 
-  private void ask(int node) {
+  private void ask(URI node) {
     EventConnection.open(requests, node, null)
         .onSuccess(
             stream ->

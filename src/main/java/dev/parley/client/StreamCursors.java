@@ -5,6 +5,8 @@ import dev.parley.client.LiveEvent.GroupChange;
 import dev.parley.client.LiveEvent.NewIdentity;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.LiveEvent.ReadPosition;
+import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,22 +32,23 @@ final class StreamCursors {
    */
   private record Place(String cursor, long delivered) {}
 
-  private final Place[] older;
-  private final Place[] newer;
+  private final Map<URI, Place> older = new HashMap<>();
+  private final Map<URI, Place> newer = new HashMap<>();
 
   /** The version of each delivered record; the same or an older version is a duplicate. */
   private final Map<Object, Long> versions = new BoundedMap<>(MAX_REMEMBERED);
 
   private long delivered;
 
-  StreamCursors(int nodes) {
-    older = new Place[nodes];
-    newer = new Place[nodes];
+  /** Forgets the cursors of all other nodes. */
+  void retain(List<URI> nodes) {
+    older.keySet().retainAll(nodes);
+    newer.keySet().retainAll(nodes);
   }
 
   /** The cursor for resuming at a node without gaps or duplicates; null if there is none. */
-  String cursor(int node) {
-    for (Place place : new Place[] {older[node], newer[node]}) {
+  String cursor(URI node) {
+    for (Place place : new Place[] {older.get(node), newer.get(node)}) {
       if (place != null && delivered - place.delivered() <= MAX_REMEMBERED / 2) {
         return place.cursor();
       }
@@ -54,15 +57,14 @@ final class StreamCursors {
   }
 
   /** Records that the current node has delivered all events up to this cursor. */
-  void advance(int node, String cursor) {
-    older[node] = null;
-    newer[node] = new Place(cursor, delivered);
+  void advance(URI node, String cursor) {
+    older.remove(node);
+    newer.put(node, new Place(cursor, delivered));
   }
 
   /** Records the current cursor of a standby node. */
-  void recordStandby(int node, String cursor) {
-    older[node] = newer[node];
-    newer[node] = new Place(cursor, delivered);
+  void recordStandby(URI node, String cursor) {
+    older.put(node, newer.put(node, new Place(cursor, delivered)));
   }
 
   long delivered() {

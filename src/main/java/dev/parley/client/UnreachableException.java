@@ -4,6 +4,8 @@ import dev.parley.base.HttpsProxy;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.base.TlsFailure;
+import io.vertx.core.http.HttpClosedException;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -47,6 +49,14 @@ public final class UnreachableException extends RuntimeException {
     return !(getCause() instanceof ConnectException || getCause() instanceof UnknownHostException);
   }
 
+  /** Whether an established connection has ended before the response did. */
+  boolean isBrokenOff() {
+    Throwable cause = root(this);
+    return isConnected()
+        && !(cause instanceof TimeoutException || cause instanceof SocketTimeoutException)
+        && (cause instanceof HttpClosedException || cause instanceof IOException);
+  }
+
   /** This machine resolves the name of the proxy alone, and connects to nothing else. */
   private static String reasonWithProxy(Throwable cause) {
     Matcher status = TUNNEL_STATUS.matcher(String.valueOf(cause.getMessage()));
@@ -68,7 +78,7 @@ public final class UnreachableException extends RuntimeException {
   private static String reasonOfConnection(Throwable cause) {
     if (cause instanceof UnknownHostException) {
       return "no such host";
-    } else if (cause instanceof TimeoutException) {
+    } else if (cause instanceof TimeoutException || cause.getCause() instanceof TimeoutException) {
       return "no answer in time";
     } else if (cause instanceof ConnectException
         && String.valueOf(cause.getMessage()).contains("timed out")) {

@@ -18,9 +18,14 @@ import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ProxyOptions;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Sends requests concurrently with the Vert.x HTTP client. */
 final class VertxHttp implements HttpTransport.Http {
@@ -36,8 +41,9 @@ final class VertxHttp implements HttpTransport.Http {
   private final HttpClient streams;
 
   private final ClientOptions options;
+  private final HangWatch hangs;
 
-  VertxHttp(Vertx vertx, ClientOptions options) {
+  VertxHttp(Vertx vertx, ClientOptions options, NodeList nodes) {
     this.vertx = vertx;
     this.options = options;
     HttpClientOptions settings =
@@ -48,6 +54,12 @@ final class VertxHttp implements HttpTransport.Http {
         new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(MAX_WAITING);
     http = vertx.createHttpClient(settings, pool);
     streams = vertx.createHttpClient(settings, new PoolOptions().setHttp1MaxSize(MAX_STREAMS));
+    hangs =
+        new HangWatch(
+            vertx,
+            nodes,
+            options.hangTimeout(),
+            node -> transfer(node, "GET", "/node", Map.of(), null));
   }
 
   @Override
@@ -72,6 +84,8 @@ final class VertxHttp implements HttpTransport.Http {
       int maxBytes) {
     long timeout = options.nodeTimeout().toMillis();
     return request(client, node, target.setIdleTimeout(timeout))
+        // A piece of a file may rightly take long.
+        .map(request -> client == http ? hangs.watch(node, request) : request)
         .compose(
             request -> send(request, headers, body).compose(answer -> collect(answer, maxBytes)))
         .timeout(timeout, TimeUnit.MILLISECONDS);
@@ -83,7 +97,7 @@ final class VertxHttp implements HttpTransport.Http {
     return request(streams, node, target(node, "GET", path).setConnectTimeout(timeout))
         .compose(
             request ->
-                send(request, headers, null)
+                send(hangs.watch(node, request), headers, null)
                     .map(HttpClientResponse::pause)
                     .timeout(timeout, TimeUnit.MILLISECONDS)
                     .onFailure(failure -> request.reset()));
@@ -144,7 +158,11 @@ final class VertxHttp implements HttpTransport.Http {
     response.endHandler(
         end ->
             answer.tryComplete(
-                new Answer(response.statusCode(), response.getHeader("Date"), body.getBytes())));
+                new Answer(
+                    response.statusCode(),
+                    response.getHeader("Date"),
+                    response.getHeader(HttpTransport.WRITTEN),
+                    body.getBytes())));
     response.resume();
     return answer.future();
   }
@@ -162,5 +180,73 @@ final class VertxHttp implements HttpTransport.Http {
   @Override
   public Future<Void> close() {
     return http.close().eventually(streams::close);
+  }
+
+  /**
+   * Tells a hanging node from a slow request. When an answer is late, it asks the node for its
+   * description. If that gets no answer either, it ends all requests and streams there, so that
+   * they go on at another node. Thread-safe.
+   */
+  private static final class HangWatch {
+
+    private final Vertx vertx;
+    private final NodeList nodes;
+    private final Duration timeout;
+    private final Function<URI, Future<?>> probe;
+    private final Map<HttpClientRequest, URI> open = new ConcurrentHashMap<>();
+    private final Set<URI> probed = ConcurrentHashMap.newKeySet();
+    private volatile long quietUntilNanos = System.nanoTime();
+
+    /**
+     * @param timeout see {@link ClientOptions#hangTimeout}
+     */
+    HangWatch(Vertx vertx, NodeList nodes, Duration timeout, Function<URI, Future<?>> probe) {
+      this.vertx = vertx;
+      this.nodes = nodes;
+      this.timeout = timeout;
+      this.probe = probe;
+    }
+
+    /** Watches a request until its response has ended. Call it on the request's event loop. */
+    HttpClientRequest watch(URI node, HttpClientRequest request) {
+      open.put(request, node);
+      request.response().compose(HttpClientResponse::end).onComplete(done -> open.remove(request));
+      if (nodes.hasSeveral()) {
+        long timer = vertx.setTimer(halfMs(), late -> check(node));
+        request.response().onComplete(done -> vertx.cancelTimer(timer));
+      }
+      return request;
+    }
+
+    private long halfMs() {
+      return Math.max(1, timeout.toMillis() / 2);
+    }
+
+    private void check(URI node) {
+      if (System.nanoTime() - quietUntilNanos < 0 || !probed.add(node)) {
+        return;
+      }
+      probe
+          .apply(node)
+          .timeout(halfMs(), TimeUnit.MILLISECONDS)
+          .onComplete(
+              answer -> {
+                probed.remove(node);
+                if (answer.cause() instanceof TimeoutException) {
+                  giveUp(node);
+                }
+              });
+    }
+
+    private void giveUp(URI node) {
+      // This device's own connection may be the slow part, so the next node gets its whole time.
+      quietUntilNanos = System.nanoTime() + timeout.toNanos();
+      open.forEach(
+          (request, at) -> {
+            if (at.equals(node)) {
+              request.reset(0, new TimeoutException("no answer in time"));
+            }
+          });
+    }
   }
 }

@@ -1,10 +1,30 @@
 package dev.parley.client;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 
-/** When a send succeeds: when the node has stored the message, or when it is safe on its disk. */
+/** How long a send waits. */
 @Stable
 public enum WriteConcern {
-  ACCEPTED,
-  COMMITTED
+  /** Until the node has stored the message. */
+  ACCEPTED(""),
+  /** Until the message is safe on the node's disk. */
+  COMMITTED("?wait=committed"),
+  /**
+   * Until a second node has committed the message too, for a second at most. The send also succeeds
+   * if none has: check {@link Receipt#isReplicated}.
+   */
+  REPLICATED("?wait=replicated");
+
+  private final String query;
+
+  WriteConcern(String query) {
+    this.query = query;
+  }
+
+  /** What follows the path of a write. */
+  @Internal
+  public String query() {
+    return query;
+  }
 }

@@ -3,8 +3,6 @@ package dev.parley.gossip;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Topic;
 import dev.parley.protocol.Domain;
-import dev.parley.protocol.Hlc;
-import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.buffer.Buffer;
@@ -12,7 +10,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,13 +29,8 @@ final class Announcer {
   /** Records that wait for the next batch; further ones reach the peers by sync. */
   private static final int MAX_WAITING = 20_000;
 
-  /** Older records of this node were lost here and came back by sync, so the others have them. */
-  private static final long FRESH_MILLIS = 60_000;
-
   private final Loop loop;
   private final Map<String, Topic> topics;
-  private final NodeId node;
-  private final LongSupplier clock;
   private final GossipCounters counters;
   private final Map<Domain, List<byte[]>> waiting = new EnumMap<>(Domain.class);
   private int waitingRecords;
@@ -48,16 +40,9 @@ final class Announcer {
   /**
    * @param topics the topics of all domains, by name
    */
-  Announcer(
-      Loop loop,
-      Map<String, Topic> topics,
-      NodeId node,
-      LongSupplier clock,
-      GossipCounters counters) {
+  Announcer(Loop loop, Map<String, Topic> topics, GossipCounters counters) {
     this.loop = loop;
     this.topics = topics;
-    this.node = node;
-    this.clock = clock;
     this.counters = counters;
     this.sentAt = loop.now() - BATCH_MILLIS;
     for (Domain domain : Domain.values()) {
@@ -65,13 +50,8 @@ final class Announcer {
     }
   }
 
-  /** Publishes only the records that were written at this node. */
   void committed(List<SignedRecord> records) {
-    long fresh = Hlc.of(Math.max(0, clock.getAsLong() - FRESH_MILLIS), 0);
     for (SignedRecord record : records) {
-      if (record.hlc() < fresh || !record.signed().origin().equals(node)) {
-        continue;
-      }
       if (waitingRecords == MAX_WAITING) {
         counters.dropped++;
         continue;

@@ -13,9 +13,9 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 
 /**
- * Connects gossip with the event bus: publishes to the mesh what the writer committed, and asks the
- * mesh for records that a reader misses. It also passes typing signals both ways. Its handlers run
- * on the loop of the libp2p host.
+ * Connects gossip with the event bus: publishes to the mesh what the writer has stamped, and asks
+ * the mesh for records that a reader misses. It also passes typing signals both ways. Its handlers
+ * run on the loop of the libp2p host.
  */
 public final class GossipVerticle extends VerticleBase {
 
@@ -40,7 +40,7 @@ public final class GossipVerticle extends VerticleBase {
   }
 
   private Future<?> consume() {
-    committed = vertx.eventBus().consumer(addresses.committed());
+    committed = vertx.eventBus().consumer(addresses.stamped());
     committed.handler(message -> gossip.committed(message.body().records()));
     queries = vertx.eventBus().consumer(addresses.mesh());
     queries.handler(this::answer);

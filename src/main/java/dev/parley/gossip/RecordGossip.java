@@ -12,7 +12,6 @@ import dev.parley.libp2p.TopicOptions;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.replica.RecordVerifier;
 import io.vertx.core.Future;
@@ -53,7 +52,6 @@ public final class RecordGossip {
   /** Joins the topics. */
   public RecordGossip(Host host, PubSub pubsub, RecordVerifier verifier) {
     Loop loop = host.loop();
-    NodeId node = NodeId.of(host.peerId().bytes());
     this.pubsub = pubsub;
     for (Domain domain : Domain.values()) {
       topics.computeIfAbsent(DomainGossip.of(domain).topic(), name -> pubsub.join(name, TOPIC));
@@ -61,7 +59,7 @@ public final class RecordGossip {
     Topic commands = topics.get(COMMANDS);
     responses = pubsub.join(RESPONSES, TOPIC);
     counters = new GossipCounters(loop);
-    announcer = new Announcer(loop, topics, node, verifier::nowMs, counters);
+    announcer = new Announcer(loop, topics, counters);
     queries = new MeshQueries(loop, commands, responses, verifier);
     Audiences audiences = new Audiences(host, commands);
     RecordValidator validator =
@@ -83,7 +81,7 @@ public final class RecordGossip {
     return Blake3.hash(message.data().getBytes());
   }
 
-  /** Publishes the committed records that clients of this node wrote. */
+  /** Publishes committed records. They must be from clients of this node, not from its peers. */
   public void committed(List<SignedRecord> records) {
     announcer.committed(records);
   }

@@ -16,11 +16,16 @@ import dev.parley.http.api.GroupsApi;
 import dev.parley.http.api.MessagesApi;
 import dev.parley.http.api.NodeApi;
 import dev.parley.http.api.OpsBody;
+import dev.parley.http.api.OtherNode;
+import dev.parley.http.api.OwnWrites;
 import dev.parley.http.api.PiecesApi;
 import dev.parley.http.api.RecordSubmitter;
 import dev.parley.http.api.RecordsApi;
 import dev.parley.http.api.ReplayWaiter;
+import dev.parley.http.api.ReplicationMetrics;
+import dev.parley.http.api.ReplicationWaiter;
 import dev.parley.http.api.SignalsApi;
+import dev.parley.http.api.Successors;
 import dev.parley.http.api.UsersApi;
 import dev.parley.http.events.EventStreams;
 import dev.parley.http.events.EventsApi;
@@ -38,8 +43,10 @@ import dev.parley.http.network.JoinApi;
 import dev.parley.http.network.Members;
 import dev.parley.http.network.NetworkApi;
 import dev.parley.http.network.NodeList;
+import dev.parley.http.network.NodeOrigins;
 import dev.parley.http.network.PrivateEntrance;
 import dev.parley.http.network.RosterVerticle;
+import dev.parley.http.network.SuccessorsApi;
 import dev.parley.http.operator.AdminApi;
 import dev.parley.http.operator.BlockedUsers;
 import dev.parley.http.operator.BlockedUsersApi;
@@ -55,9 +62,11 @@ import dev.parley.http.operator.ReplayGuard;
 import dev.parley.http.operator.StorageApi;
 import dev.parley.http.pages.Pages;
 import dev.parley.http.pages.PagesApi;
+import dev.parley.http.pool.Readiness;
 import dev.parley.http.push.PushApi;
 import dev.parley.http.push.PushMetrics;
 import dev.parley.http.push.PushVerticle;
+import dev.parley.http.push.SharedSubscriptions;
 import dev.parley.http.push.WebPush;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.ClientIp;
@@ -71,6 +80,7 @@ import dev.parley.http.server.HttpMetrics;
 import dev.parley.http.server.PeerUpgrades;
 import dev.parley.http.server.RateLimiter;
 import dev.parley.http.server.RequestPipeline;
+import dev.parley.http.server.Siblings;
 import dev.parley.http.server.WriteLimit;
 import dev.parley.http.tls.CertificateMetrics;
 import dev.parley.http.tls.Certificates;
@@ -79,6 +89,7 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Deployable;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -108,6 +119,7 @@ final class ApiFactory {
   private final MetricsScraper scraper;
   private final StreamQuota streamQuota;
   private final StreamMetrics streamMetrics;
+  private final ReplicationMetrics replicationMetrics;
   private final ClientIp clientIp;
   private final RateLimiter perIp;
   private final Authenticator authenticator;
@@ -117,10 +129,15 @@ final class ApiFactory {
   private final OperatorAccess access;
   private final LogLevel logLevel;
   private final WebPush push;
+  private final SharedSubscriptions sharedSubscriptions;
+  private final Readiness readiness;
   private final Pages pages;
   private final boolean isPrivate;
   private final Address self;
+  private final Siblings siblings;
+  private final OwnWrites.Settled settledWrites = new OwnWrites.Settled();
   private final Members members;
+  private final NodeOrigins nodeOrigins;
   private final GuestMailboxes guests;
   private final WriteLimit writeLimit;
 
@@ -152,20 +169,27 @@ final class ApiFactory {
     scraper = new MetricsScraper(meters, metrics, clock);
     streamQuota = new StreamQuota(options.streams(), options.limits().connections());
     streamMetrics = new StreamMetrics(meters, streamQuota);
+    replicationMetrics = new ReplicationMetrics(meters);
     clientIp = new ClientIp(options.trustForwardedFor());
     perIp = new RateLimiter("ip", options.perIp(), System::nanoTime);
     RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
+    isPrivate = options.access() == Access.PRIVATE;
     authenticator =
-        new Authenticator(new Signatures(Secp256k1.load()), perAddress, perIp, clientIp);
+        new Authenticator(new Signatures(Secp256k1.load()), perAddress, perIp, clientIp, isPrivate);
     operators = Operators.load(operatorOptions);
     access = new OperatorAccess(authenticator, operators, new ReplayGuard(clock.millis()), clock);
     logLevel = new LogLevel(vertx, operatorOptions.log());
-    push = WebPush.load(options.push());
+    push = WebPush.load(options.push(), options.pool());
+    sharedSubscriptions =
+        new SharedSubscriptions(push.subscriptions(), entranceOptions.pool(), clock);
+    readiness = new Readiness(options.pool());
     pages = Pages.load(pageCode);
-    isPrivate = options.access() == Access.PRIVATE;
     self = Signatures.addressOf(node.id());
-    members = new Members(self);
-    guests = new GuestMailboxes(vertx, addresses.guests(), clock);
+    List<OtherNode> configured = isPrivate ? List.of() : options.otherNodes();
+    siblings = new Siblings(node.id(), configured.stream().map(OtherNode::id).toList());
+    members = new Members(self, siblings);
+    nodeOrigins = new NodeOrigins(configured);
+    guests = new GuestMailboxes(vertx, addresses.guests(), entranceOptions.pool(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;
     writeLimit = new WriteLimit(ipBytesPerDay, clientIp, System::nanoTime);
     tls =
@@ -177,6 +201,10 @@ final class ApiFactory {
 
   HttpMetrics metrics() {
     return metrics;
+  }
+
+  Readiness readiness() {
+    return readiness;
   }
 
   TlsPort tls() {
@@ -204,11 +232,24 @@ final class ApiFactory {
         new HealthVerticle(node, clock, monitor, metrics, scraper, logLevel, certificates));
     if (push.isOn()) {
       PushMetrics pushMetrics = new PushMetrics(meters, push.subscriptions());
-      verticles.add(new PushVerticle(push, addresses, streamQuota::has, pushMetrics));
+      verticles.add(
+          new PushVerticle(
+              push,
+              sharedSubscriptions,
+              entranceOptions.pool(),
+              addresses,
+              clock,
+              streamQuota::has,
+              pushMetrics));
     }
     if (isPrivate) {
       verticles.add(
-          new RosterVerticle(addresses, members, guests, streamQuota, push.subscriptions()));
+          new RosterVerticle(
+              addresses, clock, members, guests, streamQuota, push.subscriptions(), readiness));
+    }
+    // Without that setting, a private node allows every origin.
+    if (isPrivate && !options.corsOrigins().isEmpty()) {
+      verticles.add(nodeOrigins.following(addresses, members));
     }
     return verticles;
   }
@@ -245,13 +286,15 @@ final class ApiFactory {
     addRecords(actions, reader, network);
     new SignalsApi(authenticator, new SignalClient(vertx, addresses)).addTo(actions);
     new EventsApi(authenticator, clientIp, streams).addTo(actions);
-    new PushApi(push, clock, authenticator, clientIp).addTo(actions);
+    new PushApi(push, sharedSubscriptions, clock, authenticator, clientIp).addTo(actions);
     new NodeApi(
             node,
             options.access(),
             clock,
             options.limits().bodyBytes(),
             options.showPeers(),
+            options.otherNodes(),
+            siblings,
             operators::contains,
             authenticator,
             network,
@@ -259,7 +302,7 @@ final class ApiFactory {
         .addTo(actions);
     new AdminApi(vertx, addresses, clock, operators, logLevel, authenticator, access, clientIp)
         .addTo(actions);
-    new DataApi(vertx, addresses, authenticator, access).addTo(actions);
+    new DataApi(vertx, addresses, reader, authenticator, access).addTo(actions);
     new PeerAdminApi(vertx, addresses, access).addTo(actions);
     new BlockedUsersApi(vertx, blocked, operators, access, this::disconnect).addTo(actions);
     new StorageApi(authenticator, operators, reader, network).addTo(actions);
@@ -267,9 +310,20 @@ final class ApiFactory {
     new PeerUpgrades(entranceOptions.peers(), clientIp, options.corsOrigins()).addTo(actions);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves)
         .addToPublicPort(actions, authenticator, isPrivate, options.showPeers());
-    Cors cors = new Cors(options.corsOrigins(), request -> isLocal);
+    Cors cors = new Cors(options.corsOrigins(), nodeOrigins::contains, request -> isLocal);
     ForeignPages foreignPages = ForeignPages.ofApi(isLocal, cors, pageCode);
-    return pipeline(cors, foreignPages, entrance(actions, reader), actions);
+    Entrance entrance =
+        new OwnWrites(
+            vertx,
+            siblings,
+            settledWrites,
+            authenticator,
+            clientIp,
+            reader,
+            network,
+            user -> isPrivate ? members.isOutsider(reader, user) : Future.succeededFuture(false),
+            entrance(actions, reader));
+    return pipeline(cors, foreignPages, entrance, actions);
   }
 
   private Entrance entrance(Map<Endpoint, Consumer<HttpCall>> actions, ReaderClient reader) {
@@ -278,7 +332,7 @@ final class ApiFactory {
     }
     GuestsApi guestsApi = new GuestsApi(authenticator, guests);
     guestsApi.addTo(actions);
-    return new PrivateEntrance(members, operators::contains, authenticator, reader, guestsApi);
+    return new PrivateEntrance(members, operators, authenticator, reader, guestsApi);
   }
 
   private void disconnect(Address user) {
@@ -286,9 +340,9 @@ final class ApiFactory {
     streamQuota.endAll(user::equals);
   }
 
-  /** Whether the entrance lets users in. */
+  /** Whether users should be sent here. */
   private boolean serves() {
-    return !isPrivate || members.hasNode();
+    return readiness.isReady() && (!isPrivate || members.hasNode());
   }
 
   /** Creates the metrics and the probes for the caller's event loop. */
@@ -297,7 +351,7 @@ final class ApiFactory {
     NetworkClient network = new NetworkClient(vertx, addresses, System::nanoTime);
     Map<Endpoint, Consumer<HttpCall>> actions = new EnumMap<>(Endpoint.class);
     new MonitoringApi(vertx, node, scraper, reader, network, this::serves).addTo(actions);
-    Cors cors = new Cors(options.corsOrigins(), request -> options.isLocal());
+    Cors cors = new Cors(options.corsOrigins(), origin -> false, request -> options.isLocal());
     // This server is not behind the API's proxy.
     ForeignPages foreignPages =
         new ForeignPages(request -> !options.exposesMetrics(), cors, pageCode);
@@ -313,13 +367,25 @@ final class ApiFactory {
     WriterClient writer = new WriterClient(vertx, addresses, Source.LOCAL, inFlight + opRecords);
     WriterClient undoing = new WriterClient(vertx, addresses, Source.UNDO, opRecords);
     ReplayWaiter replays = new ReplayWaiter(vertx, inFlight / 4);
-    RecordSubmitter submitter = new RecordSubmitter(authenticator, writer, reader, replays);
+    ReplicationWaiter replication =
+        new ReplicationWaiter(vertx, addresses, writer, reader, replicationMetrics);
+    RecordSubmitter submitter =
+        new RecordSubmitter(authenticator, writer, reader, replays, replication);
     GroupKindCache kinds = new GroupKindCache(authenticator, reader);
     new MessagesApi(authenticator, reader, submitter, kinds).addTo(actions);
     new FileRecordsApi(authenticator, reader, submitter, kinds, writeLimit).addTo(actions);
     new GroupsApi(authenticator, reader, submitter, kinds).addTo(actions);
+    Successors successors = Successors.NONE;
+    if (isPrivate) {
+      SuccessorsApi api =
+          new SuccessorsApi(
+              authenticator, reader, writer, replays, entranceOptions.key(), node.id(), clock);
+      api.addTo(actions);
+      successors = api;
+    }
     GroupOpsApi ops =
-        new GroupOpsApi(vertx, authenticator, writer, undoing, submitter, replays, clock);
+        new GroupOpsApi(
+            vertx, authenticator, writer, undoing, submitter, replays, successors, clock);
     ops.addTo(actions);
     NodeList nodes = new NodeList(reader, network, self, clock);
     new InvitationsApi(authenticator, reader, members, nodes).addTo(actions);
@@ -330,7 +396,11 @@ final class ApiFactory {
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }
-    new PiecesApi(authenticator, reader, new FilesClient(vertx, addresses, inFlight))
+    new PiecesApi(
+            authenticator,
+            reader,
+            new FilesClient(vertx, addresses, inFlight),
+            options.pool().isOn())
         .addTo(actions);
     new RecordsApi(authenticator, reader).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
@@ -344,11 +414,12 @@ final class ApiFactory {
     return new RequestPipeline(
         vertx,
         limitsPerLoop,
-        node.id(),
+        siblings,
         clock,
         cors,
         allowed,
         entrance,
+        readiness,
         perIp,
         clientIp,
         metrics,

@@ -57,7 +57,8 @@ final class ApiProxy {
           "Retry-After",
           "X-Request-Id",
           "RateLimit",
-          "RateLimit-Policy");
+          "RateLimit-Policy",
+          "X-Written");
 
   private final HttpClient http;
   private final RequestOptions node;

@@ -1,6 +1,8 @@
 package dev.parley.http;
 
+import dev.parley.http.api.OtherNode;
 import dev.parley.http.events.StreamLimits;
+import dev.parley.http.pool.PoolOptions;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.LocalMachine;
@@ -28,10 +30,12 @@ import java.util.function.Consumer;
  *     only safe behind a proxy that appends it
  * @param corsOrigins origins whose pages may call the API, {@code *} for all; none: all, or only
  *     this machine's if the server {@linkplain #isLocal is local}
+ * @param otherNodes where clients go on when this node fails, unless it is private; none
  * @param showPeers whether {@code GET /node} shows the peers' identities to everybody; off
  * @param push notifications of browsers whose page is closed
  * @param operations a separate port for metrics and health; null to serve no metrics
  * @param https a second port, with TLS; off
+ * @param pool what a node behind a load balancer needs; nothing
  */
 public record HttpOptions(
     boolean listens,
@@ -46,10 +50,12 @@ public record HttpOptions(
     long ipBytesPerDay,
     boolean trustForwardedFor,
     List<String> corsOrigins,
+    List<OtherNode> otherNodes,
     boolean showPeers,
     PushOptions push,
     OperationsListener operations,
-    HttpsOptions https) {
+    HttpsOptions https,
+    PoolOptions pool) {
 
   private static final long INSTANCE_HEAP = 64 << 20;
 
@@ -70,6 +76,7 @@ public record HttpOptions(
       throw new IllegalArgumentException("ipBytesPerDay must not be negative");
     }
     corsOrigins = List.copyOf(corsOrigins);
+    otherNodes = List.copyOf(otherNodes);
   }
 
   public static HttpOptions defaults() {
@@ -86,10 +93,12 @@ public record HttpOptions(
         200_000_000,
         false,
         List.of(),
+        List.of(),
         false,
         PushOptions.DEFAULT,
         null,
-        HttpsOptions.OFF);
+        HttpsOptions.OFF,
+        PoolOptions.NONE);
   }
 
   /** Each event loop needs memory for long responses, so a small heap has fewer of them. */
@@ -164,6 +173,10 @@ public record HttpOptions(
     return with(copy -> copy.corsOrigins = corsOrigins);
   }
 
+  public HttpOptions withOtherNodes(List<OtherNode> otherNodes) {
+    return with(copy -> copy.otherNodes = otherNodes);
+  }
+
   public HttpOptions withShowPeers(boolean showPeers) {
     return with(copy -> copy.showPeers = showPeers);
   }
@@ -178,6 +191,10 @@ public record HttpOptions(
 
   public HttpOptions withHttps(HttpsOptions https) {
     return with(copy -> copy.https = https);
+  }
+
+  public HttpOptions withPool(PoolOptions pool) {
+    return with(copy -> copy.pool = pool);
   }
 
   private static void checkPort(int port) {
@@ -206,10 +223,12 @@ public record HttpOptions(
     long ipBytesPerDay = ipBytesPerDay();
     boolean trustForwardedFor = trustForwardedFor();
     List<String> corsOrigins = corsOrigins();
+    List<OtherNode> otherNodes = otherNodes();
     boolean showPeers = showPeers();
     PushOptions push = push();
     OperationsListener operations = operations();
     HttpsOptions https = https();
+    PoolOptions pool = pool();
 
     HttpOptions toOptions() {
       return new HttpOptions(
@@ -225,10 +244,12 @@ public record HttpOptions(
           ipBytesPerDay,
           trustForwardedFor,
           corsOrigins,
+          otherNodes,
           showPeers,
           push,
           operations,
-          https);
+          https,
+          pool);
     }
   }
 }

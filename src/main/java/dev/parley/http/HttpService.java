@@ -3,6 +3,7 @@ package dev.parley.http;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.pool.Readiness;
 import dev.parley.http.tls.Certificates;
 import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -118,6 +119,11 @@ public final class HttpService {
           factory.operators().appoint(user);
           return null;
         });
+  }
+
+  /** What a load balancer is told. */
+  public Readiness readiness() {
+    return factory.readiness();
   }
 
   /** Stops listening and closes all connections. */

@@ -21,7 +21,9 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One event loop of the HTTP server. All instances share a port: {@link HttpService} deploys them.
@@ -30,6 +32,9 @@ final class HttpVerticle extends VerticleBase {
 
   /** TCP user timeout: a client that has lost its network is disconnected after this time. */
   private static final int UNACKNOWLEDGED_MS = 60_000;
+
+  /** How long a node that has drained waits for the requests that are still running. */
+  private static final int LAST_REQUESTS_SECONDS = 10;
 
   private static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
   private static final CharSequence HALF_A_YEAR = HttpHeaders.createOptimized("max-age=15552000");
@@ -119,7 +124,15 @@ final class HttpVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     streams.stop();
-    return Future.succeededFuture();
+    if (options.pool().drain().isZero()) {
+      return Future.succeededFuture();
+    }
+    // This closes idle connections at once, and the others after their response.
+    return Future.join(
+        Stream.of(server, secureServer)
+            .filter(Objects::nonNull)
+            .map(open -> open.shutdown(LAST_REQUESTS_SECONDS, TimeUnit.SECONDS))
+            .toList());
   }
 
   int port() {

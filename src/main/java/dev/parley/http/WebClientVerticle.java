@@ -46,7 +46,7 @@ public final class WebClientVerticle extends VerticleBase {
   private final MissingStoreLog missingStore = new MissingStoreLog();
   private final URI node;
   private final HttpOptions options;
-  private final Cors cors = new Cors(List.of(), request -> true);
+  private final Cors cors = new Cors(List.of(), origin -> false, request -> true);
   private final HttpMetrics metrics;
   private final Map<Endpoint, Consumer<HttpCall>> pages = new EnumMap<>(Endpoint.class);
   private ForeignPages foreignPages;

@@ -31,7 +31,7 @@ public record BenchReport(LoadPlan plan, LoadReport report, String command, Stri
     String pace = plan.rate() == 0 ? "as fast as answered" : plan.rate() + "/s at fixed times";
     String mode = plan.mode().name().toLowerCase(Locale.ROOT);
     if (plan.mode() == Mode.WRITES || plan.mode() == Mode.MIXED) {
-      mode += plan.committed() ? " committed" : " accepted";
+      mode += " " + plan.concern().name().toLowerCase(Locale.ROOT);
     }
     return mode + ", " + plan.connections() + " connections, " + pace;
   }

@@ -1,9 +1,11 @@
 package dev.parley.load;
 
+import dev.parley.client.WriteConcern;
+
 /**
  * What a load run does.
  *
- * @param committed whether sends wait for the commit
+ * @param concern what sends wait for
  * @param connections kept alive at once
  * @param rate requests a second at fixed times; 0 sends as fast as answers arrive
  * @param ceiling at rate 0, how many requests a second to prepare
@@ -17,7 +19,7 @@ package dev.parley.load;
  */
 public record LoadPlan(
     Mode mode,
-    boolean committed,
+    WriteConcern concern,
     int connections,
     int rate,
     int ceiling,

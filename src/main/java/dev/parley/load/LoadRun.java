@@ -2,6 +2,7 @@ package dev.parley.load;
 
 import dev.parley.base.BaseUrl;
 import dev.parley.client.Author;
+import dev.parley.client.WriteConcern;
 import dev.parley.load.LoadPlan.Mode;
 import dev.parley.protocol.NodeId;
 import java.io.IOException;
@@ -115,7 +116,8 @@ public final class LoadRun {
    */
   private void commit() throws IOException {
     LatencyRecorder recorder = new LatencyRecorder();
-    RequestSupply one = new SignedRequestSupply(1, 1, i -> randomMessage(i, true));
+    RequestSupply one =
+        new SignedRequestSupply(1, 1, i -> randomMessage(i, WriteConcern.COMMITTED));
     try (one;
         LoadLoop loop = new LoadLoop(target, 1, 1, one, recorder)) {
       loop.run(System.nanoTime(), Long.MAX_VALUE, 0, () -> {});
@@ -163,7 +165,7 @@ public final class LoadRun {
     boolean fits = TimeUnit.SECONDS.toMillis(seconds) + 15_000 < RequestBytes.GOOD_FOR_MS;
     long stock = fits ? total : perSecond * 5;
     SignedRequestSupply supply =
-        new SignedRequestSupply(total, stock, index -> randomMessage(index, plan.committed()));
+        new SignedRequestSupply(total, stock, index -> randomMessage(index, plan.concern()));
     if (fits) {
       supply.awaitAll();
     } else {
@@ -175,14 +177,14 @@ public final class LoadRun {
 
   private RequestSupply signedMeanwhile(long perSecond, long seconds) {
     return new SignedRequestSupply(
-        Long.MAX_VALUE, perSecond, index -> randomMessage(index, plan.committed()));
+        Long.MAX_VALUE, perSecond, index -> randomMessage(index, plan.concern()));
   }
 
-  private byte[] randomMessage(long index, boolean committed) {
+  private byte[] randomMessage(long index, WriteConcern concern) {
     SplittableRandom random = random(index);
     int from = random.nextInt(users.count());
     int to = (from + 1 + random.nextInt(users.count() - 1)) % users.count();
-    return requests.send(users.author(from), users.address(to), committed, random);
+    return requests.send(users.author(from), users.address(to), concern, random);
   }
 
   private byte[] chatMessage(long index) {
@@ -190,14 +192,14 @@ public final class LoadRun {
     boolean first = index / plan.chats() % 2 == 0;
     Author from = users.author(first ? one(chat) : other(chat));
     return requests.send(
-        from, users.address(first ? other(chat) : one(chat)), false, random(index));
+        from, users.address(first ? other(chat) : one(chat)), WriteConcern.ACCEPTED, random(index));
   }
 
   private byte[] inboxMessage(long index) {
     int reader = (int) (index / LoadPlan.INBOX_LINES);
     int line = (int) (index % LoadPlan.INBOX_LINES);
     Author from = users.author((reader + 1 + line) % users.count());
-    return requests.send(from, users.address(reader), false, random(index));
+    return requests.send(from, users.address(reader), WriteConcern.ACCEPTED, random(index));
   }
 
   private byte[] read(int index) {

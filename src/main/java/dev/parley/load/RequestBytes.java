@@ -1,6 +1,7 @@
 package dev.parley.load;
 
 import dev.parley.client.Author;
+import dev.parley.client.WriteConcern;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
@@ -42,7 +43,7 @@ final class RequestBytes {
   }
 
   /** A message of random content. */
-  byte[] send(Author from, Address to, boolean committed, SplittableRandom random) {
+  byte[] send(Author from, Address to, WriteConcern concern, SplittableRandom random) {
     String text = binary ? "" : randomText(random);
     Bytes control = binary ? randomBytes(random) : Bytes.EMPTY;
     int type = binary ? BINARY_TYPE : 0;
@@ -53,7 +54,7 @@ final class RequestBytes {
         binary
             ? "{\"msg_type\":" + type + ",\"control\":\"" + base64(control) + "\"}"
             : "{\"text\":\"" + text + "\"}";
-    return request("POST", path + (committed ? "?wait=committed" : ""), signed, body);
+    return request("POST", path + concern.query(), signed, body);
   }
 
   /** The latest 50 messages with {@code peer}. */

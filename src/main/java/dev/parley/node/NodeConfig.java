@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.HttpOptions.OperationsListener;
+import dev.parley.http.api.OtherNode;
 import dev.parley.http.events.StreamLimits;
+import dev.parley.http.pool.PoolOptions;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.RateLimit;
@@ -192,6 +194,10 @@ public record NodeConfig(
     if (cluster.isEmpty() && !NodeRole.standAlone(options.roles())) {
       throw settings.wrong("roles", "must contain store unless cluster.enabled is true");
     }
+    if (options.http().pool().secret() != null
+        && !options.roles().containsAll(Set.of(NodeRole.HTTP, NodeRole.P2P))) {
+      throw settings.wrong("roles", "must contain http and p2p if http.pool_secret is set");
+    }
     String level = settings.text("log.level", "info");
     if (!LEVELS.contains(level)) {
       throw settings.wrong("log.level", "must be one of error, warn, info, debug, trace");
@@ -267,10 +273,35 @@ public record NodeConfig(
             * 1_000_000,
         settings.flag("http.trust_forwarded_for", defaults.trustForwardedFor()),
         settings.list("http.cors_origins", defaults.corsOrigins()),
+        otherNodes(settings),
         settings.flag("http.show_peers", defaults.showPeers()),
         push(settings, defaults.push()),
         operations(settings, new HostPort(host, port)),
-        https);
+        https,
+        pool(settings));
+  }
+
+  /** The error does not quote the secret, as other errors quote their value. */
+  private static PoolOptions pool(Settings settings) {
+    int drain = settings.integer("http.drain_seconds", 0, 0, 300);
+    String secret = settings.text("http.pool_secret", "").strip();
+    if (!secret.isEmpty() && secret.length() < PoolOptions.MIN_SECRET_CHARS) {
+      throw new InvalidSetting(
+          "http.pool_secret must have at least %d characters: make one with `openssl rand -hex 32`"
+              .formatted(PoolOptions.MIN_SECRET_CHARS));
+    }
+    return new PoolOptions(Duration.ofSeconds(drain), secret.isEmpty() ? null : secret);
+  }
+
+  private static List<OtherNode> otherNodes(Settings settings) {
+    List<String> listed = settings.list("http.other_nodes", List.of());
+    try {
+      return listed.stream().map(OtherNode::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw settings.wrong(
+          "http.other_nodes",
+          "must be URLs with a peer id, such as https://b.example.org#16Uiu2HAm…");
+    }
   }
 
   private static PushOptions push(Settings settings, PushOptions defaults) {

@@ -16,6 +16,7 @@ import dev.parley.http.HttpsPortUnavailable;
 import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.pool.Pool;
 import dev.parley.http.server.PeerAcceptor;
 import dev.parley.http.tls.HttpsOptions;
 import dev.parley.libp2p.Multiaddr;
@@ -142,7 +143,22 @@ final class NodeVerticle extends VerticleBase {
         .compose(kept -> answerWarnings())
         .onSuccess(started -> scheduleBackups())
         .compose(started -> announce())
+        .onSuccess(announced -> awaitReadiness())
         .recover(failure -> shutDown().transform(closed -> Future.failedFuture(stable(failure))));
+  }
+
+  private void awaitReadiness() {
+    if (http != null && options.http().pool().isOn()) {
+      (p2p == null ? Future.succeededFuture() : p2p.caughtUp())
+          .onSuccess(done -> http.readiness().caughtUp());
+    }
+  }
+
+  /** Tells a load balancer that the node stops, and gives it time to notice. */
+  Future<Void> drain() {
+    return http == null || shutDown.get() != null
+        ? Future.succeededFuture()
+        : http.readiness().drain(vertx);
   }
 
   /** An application cannot catch the store's own exception, which is internal. */
@@ -382,7 +398,8 @@ final class NodeVerticle extends VerticleBase {
             new EntranceOptions(
                 ownKey,
                 new MembershipClient(node)::joined,
-                p2p == null ? PeerAcceptor.NONE : p2p.webSocketPeers()),
+                p2p == null ? PeerAcceptor.NONE : p2p.webSocketPeers(),
+                p2p == null ? Pool.NONE : p2p.pool()),
             options.clock(),
             meters)
         .onSuccess(service -> http = service)

@@ -7,17 +7,23 @@ import dev.parley.bus.NetworkState;
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.RosterWatch;
 import dev.parley.bus.Warning;
+import dev.parley.bus.confirm.ConfirmRequest;
+import dev.parley.confirm.ConfirmServer;
+import dev.parley.confirm.Confirmer;
 import dev.parley.crypto.Signatures;
 import dev.parley.gossip.GossipVerticle;
+import dev.parley.http.pool.Pool;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
+import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.libp2p.net.VertxLoop;
 import dev.parley.libp2p.net.WebSocketListener;
 import dev.parley.libp2p.pubsub.GossipOptions;
 import dev.parley.node.network.NodeMembership;
+import dev.parley.node.pool.PoolLink;
 import dev.parley.protocol.Access;
 import dev.parley.replica.BusStore;
 import dev.parley.replica.NodeWorkerPool;
@@ -26,16 +32,20 @@ import dev.parley.replica.RecordVerifier;
 import dev.parley.roster.PrivatePeers;
 import dev.parley.roster.RosterOptions;
 import dev.parley.roster.RosterStore;
+import dev.parley.sync.SiblingPositions;
 import dev.parley.sync.SyncOptions;
 import dev.parley.sync.SyncVerticle;
 import dev.parley.transfer.BusFiles;
 import dev.parley.transfer.FileTransfer;
 import dev.parley.transfer.TransferVerticle;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +71,10 @@ final class P2pVerticle extends VerticleBase {
   private Host host;
   private Peers peers;
   private FileTransfer transfer;
+  private Confirmer confirmer;
+
+  /** Null without a secret of a pool. */
+  private volatile PoolLink pool;
 
   /** Both are null unless the node is private. */
   private PrivatePeers privatePeers;
@@ -132,12 +146,30 @@ final class P2pVerticle extends VerticleBase {
             SyncOptions.DEFAULT.withTickMillis(options.network().syncInterval().toMillis()));
     BusFiles files = new BusFiles(vertx, addresses);
     transfer = new FileTransfer(starting, files, byteLimit(starting), peers.sync()::isCatchingUp);
+    if (options.http().pool().isOn()) {
+      transfer.askAllPeers();
+    }
+    if (options.http().pool().secret() != null) {
+      pool = new PoolLink(vertx, starting, options.http().pool());
+      url.onComplete(listening -> starting.loop().execute(pool::start));
+    }
     if (membership.isPrivate()) {
       privatePeers =
           new PrivatePeers(
               starting, rosterOptions(), RosterStore.onBus(vertx, addresses), verifier);
       peers.sync().beforeEachSession(privatePeers::compareRoster);
     }
+    Predicate<PeerId> isSibling = membership.isPrivate() ? privatePeers::isNode : listedSiblings();
+    confirmer = new Confirmer(starting, isSibling);
+    new ConfirmServer(starting, isSibling, verifier, store::commit).start();
+    peers.sync().confirm(new SiblingPositions(starting, isSibling, vertx.eventBus(), addresses));
+  }
+
+  private Predicate<PeerId> listedSiblings() {
+    return options.http().otherNodes().stream()
+            .map(node -> PeerId.parse(node.id().toString()))
+            .collect(Collectors.toSet())
+        ::contains;
   }
 
   private PeerByteLimit byteLimit(Host starting) {
@@ -157,6 +189,25 @@ final class P2pVerticle extends VerticleBase {
 
   WebSocketPeers webSocketPeers() {
     return webSocketPeers;
+  }
+
+  Pool pool() {
+    return pool == null ? Pool.NONE : pool;
+  }
+
+  /** Completes when the node has caught up enough to serve behind a load balancer. */
+  Future<Void> caughtUp() {
+    Promise<Void> done = Promise.promise();
+    host.loop()
+        .execute(
+            () -> {
+              if (privatePeers != null && privatePeers.isOnlyNode()) {
+                done.complete();
+              } else {
+                peers.sync().firstSync().onComplete(done);
+              }
+            });
+    return done.future();
   }
 
   private RosterOptions rosterOptions() {
@@ -202,6 +253,11 @@ final class P2pVerticle extends VerticleBase {
             .eventBus()
             .<NetworkQuery>consumer(addresses.network())
             .handler(query -> query.reply(peers.state(known(), transfer.state())))
+            .completion(),
+        vertx
+            .eventBus()
+            .<ConfirmRequest>consumer(addresses.confirm())
+            .handler(request -> confirmer.confirm(request.body()).onSuccess(request::reply))
             .completion(),
         vertx
             .eventBus()
@@ -259,6 +315,9 @@ final class P2pVerticle extends VerticleBase {
     if (privatePeers != null) {
       roster.close();
       privatePeers.close();
+    }
+    if (pool != null) {
+      pool.close();
     }
     return discovery.close().eventually(host::close).onComplete(closed -> workers.close());
   }

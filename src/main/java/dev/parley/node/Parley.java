@@ -11,6 +11,7 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.List;
@@ -139,9 +140,16 @@ public final class Parley {
 
   /**
    * Stops the servers, waits for the writer and closes the database. The Vert.x stays open. A
-   * second call waits for the first.
+   * second call waits for the first. With {@code http.drain_seconds}, the node first serves for
+   * that long while it is not ready.
    */
   public Future<Void> close() {
-    return node.shutDown().eventually(() -> vertx.undeploy(deployment).otherwiseEmpty());
+    // This future has no context, so what is chained to it goes on when the Vert.x is closed.
+    Promise<Void> closed = Promise.promise();
+    node.drain()
+        .eventually(node::shutDown)
+        .eventually(() -> vertx.undeploy(deployment).otherwiseEmpty())
+        .onComplete(closed);
+    return closed.future();
   }
 }

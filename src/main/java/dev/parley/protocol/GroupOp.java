@@ -60,6 +60,16 @@ public record GroupOp(
     return (isRevoking() || type == OpType.REMOVE) && target.equals(author);
   }
 
+  /** The new key that a leave names; null for any other op. It has a meaning only in a roster. */
+  public Address successor() {
+    return type == OpType.REMOVE && isSteppingDown() ? terms.address(Term.SUCCESSOR) : null;
+  }
+
+  /** The key that an invitation replaces; null for any other op. The same applies. */
+  public Address replaces() {
+    return type == OpType.ADD && role == Role.INVITATION ? terms.address(Term.REPLACES) : null;
+  }
+
   /** Whether it can revoke {@code grant} of its target. */
   public boolean canRevoke(Grant grant) {
     return isRevoking() && (type == OpType.REMOVE || grant.isAdmin());

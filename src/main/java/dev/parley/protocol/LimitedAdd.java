@@ -116,6 +116,12 @@ public record LimitedAdd(
     return with(Math.min(until, time), ended || byAnEnd, used, lastUsed);
   }
 
+  /** This Add, with the uses and the revocation of another Add of the same link. */
+  public LimitedAdd withCopy(LimitedAdd copy) {
+    return with(
+        Math.min(until, copy.until), ended, used + copy.used, Math.max(lastUsed, copy.lastUsed));
+  }
+
   /** This Add, with one more op that counts by it. */
   public LimitedAdd usedAt(long time) {
     return with(until, ended, used + 1, Math.max(lastUsed, time));

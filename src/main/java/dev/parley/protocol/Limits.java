@@ -4,6 +4,8 @@ import java.time.Duration;
 
 /** The limits on which all nodes of a network must agree. */
 public final class Limits {
+  /** How many changes of key are followed from one key. */
+  public static final int KEY_CHANGES = 400;
 
   /** The largest difference between a signed time and the clock of the receiving node. */
   public static final long REQUEST_WINDOW_MS = 30_000;

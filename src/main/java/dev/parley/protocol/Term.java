@@ -13,12 +13,18 @@ public enum Term {
   FOR_NODES(3, 0),
   /** Of an invitation that a node signed: the member who asked for it. */
   INVITER(4, Address.LENGTH),
+  /** Of an invitation in the roster: the lost key whose owner it is for. */
+  REPLACES(5, Address.LENGTH),
+  /** Of a leave of the roster: its author's new key. */
+  SUCCESSOR(6, Address.LENGTH),
   /** Of the op that gives the title: the group's picture, as a list of bytes. */
   PICTURE(7, 1),
   /** Of a create or set_title: the seconds after which messages disappear, 0 for never. */
   TIMER(8, 4),
   /** Of an invitation in the roster: the group that the link leads to. */
   GROUP(9, Hash.LENGTH),
+  /** Of a leave with a successor: that key's signature, by which it agrees. */
+  CONSENT(10, Signature.LENGTH),
 
   // Of a configure: see NetworkSettings.
   MESSAGE_DAYS(16, 8),

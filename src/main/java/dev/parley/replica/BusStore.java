@@ -45,9 +45,18 @@ public final class BusStore implements RecordStore {
 
   @Override
   public Future<List<Outcome>> submit(List<SignedRecord> records) {
+    return submit(new Submission(records, Source.REPLICA, false));
+  }
+
+  /** Applies the verified records of a sibling, and completes when they are durable. */
+  public Future<List<Outcome>> commit(List<SignedRecord> records) {
+    return submit(new Submission(records, Source.SIBLING, true));
+  }
+
+  private Future<List<Outcome>> submit(Submission submission) {
     return vertx
         .eventBus()
-        .<Outcomes>request(addresses.writer(), new Submission(records, Source.REPLICA, false))
+        .<Outcomes>request(addresses.writer(), submission)
         .map(answer -> answer.body().outcomes());
   }
 

@@ -81,13 +81,25 @@ public final class RecordVerifier implements Replica {
     return workers.run(() -> uncached.verify(signal));
   }
 
-  /** Checks the clock first, because that is cheap. */
+  /**
+   * Verifies a record that gossip is about to bring too, on the calling worker. The record is still
+   * new for gossip then, which passes on only new ones.
+   */
+  public Verified verifyAheadOfGossip(SignedRecord record) {
+    return verify(record, false);
+  }
+
   private Verified verify(SignedRecord record) {
+    return verify(record, true);
+  }
+
+  /** Checks the clock first, because that is cheap. */
+  private Verified verify(SignedRecord record, boolean marksSeen) {
     return switch (Admission.of(record, store.nowMs(), store.cutoffMs(record.domain()))) {
       case RESTAMPED, NOT_YET_READ -> new Verified(record, Verdict.FORGED);
       case TOO_NEW, AGED -> new Verified(record, Verdict.UNTIMELY);
       case ACCEPTABLE ->
-          switch (signatures.check(record)) {
+          switch (signatures.check(record, marksSeen)) {
             case VALID -> new Verified(record, Verdict.VALID, true);
             case CACHED -> new Verified(record, Verdict.VALID);
             case INVALID -> new Verified(record, Verdict.FORGED);
@@ -97,13 +109,18 @@ public final class RecordVerifier implements Replica {
 
   /** Stores the valid records and returns their outcomes, in order. */
   public Future<List<Outcome>> store(List<Verified> records) {
+    return submitValid(records, store::submit);
+  }
+
+  private static Future<List<Outcome>> submitValid(
+      List<Verified> records, Function<List<SignedRecord>, Future<List<Outcome>>> writer) {
     List<SignedRecord> valid = new ArrayList<>(records.size());
     for (Verified one : records) {
       if (one.verdict() == Verdict.VALID) {
         valid.add(one.record());
       }
     }
-    return valid.isEmpty() ? Future.succeededFuture(List.of()) : store.submit(valid);
+    return valid.isEmpty() ? Future.succeededFuture(List.of()) : writer.apply(valid);
   }
 
   /**
@@ -112,18 +129,30 @@ public final class RecordVerifier implements Replica {
    * @param bytes the encoded size of all these records
    */
   public Future<List<Outcome>> store(List<Verified> records, String peer, long bytes) {
-    return store(records, peer, bytes, limit.accountOf(peer));
+    return store(records, peer, bytes, store::submit);
   }
 
-  private Future<List<Outcome>> store(
-      List<Verified> records, String peer, long bytes, LongConsumer account) {
-    return store(records)
-        .andThen(
-            done -> {
-              if (done.succeeded()) {
-                account.accept(countNew(records, done.result(), peer, bytes));
-              }
-            });
+  /** The same, through another way to the writer. */
+  public Future<List<Outcome>> store(
+      List<Verified> records,
+      String peer,
+      long bytes,
+      Function<List<SignedRecord>, Future<List<Outcome>>> writer) {
+    return counted(submitValid(records, writer), records, peer, bytes, limit.accountOf(peer));
+  }
+
+  private Future<List<Outcome>> counted(
+      Future<List<Outcome>> stored,
+      List<Verified> records,
+      String peer,
+      long bytes,
+      LongConsumer account) {
+    return stored.andThen(
+        done -> {
+          if (done.succeeded()) {
+            account.accept(countNew(records, done.result(), peer, bytes));
+          }
+        });
   }
 
   /** A record has the size of its content, and an equal part of all other bytes. */
@@ -156,7 +185,8 @@ public final class RecordVerifier implements Replica {
   public Future<Stored> store(Domain domain, List<byte[]> records, String peer, boolean limited) {
     long bytes = records.stream().mapToLong(record -> record.length).sum();
     LongConsumer account = limited ? limit.accountOf(peer) : stored -> {};
-    return verifyAndStore(domain, records, verified -> store(verified, peer, bytes, account));
+    return verifyAndStore(
+        domain, records, verified -> counted(store(verified), verified, peer, bytes, account));
   }
 
   @Override

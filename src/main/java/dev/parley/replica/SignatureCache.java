@@ -6,6 +6,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Cache of valid signatures in two generations, of which the older one is dropped. Thread-safe. */
@@ -25,42 +26,46 @@ final class SignatureCache {
   /** The result of a check. */
   enum Result {
     VALID,
-    /** Valid, and verified before: perhaps of a copy with another stamp. */
+    /** Valid, and seen before: perhaps of a copy with another stamp. */
     CACHED,
     INVALID
   }
 
   private final Signatures signatures;
   private final LongAdder checks = new LongAdder();
-  private volatile ConcurrentHashMap<Entry, Boolean> young = new ConcurrentHashMap<>();
-  private volatile ConcurrentHashMap<Entry, Boolean> old = new ConcurrentHashMap<>();
+
+  /** The value says whether the record counts as seen. */
+  private volatile ConcurrentHashMap<Entry, AtomicBoolean> young = new ConcurrentHashMap<>();
+
+  private volatile ConcurrentHashMap<Entry, AtomicBoolean> old = new ConcurrentHashMap<>();
 
   SignatureCache(Signatures signatures) {
     this.signatures = signatures;
   }
 
-  Result check(SignedRecord record) {
+  /**
+   * @param marksSeen false leaves the record new for the next check, which is saved the work
+   */
+  Result check(SignedRecord record, boolean marksSeen) {
     Entry entry = Entry.of(record);
-    if (old.containsKey(entry)) {
-      return Result.CACHED;
+    AtomicBoolean seen = old.get(entry);
+    if (seen == null) {
+      // A second thread with the same record waits for the first. Invalid ones are not cached.
+      seen = young.computeIfAbsent(entry, unknown -> verify(record) ? new AtomicBoolean() : null);
     }
-    boolean[] checked = {false};
-    // A second thread with the same record waits for the first. Invalid signatures are not cached.
-    Boolean valid =
-        young.computeIfAbsent(
-            entry,
-            unknown -> {
-              checked[0] = true;
-              checks.increment();
-              return signatures.verify(record) ? true : null;
-            });
     if (young.size() > GENERATION) {
       age();
     }
-    if (valid == null) {
+    if (seen == null) {
       return Result.INVALID;
     }
-    return checked[0] ? Result.VALID : Result.CACHED;
+    boolean wasSeen = marksSeen ? seen.getAndSet(true) : seen.get();
+    return wasSeen ? Result.CACHED : Result.VALID;
+  }
+
+  private boolean verify(SignedRecord record) {
+    checks.increment();
+    return signatures.verify(record);
   }
 
   private synchronized void age() {

@@ -94,9 +94,19 @@ public final class PrivatePeers implements Reception {
     return sync.compare(peer);
   }
 
+  /** Whether a peer is a node of the roster. */
+  public boolean isNode(PeerId peer) {
+    return nodes.contains(peer);
+  }
+
   /** Whether this node knows that it is no longer in the roster. */
   public boolean isRemoved() {
     return removed;
+  }
+
+  /** Whether the roster has no other node than this one. */
+  public boolean isOnlyNode() {
+    return nodes.all().equals(List.of(nodes.self()));
   }
 
   /** Whether the last dial to another node of the roster has failed. */

@@ -101,10 +101,10 @@ final class RosterNodes {
   }
 
   private void found(List<Address> keys, List<Standing> standings) {
-    hasAdd |= standings.get(0) != Standing.STRANGER;
+    hasAdd |= isKnown(self, standings.get(0));
     isNew = isNew == null ? Boolean.valueOf(!hasAdd) : isNew;
     for (int i = 1; i < keys.size(); i++) {
-      if (standings.get(i) != Standing.STRANGER) {
+      if (isKnown(keys.get(i), standings.get(i))) {
         introducers.remove(keys.get(i));
       }
     }
@@ -113,6 +113,14 @@ final class RosterNodes {
       introducers.clear();
     }
     onChange.run();
+  }
+
+  /**
+   * The store may answer that a key is a node before the roster with that node arrives here. Until
+   * then the key is not known, or it would look like a removed node.
+   */
+  private boolean isKnown(Address key, Standing standing) {
+    return standing == Standing.NODE ? adds.containsKey(key) : standing != Standing.STRANGER;
   }
 
   /** Notes that this node has got the roster of another node. */
@@ -124,6 +132,11 @@ final class RosterNodes {
   boolean accepts(PeerId peer) {
     Address address = addressOf(peer);
     return adds.containsKey(address) || isNew != null && introducers.contains(address);
+  }
+
+  /** Whether the roster has a peer as a node. That of an introducer may not have arrived yet. */
+  boolean contains(PeerId peer) {
+    return adds.containsKey(addressOf(peer));
   }
 
   /** Whether this node is a node of its roster. */

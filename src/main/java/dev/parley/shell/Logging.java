@@ -94,12 +94,12 @@ public final class Logging {
 
   /** Raises the log level of noisy libraries. */
   private static void silenceLibraries(LoggerContext context, Level level) {
-    System.setProperty("hazelcast.logging.type", "slf4j");
     if (level.isGreaterOrEqual(Level.INFO)) {
-      context.getLogger("com.hazelcast").setLevel(Level.WARN);
-      context.getLogger("com.hazelcast.cp").setLevel(Level.ERROR);
-      // It logs a stack trace for each refused connection.
-      context.getLogger("com.hazelcast.internal.server.tcp").setLevel(Level.ERROR);
+      // It warns of lost data whenever a member dies, but it only has the routes of the event bus.
+      context.getLogger("org.infinispan").setLevel(Level.ERROR);
+      context.getLogger("org.infinispan.CLUSTER").setLevel(Level.OFF);
+      context.getLogger("org.jboss").setLevel(Level.WARN);
+      context.getLogger("org.jgroups").setLevel(Level.WARN);
       // BlockedThreads logs the same in plain words.
       context.getLogger("io.vertx.core.internal.threadchecker").setLevel(Level.OFF);
       context.getLogger("io.vertx.core.impl.BlockedThreadChecker").setLevel(Level.OFF);

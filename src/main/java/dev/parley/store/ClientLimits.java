@@ -1,5 +1,6 @@
 package dev.parley.store;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Roster;
@@ -26,6 +27,8 @@ import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.RosterRows;
+import java.util.List;
+import java.util.Map;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -59,6 +62,11 @@ final class ClientLimits {
   private final TokenBuckets<Address> allowances =
       new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
   private boolean isDiskLow;
+
+  /** The earlier keys of users, as of a version of the roster. */
+  private final Map<Address, List<Address>> predecessors = new BoundedMap<>(MAX_USERS);
+
+  private long rosterVersion;
 
   ClientLimits(Database database, Batch batch, HybridClock clock, RosterTracker roster) {
     this.database = database;
@@ -123,9 +131,19 @@ final class ClientLimits {
         : record.author();
   }
 
+  /** With the user's earlier keys: otherwise each new key would bring a new quota. */
   private long bytesOf(Address user) {
+    if (rosterVersion != roster.current().version()) {
+      rosterVersion = roster.current().version();
+      predecessors.clear();
+    }
     try {
-      return batch.bytesOf(user);
+      long bytes = batch.bytesOf(user);
+      for (Address earlier :
+          predecessors.computeIfAbsent(user, rosterRows.retired()::predecessors)) {
+        bytes += batch.bytesOf(earlier);
+      }
+      return bytes;
     } catch (StoreException damaged) {
       // The node warns of the table. Until its repair, the user may write.
       return 0;

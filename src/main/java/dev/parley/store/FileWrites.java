@@ -79,6 +79,9 @@ final class FileWrites {
 
   private Outcome store(FileRecord record, IndexEntry replaced) throws RocksDBException {
     files.put(batch, record, replaced);
+    if (replaced == null) {
+      batch.arrived(record);
+    }
     return Outcome.stored(record.key(), record.hlc());
   }
 }

@@ -64,7 +64,8 @@ final class GroupVerifier {
               key,
               "has a wrong length");
       default -> {
-        if ((key[GroupKeys.FORM] & 0xff) >= GroupKeys.CREATE) {
+        int form = key[GroupKeys.FORM] & 0xff;
+        if (form >= GroupKeys.CREATE && form != GroupKeys.REPLACED) {
           index(key, value);
         }
       }

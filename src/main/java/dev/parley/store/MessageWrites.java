@@ -67,6 +67,8 @@ final class MessageWrites {
       batch.arrived(message, Tag.user(message.author()), Tag.user(message.peer()));
     } else if (visible) {
       batch.arrived(message, Tag.group(message.chat()), Tag.NONE);
+    } else {
+      batch.arrived(message);
     }
     return stored;
   }

@@ -11,6 +11,7 @@ import dev.parley.store.db.StoreException;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.purge.Purges;
+import dev.parley.store.rows.ArrivalLog;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
@@ -37,6 +38,11 @@ public final class RecordSnapshot implements AutoCloseable {
   /** The number of records, including purged ones that are not deleted yet. */
   public long count() {
     return SyncIndex.readTrees(database).count();
+  }
+
+  /** The cursor after the newest record of this moment. */
+  public String cursor() {
+    return ArrivalLog.last(database).cursor();
   }
 
   /** The damage that the node knows of. */

@@ -5,10 +5,13 @@ import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Admission;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.RecordTable.WriteContext;
 import dev.parley.store.db.Database;
@@ -18,8 +21,10 @@ import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.purge.Purger;
 import dev.parley.store.rows.Batch;
+import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.RecentMessagesCache;
 import dev.parley.store.rows.SyncIndex;
+import dev.parley.store.rows.Visibility;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +77,12 @@ public final class RecordWrites implements AutoCloseable {
 
   /** Applies a record, which becomes visible with {@link #write}. */
   Outcome apply(SignedRecord record, Source source) throws RocksDBException {
+    if (source == Source.SIBLING) {
+      Outcome outcome = apply(record, Source.REPLICA);
+      return outcome.refusal() != null || hasEffect(record)
+          ? outcome
+          : Outcome.refused(record.key(), Refusal.STALE_PREV);
+    }
     if (source == Source.REPLICA) {
       Admission admission =
           Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()));
@@ -96,6 +107,30 @@ public final class RecordWrites implements AutoCloseable {
       retention.stored(record.domain(), outcome.hlc());
     }
     return outcome;
+  }
+
+  /** Whether this node has the ops that a stored record needs to be shown or applied. */
+  private boolean hasEffect(SignedRecord record) throws RocksDBException {
+    return switch (record.domain()) {
+      case MESSAGES -> {
+        Message message = (Message) record;
+        batch.flushIfTouched(message.chat());
+        yield message.kind() == ChatKind.DM || Visibility.isVisible(database, message);
+      }
+      case FILES -> {
+        FileRecord file = (FileRecord) record;
+        batch.flushIfTouched(file.chat());
+        yield file.kind() == ChatKind.DM
+            || file.isWithdrawal()
+            || Visibility.isVisible(database, file);
+      }
+      case MEMBERS -> {
+        MemberOp op = (MemberOp) record;
+        batch.flushIfTouched(op.chat());
+        yield new GroupRows(database).place(op.chat(), op.key()) != null;
+      }
+      case IDENTITY, READS -> true;
+    };
   }
 
   private boolean isPurged(SignedRecord record) throws RocksDBException {

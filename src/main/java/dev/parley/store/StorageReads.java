@@ -30,8 +30,10 @@ final class StorageReads {
     roster = new RosterRows(database);
   }
 
+  /** As the quota counts it: with the user's earlier keys. */
   long storedBy(Address user) {
-    return authors.of(user);
+    return authors.of(user)
+        + roster.retired().predecessors(user).stream().mapToLong(authors::of).sum();
   }
 
   Storage largest(Query.LargestAuthors asked) {

@@ -206,7 +206,8 @@ public final class Store implements AutoCloseable {
         .compose(
             id ->
                 vertx.deployVerticle(
-                    new EventVerticle(addresses, database), Workers.options(addresses.events(), 1)))
+                    new EventVerticle(addresses, database, clock),
+                    Workers.options(addresses.events(), 1)))
         .onSuccess(deployments::add)
         .compose(
             id ->

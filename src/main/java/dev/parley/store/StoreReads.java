@@ -113,7 +113,7 @@ public final class StoreReads {
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
     } else if (query instanceof Query.ShouldNotify asked) {
-      return notifications.shouldNotify(asked.user(), asked.news());
+      return notifications.noticesOf(asked.user(), asked.news());
     } else if (query instanceof Query.Members asked) {
       return members(asked);
     } else if (query instanceof Query.GroupOps asked) {
@@ -128,6 +128,10 @@ public final class StoreReads {
       return new Standing.Page(asked.keys().stream().map(rosterRows::standing).toList());
     } else if (query instanceof RosterQuery asked) {
       return rosterHistory.answer(asked);
+    } else if (query instanceof Query.MissingWrites asked) {
+      return new Query.MissingWrites(
+          asked.user(),
+          asked.writes().stream().filter(write -> !has(asked.user(), write)).toList());
     } else if (query instanceof Query.KindOf asked) {
       Group group = groups.group(asked.chat());
       return new OptionalAnswer.Kind(group == null ? null : group.kind());
@@ -143,11 +147,27 @@ public final class StoreReads {
       return storage.largest(asked);
     } else if (query instanceof Query.UnusedGroups asked) {
       return new UnusedGroups(database, purged).page(asked);
+    } else if (query instanceof Query.Arrivals asked) {
+      return new ArrivalReads(database, purged).page(asked);
     } else if (query instanceof Query.Condition) {
       return health.condition(database.damage().check());
     } else {
       return stats();
     }
+  }
+
+  /** Another user's record counts as missing, so that nobody can probe for it. */
+  private boolean has(Address user, Query.Write write) {
+    RecordReader reader = new RecordReader(database, write.domain(), Integer.MAX_VALUE, purged);
+    reader.add(write.key());
+    return reader.toAnswer().records().stream()
+        .map(encoded -> RecordCodec.decode(write.domain(), encoded))
+        .anyMatch(
+            stored ->
+                stored instanceof MemberOp op
+                    ? groups.place(op.chat(), op.key()) != null
+                    : stored.author().equals(user)
+                        && Query.Write.of(stored).version() >= write.version());
   }
 
   private MessagesPage withoutPurged(MessagesPage page) {
@@ -202,7 +222,8 @@ public final class StoreReads {
         }
         last = user;
         byte[] value = rows.value();
-        if (MemberRow.isMember(value)) {
+        if (MemberRow.isMember(value)
+            && !(chat.equals(rosterRows.id()) && rosterRows.retired().contains(user))) {
           page.put(user, MemberRow.decode(value));
         } else {
           former++;
@@ -265,7 +286,7 @@ public final class StoreReads {
       rows.seek(GroupKeys.listed(chat, last + 1));
       for (; rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
         if (page.size() == asked.limit() || termsBytes >= MAX_TERMS_BYTES_A_PAGE) {
-          return new GroupOpsPage(group.heads(), page, opCursors.after(last), true);
+          return new GroupOpsPage(group.heads(), page, opCursors.after(last, asked.after()), true);
         }
         MemberOp op = groups.op(chat, Hash.of(rows.value()));
         if (op == null) {
@@ -276,6 +297,6 @@ public final class StoreReads {
         last = GroupKeys.numberOf(rows.key());
       }
     }
-    return new GroupOpsPage(group.heads(), page, opCursors.after(last), false);
+    return new GroupOpsPage(group.heads(), page, opCursors.after(last, asked.after()), false);
   }
 }

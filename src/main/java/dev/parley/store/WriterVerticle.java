@@ -8,6 +8,7 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.DiskGuard;
@@ -24,7 +25,9 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -52,6 +55,10 @@ final class WriterVerticle extends VerticleBase {
   private final Database database;
   private final DiskGuard disk;
   private final DiskReserve reserve;
+
+  /** The keys of the records in the open batch that clients of this node have written. */
+  private final Set<Hash> stamped = new HashSet<>();
+
   private MessageConsumer<Submission> consumer;
   private MessageConsumer<Compaction.Request> compactions;
   private WriteQueue<Submission> queue;
@@ -169,6 +176,11 @@ final class WriterVerticle extends VerticleBase {
       vertx.eventBus().publish(addresses.committed(), new Committed(committed));
       wakeEventFeed();
     }
+    List<SignedRecord> own = committed.stream().filter(one -> stamped.contains(one.key())).toList();
+    stamped.clear();
+    if (!own.isEmpty()) {
+      vertx.eventBus().publish(addresses.stamped(), new Committed(own));
+    }
   }
 
   private void wakeEventFeed() {
@@ -178,6 +190,9 @@ final class WriterVerticle extends VerticleBase {
   private Outcomes apply(Submission submission) throws RocksDBException {
     List<Outcome> outcomes = new ArrayList<>(submission.records().size());
     for (SignedRecord record : submission.records()) {
+      if (submission.source().isClient()) {
+        stamped.add(record.key());
+      }
       outcomes.add(
           disk.isFull() && !reserve.admits(record)
               ? Outcome.refused(record.key(), Refusal.UNAVAILABLE)

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,7 @@ public final class Sync implements PeerListener {
   private final SyncOptions options;
   private final SyncProtocol protocol;
   private final PeerPenalties penalties;
+  private final FirstSync firstSync;
   private final SyncCounters counters = new SyncCounters();
 
   /** The peer with the oldest last session comes first. */
@@ -59,6 +61,8 @@ public final class Sync implements PeerListener {
   private boolean tickDue;
 
   private Function<PeerId, Future<Void>> preparation = peer -> Future.succeededFuture();
+  private Function<PeerId, Future<LongConsumer>> positions =
+      peer -> Future.succeededFuture(completeBeforeMs -> {});
   private boolean active;
 
   /** Starts answering peers; must be called before the host listens. */
@@ -67,6 +71,7 @@ public final class Sync implements PeerListener {
     this.loop = host.loop();
     this.verifier = verifier;
     this.options = options;
+    this.firstSync = new FirstSync(loop);
     this.penalties = new PeerPenalties(host, options);
     this.protocol = new SyncProtocol(host, verifier, verifier.workers(), this::punish);
     protocol.exemptFromLimit(id -> peers.containsKey(id) && isUnlimited(peers.get(id)));
@@ -76,6 +81,11 @@ public final class Sync implements PeerListener {
   /** Sets a step that comes first in each session; if it fails, the session does. */
   public void beforeEachSession(Function<PeerId, Future<Void>> step) {
     preparation = step;
+  }
+
+  /** Lets the sessions with siblings confirm their positions. */
+  public void confirm(SiblingPositions siblings) {
+    positions = siblings::beforeSession;
   }
 
   /** Begins to open sessions. */
@@ -217,12 +227,15 @@ public final class Sync implements PeerListener {
     peers.put(peer.peer(), peer);
     SyncSession session = new SyncSession(loop, peer, counters, this::punish);
     sessions.put(peer.peer(), session);
+    Future<LongConsumer> position =
+        preparation.apply(peer.peer()).compose(prepared -> positions.apply(peer.peer()));
     session
-        .run(protocol, preparation.apply(peer.peer()))
+        .run(protocol, position.mapEmpty())
         .onComplete(
             done -> {
               sessions.remove(peer.peer());
               if (done.succeeded()) {
+                position.result().accept(session.completeBeforeMs());
                 succeeded(session);
               } else {
                 failed(session, done.cause());
@@ -241,6 +254,9 @@ public final class Sync implements PeerListener {
       LOG.debug("compared with {} in {} ms: equal", peer.peer(), session.millis());
     } else {
       LOG.info("compared with {} in {} ms: {}", peer.peer(), session.millis(), session.summary());
+    }
+    if (session.isFinished()) {
+      firstSync.sessionFinished(session.millis());
     }
     if (!session.isFinished()) {
       scheduleUrgent(peer, 0);
@@ -276,6 +292,12 @@ public final class Sync implements PeerListener {
   /** Whether there are peers, but none was found to have the same records yet. */
   public boolean isCatchingUp() {
     return !peers.isEmpty() && peers.values().stream().noneMatch(PeerSync::wasEqual);
+  }
+
+  /** Completes when a session has fetched all that a peer had, or waiting is of no use. */
+  public Future<Void> firstSync() {
+    return firstSync.await(
+        () -> sessions.values().stream().anyMatch(one -> one.stored() > 0 && !one.isStalled()));
   }
 
   /** What an operator should know about sessions that keep failing. */

@@ -56,6 +56,12 @@ final class SyncSession implements SessionStats.Listener {
   private long pushed;
   private long bytes;
 
+  /** All stamps before this time were fetched in all domains so far; 0 if some may be missing. */
+  private long completeBeforeMs = Long.MAX_VALUE;
+
+  /** The end of the span that is compared in this domain; 0 if the peer has not told it. */
+  private long edgeMs;
+
   SyncSession(Loop loop, PeerSync peer, SyncCounters counters, ObjIntConsumer<PeerId> forgeries) {
     this.loop = loop;
     this.peer = peer;
@@ -110,6 +116,7 @@ final class SyncSession implements SessionStats.Listener {
       return Future.succeededFuture();
     }
     domainStartedAt = loop.now();
+    edgeMs = 0;
     DomainSync sync = protocol.sync(channel, domain, this);
     return sync.run()
         .transform(
@@ -121,6 +128,8 @@ final class SyncSession implements SessionStats.Listener {
 
   private void compared(SyncReport report, Throwable cause) {
     counters.compared(report);
+    boolean hasAll = cause == null && report.finished() && report.fetched().untimely() == 0;
+    completeBeforeMs = Math.min(completeBeforeMs, hasAll ? edgeMs : 0);
     if (cause instanceof UnknownDomain) {
       peer.lacks(report.domain());
       return;
@@ -161,6 +170,7 @@ final class SyncSession implements SessionStats.Listener {
   @Override
   public void peerClock(long peerMs) {
     peer.clock(peerMs, loop.now());
+    edgeMs = peerMs - SyncServer.LIVE_EDGE_MS;
   }
 
   @Override
@@ -209,6 +219,11 @@ final class SyncSession implements SessionStats.Listener {
   /** Whether all was compared; otherwise the time ran out while records were being moved. */
   boolean isFinished() {
     return finished;
+  }
+
+  /** After a success, this node has all the peer's records with a stamp before this time. */
+  long completeBeforeMs() {
+    return completeBeforeMs;
   }
 
   /** Bytes sent and received. */

@@ -41,6 +41,7 @@ public final class FileTransfer implements PeerListener {
   private final Map<PeerId, Source> sources = new LinkedHashMap<>();
   private List<Loop.Timer> timers = List.of();
   private boolean checking;
+  private boolean asksAll;
 
   /**
    * Starts answering peers; must be called before the host listens.
@@ -66,6 +67,11 @@ public final class FileTransfer implements PeerListener {
     downloads = new Downloads(files, inventory);
     rules = new PeerRules(loop, limit);
     host.addListener(this);
+  }
+
+  /** For a node behind a load balancer, where any peer may get pieces of a running upload. */
+  public void askAllPeers() {
+    asksAll = true;
   }
 
   /** Begins to look for missing files. */
@@ -105,7 +111,7 @@ public final class FileTransfer implements PeerListener {
             checked -> {
               checking = false;
               if (checked.result() != null) {
-                askFor(checked.result(), due.isActive());
+                askFor(checked.result(), due.isActive() && !asksAll);
               }
               loop.execute(this::askForNextDue);
             });

@@ -9,6 +9,7 @@ import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.PeerId;
+import dev.parley.libp2p.RequestChannel;
 import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Pieces;
@@ -52,7 +53,7 @@ final class Source {
   /** The one that has waited longest comes first. */
   private final Map<FileRef, Download> downloads = new LinkedHashMap<>();
 
-  private PeerChannel channel;
+  private RequestChannel channel;
   private Loop.Timer alarm;
   private int window = FIRST_WINDOW;
   private int inFlight;
@@ -291,13 +292,14 @@ final class Source {
     if (channel == null || channel.isClosed()) {
       Connection connection = closed ? null : host.connection(peer);
       channel =
-          new PeerChannel(
+          new RequestChannel(
               connection == null
                   ? Future.failedFuture(new Libp2pException(Reason.CLOSED, "the peer has left"))
                   : connection.open(List.of(TransferCodec.PROTOCOL)),
-              loop);
+              loop,
+              TransferCodec.MAX_ANSWER_BYTES);
     }
-    return channel.ask(request);
+    return channel.ask(TransferCodec.encode(request));
   }
 
   private void stop() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.confirm.ConfirmRequest;
+import dev.parley.bus.confirm.ConfirmResult;
 import dev.parley.bus.files.FileBytes;
 import dev.parley.bus.files.FileRequest;
 import dev.parley.bus.files.FileState;
@@ -46,6 +48,7 @@ class BusCodecTest {
     Outcome known = Outcome.known(random.hash(), random.number());
     Outcome refused = Outcome.refused(random.hash(), Refusal.NOT_ADMIN);
     Bytes cursor = random.hash();
+    News news = new News(random.hash(), true, random.address(), random.hash(), 7);
     LiveFile uploaded =
         new LiveFile(
             new FileRef(random.address(), random.hash()), 7, random.message().signed().origin(), 8);
@@ -66,6 +69,8 @@ class BusCodecTest {
         new Submission(List.of(), Source.REPLICA, false),
         new Outcomes(List.of(stored, known, refused)),
         new Committed(records),
+        new ConfirmRequest(records),
+        new ConfirmRequest.Answer(List.of(ConfirmResult.values())),
         new Query.Messages(random.address(), random.hash(), null, MessageRange.latest(7)),
         new Query.Messages(
             random.address(),
@@ -78,9 +83,11 @@ class BusCodecTest {
         new Query.Members(random.address(), random.hash(), 50, null),
         new Query.ShouldNotify(
             random.address(),
-            List.of(
-                new News(random.hash(), random.address(), false),
-                new News(random.hash(), null, true))),
+            List.of(news, new News(random.hash(), false, random.address(), null, 7))),
+        new News.Notices(
+            List.of(new News.Notice(news, null), new News.Notice(news, news.author()))),
+        new Query.Arrivals("7-00112233"),
+        new Query.Arrivals.Page(records, "9-44556677", true),
         new Query.LargestAuthors(50, null),
         new Storage(7, 2, List.of(new Storage.Author(random.address(), 5, Standing.FORMER))),
         new Query.UnusedGroups(random.address(), 50, null),
@@ -88,6 +95,8 @@ class BusCodecTest {
             List.of(new Storage.Group(random.hash(), ChatKind.GROUP, cursor)), random.hash()),
         new Query.KindOf(random.hash()),
         new Query.IdentityOf(random.address()),
+        new Query.MissingWrites(
+            random.address(), List.of(new Query.Write(Domain.READS, random.hash(), 7))),
         new Query.Stats(),
         new Compaction.Request(true),
         Compaction.begun(1L << 40).failed("the disk is full"),
@@ -146,6 +155,10 @@ class BusCodecTest {
         new EventQuery.Read("listener", 7, random.address(), "1.a", 1 << 16),
         new EventQuery.Close("listener", 7),
         new EventQuery.Check("listener"),
+        new EventQuery.OlderPosition(10_000),
+        new EventQuery.Position("1-a", 7),
+        EventQuery.Position.NONE,
+        new EventQuery.Confirm("peer", "1-a"),
         new EventQuery.Relay(Signal.dialog(random.address(), random.signed().withHlc(0))),
         new LiveEvents(
             8,

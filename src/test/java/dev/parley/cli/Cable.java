@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The way from one process to another, which can be cut: all TCP of it goes through here. */
 final class Cable {
 
+  private final Vertx vertx;
   private final NetServer server;
   private final NetClient client;
   private final Set<NetSocket> open = ConcurrentHashMap.newKeySet();
@@ -19,8 +20,10 @@ final class Cable {
   private final AtomicLong uploaded = new AtomicLong();
   private final int target;
   private volatile boolean cut;
+  private volatile long delayMillis;
 
   private Cable(Vertx vertx, int target) {
+    this.vertx = vertx;
     this.target = target;
     client = vertx.createNetClient();
     server = vertx.createNetServer().connectHandler(this::connect);
@@ -44,6 +47,11 @@ final class Cable {
   /** The bytes that have gone to the port since the last call. */
   long takeUploaded() {
     return uploaded.getAndSet(0);
+  }
+
+  /** Delays the bytes of each direction. It must not get shorter while bytes are under way. */
+  void delay(long millis) {
+    delayMillis = millis;
   }
 
   void cut() {
@@ -80,10 +88,14 @@ final class Cable {
     }
   }
 
-  private static void forward(NetSocket from, NetSocket to, AtomicLong counter) {
+  private void forward(NetSocket from, NetSocket to, AtomicLong counter) {
     from.handler(
         bytes -> {
           counter.addAndGet(bytes.length());
+          if (delayMillis > 0) {
+            vertx.setTimer(delayMillis, passed -> to.write(bytes));
+            return;
+          }
           from.pause();
           to.write(bytes).onComplete(written -> from.resume());
         });

@@ -114,6 +114,12 @@ final class JarNetwork implements AutoCloseable {
     settings.put(name, value);
   }
 
+  /** From their next start on, the nodes list each other as siblings. */
+  void makeSiblings() {
+    List<String> all = places.stream().map(place -> "https://example.org#" + place.peerId).toList();
+    set("PARLEY_HTTP_OTHER_NODES", String.join(",", all));
+  }
+
   /** From the next start on nobody finds a way around the cables. */
   void hide() {
     hidden = true;
@@ -165,6 +171,11 @@ final class JarNetwork implements AutoCloseable {
         .flatMap(place -> place.cables.values().stream())
         .mapToLong(cable -> cable.takeDownloaded() + cable.takeUploaded())
         .sum();
+  }
+
+  /** Delays all cables, in each direction. */
+  void delay(long millis) {
+    places.forEach(place -> place.cables.values().forEach(cable -> cable.delay(millis)));
   }
 
   /** Cuts all cables between some nodes and the others. */

@@ -32,16 +32,27 @@ public final class JarNode implements AutoCloseable {
 
   /** Starts a node and waits until it is ready. */
   JarNode(ProcessBuilder starting) throws IOException {
+    this(starting, true);
+  }
+
+  private JarNode(ProcessBuilder starting, boolean waits) throws IOException {
     out = Files.createTempFile("node", ".out");
     err = Files.createTempFile("node", ".err");
     starting.environment().put("PARLEY_HTTP_METRICS_LISTEN", metricsListen);
     process = starting.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     try {
-      awaitReady();
+      if (waits) {
+        awaitReady();
+      }
     } catch (IOException | RuntimeException | Error e) {
       close();
       throw e;
     }
+  }
+
+  /** Starts a node, and does not wait for it. */
+  static JarNode starting(ProcessBuilder starting) throws IOException {
+    return new JarNode(starting, false);
   }
 
   /** A node on {@code data} and a free port, once it is ready. */
@@ -90,16 +101,20 @@ public final class JarNode implements AutoCloseable {
             data.toString()));
   }
 
-  private void awaitReady() throws IOException {
+  void awaitReady() throws IOException {
     try {
       Awaitility.await()
-          .atMost(Duration.ofMinutes(1))
+          .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofMillis(50))
           .failFast(() -> !process.isAlive())
-          .until(() -> output().endsWith("\n"));
+          .until(this::isReady);
     } catch (ConditionTimeoutException | TerminalFailureException e) {
       throw new AssertionError("the node did not start: " + log(), e);
     }
+  }
+
+  boolean isReady() throws IOException {
+    return output().endsWith("\n");
   }
 
   /** All of its standard output. */
@@ -122,6 +137,10 @@ public final class JarNode implements AutoCloseable {
     return output().strip().split(" ")[2].substring("p2p=".length());
   }
 
+  Process process() {
+    return process;
+  }
+
   long pid() {
     return process.pid();
   }
@@ -129,6 +148,15 @@ public final class JarNode implements AutoCloseable {
   String metrics() throws IOException, InterruptedException {
     URI uri = URI.create("http://" + metricsListen + "/metrics");
     return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).body();
+  }
+
+  /** The sum of the metrics whose lines begin so. */
+  double metric(String name) throws IOException, InterruptedException {
+    return metrics()
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+        .sum();
   }
 
   /** How many messages it holds, by its metrics. */

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.parley.FreePort;
+import dev.parley.crypto.HexSecretFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -64,6 +66,20 @@ class OwnRuntimeIT {
       assertThat(node.log()).doesNotContain("WARN", "ERROR");
       assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
           .contains(tree + "/runtime/", "rocksdbjni", "secp256k1", "conscrypt", "epoll");
+    }
+  }
+
+  @Test
+  void it_has_the_modules_that_a_cluster_needs() throws Exception {
+    HexSecretFile.create(directory.resolve("secret"), new byte[32]);
+    ProcessBuilder starting = parley("node", "--roles", "store", "--data", "data");
+    starting.environment().put("PARLEY_CLUSTER_ENABLED", "true");
+    starting.environment().put("PARLEY_CLUSTER_PORT", String.valueOf(FreePort.next()));
+    starting.environment().put("PARLEY_CLUSTER_SECRET_FILE", "secret");
+    starting.environment().put("JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+
+    try (JarNode node = new JarNode(starting)) {
+      assertThat(node.log()).doesNotContain("ERROR");
     }
   }
 

@@ -56,7 +56,7 @@ public final class Shell {
   }
 
   /** Creates a key file that is quick to unlock, and returns its address. */
-  static String newKey(Path file, Map<String, String> passphrase) {
+  public static String newKey(Path file, Map<String, String> passphrase) {
     Shell shell = new Shell().environment(passphrase);
     return shell.run("key", "new", "--light", "--key", file.toString()).lines().get(0);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.LiveEvent.ReadPosition;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import java.net.URI;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
@@ -12,7 +13,10 @@ class ProgressTest {
   private static final Address BOB = SigningKey.random().address();
   private static final Recipient CHAT = new Recipient.Peer(BOB);
 
-  private final StreamCursors progress = new StreamCursors(2);
+  private static final URI A = URI.create("http://a");
+  private static final URI B = URI.create("http://b");
+
+  private final StreamCursors progress = new StreamCursors();
   private long position;
 
   private void tell(int events) {
@@ -23,30 +27,30 @@ class ProgressTest {
 
   @Test
   void the_current_node_resumes_at_the_exact_cursor() {
-    progress.advance(0, "a1");
-    progress.advance(0, "a2");
-    assertThat(progress.cursor(0)).isEqualTo("a2");
-    assertThat(progress.cursor(1)).isNull();
+    progress.advance(A, "a1");
+    progress.advance(A, "a2");
+    assertThat(progress.cursor(A)).isEqualTo("a2");
+    assertThat(progress.cursor(B)).isNull();
   }
 
   @Test
   void another_node_begins_a_little_earlier() {
-    progress.recordStandby(1, "b1");
-    progress.recordStandby(1, "b2");
-    progress.recordStandby(1, "b3");
-    assertThat(progress.cursor(1)).isEqualTo("b2");
+    progress.recordStandby(B, "b1");
+    progress.recordStandby(B, "b2");
+    progress.recordStandby(B, "b3");
+    assertThat(progress.cursor(B)).isEqualTo("b2");
   }
 
   @Test
   void a_standby_cursor_is_dropped_when_duplicates_could_no_longer_be_detected() {
-    progress.recordStandby(1, "b1");
+    progress.recordStandby(B, "b1");
     tell(StreamCursors.MAX_REMEMBERED / 2);
-    assertThat(progress.cursor(1)).isEqualTo("b1");
-    progress.recordStandby(1, "b2");
+    assertThat(progress.cursor(B)).isEqualTo("b1");
+    progress.recordStandby(B, "b2");
     tell(1);
-    assertThat(progress.cursor(1)).isEqualTo("b2");
+    assertThat(progress.cursor(B)).isEqualTo("b2");
     tell(StreamCursors.MAX_REMEMBERED / 2);
-    assertThat(progress.cursor(1)).isNull();
+    assertThat(progress.cursor(B)).isNull();
   }
 
   @Test

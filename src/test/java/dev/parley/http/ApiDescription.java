@@ -58,7 +58,7 @@ public final class ApiDescription {
               && !path.startsWith("/push")
               && !path.startsWith("/files/")
               && !path.endsWith("/signal")
-              && !Set.of("/identities", "/guests").contains(path);
+              && !Set.of("/identities", "/guests", "/network/successors").contains(path);
       return isSigned() && !method.equals("get") && storesRecord;
     }
 

@@ -73,7 +73,7 @@ final class LocalPushService implements AutoCloseable {
     return PushOptions.DEFAULT
         .withDirectory(directory)
         .withServices(List.of(HOST), "mailto:operator@example.org")
-        .withTimes(Duration.ofMillis(50), Duration.ZERO)
+        .withDelay(Duration.ofMillis(50))
         .withNetwork(network());
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.parley.http.TestUser.Reply;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Map;
 
 /** A user with a browser that gets notifications, and a friend who writes to him. */
@@ -19,12 +20,19 @@ record Notified(LocalPushService service, TestUser user, TestUser friend, String
         new Notified(service, new TestUser(node), new TestUser(node), path.replaceAll("\\?.*", ""));
     assertThat(subscribe(notified.user, ENDPOINT + path).status()).isEqualTo(200);
     assertThat(notified.user.send(notified.friend.address(), "hello").status()).isEqualTo(202);
+    // The node follows a new subscriber a moment later. Each further message would cause a push
+    // that is still under way when the test counts.
     await()
+        .pollInterval(Duration.ofMillis(300))
         .until(
             () -> {
-              notified.write();
-              return notified.count() > 0;
+              boolean isFollowed = !notified.news().isEmpty() || notified.count() > 0;
+              if (!isFollowed) {
+                notified.write();
+              }
+              return isFollowed;
             });
+    await().until(() -> notified.count() > 0);
     return notified;
   }
 
@@ -34,6 +42,15 @@ record Notified(LocalPushService service, TestUser user, TestUser friend, String
 
   JsonArray subscriptions() {
     return user.get("/push").json().getJsonArray("subscriptions");
+  }
+
+  JsonArray news() {
+    return user.get("/push").json().getJsonArray("news");
+  }
+
+  void mute(String json, Object... values) {
+    assertThat(user.signed("PUT", "/push", json.formatted(values).replace('\'', '"')).status())
+        .isEqualTo(200);
   }
 
   Reply write() {

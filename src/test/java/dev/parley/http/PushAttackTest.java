@@ -112,6 +112,21 @@ class PushAttackTest {
     await().until(() -> victim.count() > before);
   }
 
+  @Test
+  void a_flood_of_a_friend_shares_pushes_and_later_messages_still_notify() {
+    open(service.options(directory));
+    long began = System.nanoTime();
+    Notified victim = Notified.at(service, node, "/victim");
+    for (int i = 0; i < 100; i++) {
+      victim.write();
+    }
+
+    victim.writeAndAwait();
+
+    assertThat(victim.count())
+        .isLessThanOrEqualTo(31 + (System.nanoTime() - began) / 1_000_000_000);
+  }
+
   private void flood(Notified victim) {
     for (int i = 0; i < 100; i++) {
       new TestUser(node).send(victim.user().address(), "look at me");

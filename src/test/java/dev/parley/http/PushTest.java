@@ -30,6 +30,8 @@ import java.security.spec.ECPublicKeySpec;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,19 +86,47 @@ class PushTest {
   }
 
   @Test
-  void a_user_with_the_page_open_gets_no_notification() {
+  void a_user_with_the_page_open_is_not_notified_before_the_delay() {
+    node.close();
+    open(service.options(directory).withDelay(Duration.ofHours(1)));
     Notified alice = Notified.at(service, node, "/alice");
     Notified marker = Notified.at(service, node, "/marker");
     try (TestStream open = TestStream.open(alice.user(), null)) {
       assertThat(open.next().kind()).isEqualTo("ready");
       alice.getsNoneBy(alice::write, marker);
     }
+    long before = alice.count();
+    // The node may notice some time later that the stream is closed.
     await()
         .until(
             () -> {
               alice.write();
-              return alice.count() > 1;
+              return alice.count() > before;
             });
+  }
+
+  @Test
+  void after_the_delay_only_what_is_still_unread_notifies() {
+    node.close();
+    open(service.options(directory).withDelay(Duration.ofSeconds(3)));
+    Notified reader = Notified.at(service, node, "/reader");
+    Notified absent = Notified.at(service, node, "/absent");
+    Notified marker = Notified.at(service, node, "/marker");
+    try (TestStream one = TestStream.open(reader.user(), null);
+        TestStream other = TestStream.open(absent.user(), null)) {
+      assertThat(one.next().kind()).isEqualTo(other.next().kind()).isEqualTo("ready");
+      reader.getsNoneBy(
+          () -> {
+            markRead(reader, reader.write());
+            absent.writeAndAwait();
+          },
+          marker);
+    }
+  }
+
+  private static void markRead(Notified reader, Reply sent) {
+    long hlc = Long.parseLong(sent.json().getString("hlc"));
+    assertThat(reader.user().mark(reader.friend().address(), hlc).status()).isEqualTo(202);
   }
 
   @Test
@@ -107,25 +137,86 @@ class PushTest {
   }
 
   @Test
-  void one_notification_is_enough_until_the_user_comes_back() {
-    node.close();
-    open(service.options(directory).withTimes(Duration.ofMillis(50), Duration.ofHours(1)));
+  void each_message_notifies_and_the_latest_is_listed_until_it_is_read() {
     Notified alice = Notified.at(service, node, "/alice");
-    for (int i = 0; i < 3; i++) {
-      alice.write();
-      Notified.at(service, node, "/marker" + i);
+    Notified marker = Notified.at(service, node, "/marker");
+    long before = alice.count();
+    alice.writeAndAwait();
+    alice.writeAndAwait();
+    Reply last = alice.write();
+    await().until(() -> alice.count() == before + 3);
+
+    assertThat(alice.news()).hasSize(1);
+    assertThat(alice.news().getJsonObject(0).getMap())
+        .containsEntry("msg_id", last.json().getString("msg_id"))
+        .containsEntry("peer", alice.friend().address().toString());
+
+    // It may be a delete, of which the browser must learn.
+    Runnable change = () -> alice.friend().control(alice.user().address(), 3, new byte[] {1});
+    change.run();
+    await().until(() -> alice.count() == before + 4);
+
+    markRead(alice, last);
+    await().until(() -> alice.news().isEmpty());
+    alice.getsNoneBy(change, marker);
+  }
+
+  @Test
+  void a_muted_chat_notifies_again_when_its_time_is_over() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash chat = Ids.dmChat(alice.user().address(), alice.friend().address());
+    alice.mute("{'muted':[{'chat_id':'%s'}]}", chat);
+    alice.getsNoneBy(alice::write, marker);
+    assertThat(alice.news()).isEmpty();
+
+    long now = System.currentTimeMillis();
+    alice.mute("{'muted':[{'chat_id':'%s','until_ts':%d}]}", chat, now + 3_600_000);
+    alice.getsNoneBy(alice::write, marker);
+
+    alice.mute("{'muted':[{'chat_id':'%s','until_ts':%d}]}", chat, now);
+    alice.writeAndAwait();
+  }
+
+  @Test
+  void a_blocked_person_notifies_nowhere_and_neither_does_a_group_that_he_began() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    Hash shared = createGroup(bob, 1);
+    alice.mute("{'blocked':['%s']}", bob.address());
+    add(bob, shared, alice);
+    alice.user().sendTo(shared, ChatKind.GROUP, "hello");
+
+    alice.getsNoneBy(
+        () -> {
+          bob.send(alice.user().address(), "hi");
+          bob.sendTo(shared, ChatKind.GROUP, "hi");
+          Hash trap = createGroup(bob, 2);
+          add(bob, trap, alice);
+          add(bob, trap, marker);
+          assertThat(marker.user().sendTo(trap, ChatKind.GROUP, "hi").status()).isEqualTo(202);
+        },
+        marker);
+    alice.writeAndAwait();
+  }
+
+  @Test
+  void the_longest_lists_of_mutes_are_taken_from_subscribers_and_longer_ones_are_refused() {
+    JsonObject chat =
+        new JsonObject().put("chat_id", "ab".repeat(32)).put("until_ts", (1L << 47) - 1);
+    JsonObject lists =
+        new JsonObject()
+            .put("muted", Collections.nCopies(500, chat))
+            .put("blocked", Collections.nCopies(500, bob.address().toString()));
+    assertThat(alice.signed("PUT", "/push", lists.encode()).code()).isEqualTo("not_found");
+    subscribe(alice, "/one");
+    assertThat(alice.signed("PUT", "/push", lists.encode()).json().getInteger("entries"))
+        .isEqualTo(1_000);
+
+    String tooLong = lists.put("muted", Collections.nCopies(501, chat)).encode();
+    for (String bad : List.of(tooLong, "{\"muted\":[{}]}", "{\"blocked\":[\"bob\"]}")) {
+      assertThat(alice.signed("PUT", "/push", bad).code()).isEqualTo("validation");
     }
-    assertThat(alice.count()).isEqualTo(1);
-    try (TestStream open = TestStream.open(alice.user(), null)) {
-      assertThat(open.next().kind()).isEqualTo("ready");
-    }
-    // The node may notice some time later that the stream is closed.
-    await()
-        .until(
-            () -> {
-              alice.write();
-              return alice.count() == 2;
-            });
   }
 
   @Test
@@ -230,7 +321,7 @@ class PushTest {
     return Base64.getUrlDecoder().decode(base64);
   }
 
-  private static boolean isSignedBy(String key, String token) throws Exception {
+  static boolean isSignedBy(String key, String token) throws Exception {
     AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
     curve.init(new ECGenParameterSpec("secp256r1"));
     byte[] point = decode(key);

@@ -15,6 +15,7 @@ import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.network.JoinListener;
 import dev.parley.http.operator.OperatorOptions;
+import dev.parley.http.pool.Pool;
 import dev.parley.http.server.PeerAcceptor;
 import dev.parley.http.server.RateLimit;
 import dev.parley.http.tls.Certificates;
@@ -39,7 +40,6 @@ import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +69,7 @@ public final class TestNode implements AutoCloseable {
 
   private final OperatorOptions operators;
   private final Vertx vertx;
+  private InstantSource time = InstantSource.system();
   private BlockedLoops loops;
   private Store store;
   private FileDirectory files;
@@ -101,8 +102,15 @@ public final class TestNode implements AutoCloseable {
 
   public static TestNode withStore(
       StoreOptions store, HttpOptions options, OperatorOptions operators) {
+    return withStore(store, options, operators, InstantSource.system());
+  }
+
+  /** A node whose store and HTTP side go by this clock. */
+  public static TestNode withStore(
+      StoreOptions store, HttpOptions options, OperatorOptions operators, InstantSource time) {
     TestNode node = new TestNode(operators);
-    node.store = Store.open(store, InstantSource.system());
+    node.time = time;
+    node.store = Store.open(store, time);
     await(node.store.deploy(node.vertx, node.addresses()));
     node.files = FileDirectory.in(store.directory());
     FilesVerticle files = FilesVerticle.of(node.addresses(), node.files, node.store, store);
@@ -253,10 +261,10 @@ public final class TestNode implements AutoCloseable {
 
   private HttpService serve(HttpOptions options, PrometheusMeterRegistry registry) {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
-    InstantSource clock = () -> Instant.now().plus(later.get());
+    InstantSource clock = () -> time.instant().plus(later.get());
     EntranceOptions entrance =
         new EntranceOptions(
-            key, (link, newcomer) -> joins.joined(link, newcomer), PeerAcceptor.NONE);
+            key, (link, newcomer) -> joins.joined(link, newcomer), PeerAcceptor.NONE, Pool.NONE);
     return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
   }
 

@@ -63,6 +63,10 @@ public final class TestUser {
   final TestNode node;
   public long ts = System.currentTimeMillis();
   public int version = SigningString.PLAIN;
+
+  /** If set, it is sent as {@code wait} with each write whose path has none. */
+  public String wait;
+
   private Address claimed;
 
   public TestUser(TestNode node) {
@@ -177,7 +181,8 @@ public final class TestUser {
 
   /** A request that stores no record, with a body or null. */
   public Reply signed(String method, String path, String body) {
-    return call(method, path, body, requestHeaders(method, path, body == null ? "" : body, ++ts));
+    String full = method.equals("GET") ? path : withWait(path);
+    return call(method, full, body, requestHeaders(method, full, body == null ? "" : body, ++ts));
   }
 
   /** Uploads a piece or a list. */
@@ -214,7 +219,7 @@ public final class TestUser {
   }
 
   public Reply ops(Hash chat, String body, String query) {
-    String path = "/groups/" + chat + "/ops" + query;
+    String path = withWait("/groups/" + chat + "/ops" + query);
     return post(path, body, requestHeaders("POST", path, body, ++ts));
   }
 
@@ -223,8 +228,8 @@ public final class TestUser {
   }
 
   public Reply call(String method, String path, String body, Map<String, String> headers) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node.url(path))).timeout(Duration.ofSeconds(30));
+    URI url = URI.create(node.url(method.equals("GET") ? path : withWait(path)));
+    HttpRequest.Builder request = HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(30));
     headers.forEach(request::header);
     if (body == null) {
       request.method(method, HttpRequest.BodyPublishers.noBody());
@@ -236,6 +241,11 @@ public final class TestUser {
       request.method(method, HttpRequest.BodyPublishers.ofString(body));
     }
     return exchange(node.client(), request.build());
+  }
+
+  private String withWait(String path) {
+    boolean stays = wait == null || path.contains("wait=");
+    return stays ? path : path + (path.contains("?") ? "&wait=" : "?wait=") + wait;
   }
 
   public static Reply exchange(HttpRequest request) {

@@ -1,7 +1,6 @@
 package dev.parley.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.FreePort;
@@ -23,6 +22,8 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.files.FileDirectory;
 import dev.parley.files.SampleFile;
 import dev.parley.http.HttpOptions;
+import dev.parley.http.api.OtherNode;
+import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.cluster.Cluster;
 import dev.parley.node.cluster.ClusterOptions;
 import dev.parley.node.cluster.ClusterSecret;
@@ -41,17 +42,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -87,8 +84,9 @@ class ClusterTest {
   @BeforeAll
   static void start() {
     seed = FreePort.next();
-    storing = await(clustered(seed, seed, SECRET));
-    serving = await(clustered(FreePort.next(), seed, SECRET));
+    storing = await(clustered(seed, seed));
+    serving = await(clustered(FreePort.next(), seed));
+    Awaitility.await().until(() -> nodes(serving).size() == 2);
     ParleyOptions keeper = ParleyOptions.at(directory.resolve("store"));
     store = await(Parley.create(storing, keeper.withRoles(Set.of(NodeRole.STORE))));
     front = await(Parley.create(serving, frontOptions(keeper.keyFile())));
@@ -118,11 +116,10 @@ class ClusterTest {
     await(store.close().eventually(storing::close));
   }
 
-  private static Future<Vertx> clustered(int port, int seed, ClusterSecret secret) {
-    List<String> members = List.of(LOOPBACK + ":" + seed);
+  private static Future<Vertx> clustered(int port, int seed) {
+    List<HostPort> members = List.of(new HostPort(LOOPBACK, seed));
     return Cluster.join(
-        BlockedLoops.options(),
-        new ClusterOptions(LOOPBACK, port, 0, members, Optional.of(secret)));
+        BlockedLoops.options(), new ClusterOptions(LOOPBACK, port, 0, members, SECRET));
   }
 
   private static <T> T await(Future<T> future) {
@@ -151,21 +148,8 @@ class ClusterTest {
   }
 
   @Test
-  void a_member_with_another_secret_cannot_join() {
-    byte[] guess = new byte[32];
-    guess[0] = 1;
-    Vertx stranger = await(clustered(FreePort.next(), seed, ClusterSecret.of(guess)));
-    try {
-      assertThat(nodes(stranger)).hasSize(1);
-      assertThat(nodes(storing)).hasSize(2);
-    } finally {
-      await(stranger.close());
-    }
-  }
-
-  @Test
   void a_port_that_is_in_use_stops_the_start_and_names_the_setting() {
-    assertThat(clustered(seed, seed, SECRET).cause()).hasMessageContaining("cluster.port");
+    assertThat(clustered(seed, seed).cause()).hasMessageContaining("cluster.port");
   }
 
   private static List<String> nodes(Vertx vertx) {
@@ -173,17 +157,34 @@ class ClusterTest {
   }
 
   @Test
-  void a_cluster_cannot_be_reached_from_other_machines() throws IOException {
-    List<InetAddress> addresses =
-        NetworkInterface.networkInterfaces()
-            .flatMap(NetworkInterface::inetAddresses)
-            .filter(address -> !address.isLoopbackAddress())
-            .toList();
-
-    for (InetAddress address : addresses) {
-      assertThatThrownBy(() -> new Socket(address, seed).close()).isInstanceOf(IOException.class);
+  void a_sibling_confirms_a_write_although_clients_and_peers_are_in_different_processes() {
+    Parley sibling = await(Parley.create(storing, open("sibling", store)));
+    List<Multiaddr> addresses = sibling.peerAddresses().stream().map(Multiaddr::parse).toList();
+    ParleyOptions options = open("peers", sibling);
+    Parley peers =
+        await(
+            Parley.create(
+                storing,
+                options
+                    .withRoles(Set.of(NodeRole.P2P))
+                    .withKeyFile(ParleyOptions.at(directory.resolve("store")).keyFile())
+                    .withNetwork(options.network().withBootstrap(addresses))));
+    try {
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(2))
+          .until(
+              () -> await(alice.send(to(bob), Draft.text("twice"), WriteConcern.REPLICATED)),
+              Receipt::isReplicated);
+    } finally {
+      await(peers.close().eventually(sibling::close));
     }
-    new Socket(LOOPBACK, seed).close();
+  }
+
+  /** The options of an open node that lists a sibling. */
+  private static ParleyOptions open(String name, Parley sibling) {
+    ParleyOptions options = PrivateNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
+    OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
+    return options.withHttp(options.http().withOtherNodes(List.of(listed)));
   }
 
   @Test

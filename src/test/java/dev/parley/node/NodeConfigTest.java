@@ -20,7 +20,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,6 +125,7 @@ class NodeConfigTest {
             idle_timeout = "6s"
             request_timeout = "7m"
             cors_origins = ["https://a.example", "https://b.example"]
+            other_nodes = ["https://c.example#%1$s"]
             trust_forwarded_for = true
             metrics_listen = "[::1]:8"
             [http.limits]
@@ -167,20 +167,25 @@ class NodeConfigTest {
             key_file = "/k"
             [cluster]
             enabled = true
+            secret_file = "%2$s"
             host = "127.0.0.2"
             port = 30
             bus_port = 31
-            members = ["127.0.0.2:30", "127.0.0.3"]
+            members = ["127.0.0.2:32", "[::1]", "members.example.org"]
             [log]
             level = "debug"
             format = "json"
             """
-                .formatted(PEER));
+                .formatted(PEER, secretFile()));
 
-    assertThat(config.cluster())
-        .contains(
-            new ClusterOptions(
-                "127.0.0.2", 30, 31, List.of("127.0.0.2:30", "127.0.0.3"), Optional.empty()));
+    ClusterOptions cluster = config.cluster().orElseThrow();
+    List<HostPort> members =
+        List.of(
+            new HostPort("127.0.0.2", 32),
+            new HostPort("::1", 30),
+            new HostPort("members.example.org", 30));
+    assertThat(cluster)
+        .isEqualTo(new ClusterOptions("127.0.0.2", 30, 31, members, cluster.secret()));
     assertThat(config.logLevel()).isEqualTo("debug");
     assertThat(config.jsonLog()).isTrue();
     ParleyOptions options = config.options();
@@ -198,6 +203,10 @@ class NodeConfigTest {
     assertThat(options.http().limits().bodyBytes()).isEqualTo(5 * 1024);
     assertThat(options.http().limits().idle()).isEqualTo(Duration.ofSeconds(6));
     assertThat(options.http().limits().request()).isEqualTo(Duration.ofMinutes(7));
+    assertThat(options.http().otherNodes())
+        .singleElement()
+        .extracting("url")
+        .isEqualTo("https://c.example");
     assertThat(options.http().corsOrigins())
         .containsExactly("https://a.example", "https://b.example");
     assertThat(options.http().trustForwardedFor()).isTrue();
@@ -389,7 +398,7 @@ class NodeConfigTest {
     assertThat(refusal("roles = [\"http\"]"))
         .startsWith("roles = http (" + file + ") ")
         .contains("cluster.enabled");
-    assertThat(load("roles = [\"http\"]\n[cluster]\nenabled = true").options().roles())
+    assertThat(load("roles = [\"http\"]\n" + cluster()).options().roles())
         .containsExactly(NodeRole.HTTP);
   }
 
@@ -403,13 +412,41 @@ class NodeConfigTest {
   }
 
   @Test
-  void a_cluster_without_a_secret_stays_on_this_machine() {
-    assertThat(load("[cluster]\nenabled = true").cluster()).contains(ClusterOptions.LOCAL);
-    for (String host : List.of("0.0.0.0", "::", "192.0.2.1")) {
-      assertThat(refusal("[cluster]\nenabled = true\nhost = \"" + host + "\""))
+  void a_cluster_needs_a_secret() {
+    assertThat(refusal("[cluster]\nenabled = true"))
+        .contains("needs cluster.secret_file", "openssl rand")
+        .hasLineCount(1);
+  }
+
+  @Test
+  void a_cluster_listens_on_one_address() {
+    for (String host : List.of("0.0.0.0", "::")) {
+      assertThat(refusal(cluster() + "host = \"" + host + "\""))
           .startsWith("cluster.host = " + host)
-          .contains("set cluster.secret_file, or use 127.0.0.1")
-          .hasLineCount(1);
+          .contains("one address of this machine");
+    }
+  }
+
+  @Test
+  void a_malformed_member_of_a_cluster_is_refused() {
+    for (String member : List.of("a:b", "a:0", "a:70000", "::1", "http://a")) {
+      assertThat(refusal(cluster() + "members = [\"" + member + "\"]"))
+          .startsWith("cluster.members = ")
+          .contains("HOST or HOST:PORT");
+    }
+  }
+
+  private String cluster() {
+    return "[cluster]\nenabled = true\nsecret_file = \"" + secretFile() + "\"\n";
+  }
+
+  private Path secretFile() {
+    try {
+      Path secret = Files.createTempDirectory(directory, "cluster").resolve("secret");
+      HexSecretFile.create(secret, new byte[32]);
+      return secret;
+    } catch (IOException e) {
+      throw new AssertionError(e);
     }
   }
 

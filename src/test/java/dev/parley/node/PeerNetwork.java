@@ -221,9 +221,16 @@ public final class PeerNetwork implements AutoCloseable {
       return store.apply(records, Source.REPLICA).outcomes();
     }
 
+    /** Stores the records that a sibling wants confirmed. */
+    public List<Outcome> commit(List<SignedRecord> records) {
+      return store.apply(records, Source.SIBLING).outcomes();
+    }
+
     private List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
       InlineStore.Applied applied = store.apply(records, source);
-      peers.gossip().committed(applied.committed());
+      if (source != Source.REPLICA) {
+        peers.gossip().committed(applied.committed());
+      }
       return applied.outcomes();
     }
 

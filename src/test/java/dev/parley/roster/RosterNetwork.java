@@ -313,7 +313,7 @@ final class RosterNetwork implements AutoCloseable {
 
     private List<Outcome> apply(List<? extends SignedRecord> records, Source source) {
       InlineStore.Applied applied = store.apply(records, source);
-      if (peers != null) {
+      if (peers != null && source != Source.REPLICA) {
         peers.gossip().committed(applied.committed());
       }
       return applied.outcomes();

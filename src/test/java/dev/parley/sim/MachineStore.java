@@ -40,7 +40,7 @@ final class MachineStore implements RecordStore {
   /** Hears of what the store did. */
   interface Listener {
 
-    void committed(List<SignedRecord> records);
+    void committed(List<SignedRecord> records, Source source);
 
     /** Records of clients, acknowledged, and safe from a loss of power now. */
     void durable(List<SignedRecord> acknowledged);
@@ -94,7 +94,7 @@ final class MachineStore implements RecordStore {
   private void purge() {
     purgeScheduled = false;
     int files = disk.undoFiles();
-    listener.committed(store.purgeStep());
+    listener.committed(store.purgeStep(), Source.REPLICA);
     if (disk.undoFiles() < files) {
       // The store syncs its log before it deletes a file.
       sync();
@@ -201,7 +201,7 @@ final class MachineStore implements RecordStore {
     List<SignedRecord> records = new ArrayList<>();
     jobs.forEach(job -> records.addAll(job.records()));
     InlineStore.Applied applied = store.apply(records, source);
-    listener.committed(applied.committed());
+    listener.committed(applied.committed(), source);
     List<Runnable> answers = new ArrayList<>();
     int from = 0;
     for (Job job : jobs) {

@@ -238,9 +238,9 @@ final class SimMachine implements MachineStore.Listener {
   }
 
   @Override
-  public void committed(List<SignedRecord> committed) {
+  public void committed(List<SignedRecord> committed, Source source) {
     ledger.committed(committed);
-    if (peers != null) {
+    if (peers != null && source != Source.REPLICA) {
       peers.gossip().committed(committed);
     }
   }

@@ -7,6 +7,7 @@ import dev.parley.bus.Outcomes;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
@@ -16,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -57,7 +59,8 @@ public final class RunningStore {
             store.purged);
     ReaderVerticle reader = new ReaderVerticle(addresses, reads, store.sync);
     await(vertx.deployVerticle(reader, worker(addresses.reader())));
-    EventVerticle events = new EventVerticle(addresses, store.database);
+    EventVerticle events =
+        new EventVerticle(addresses, store.database, new HybridClock(InstantSource.system()));
     await(vertx.deployVerticle(events, worker(addresses.events())));
   }
 

@@ -10,6 +10,7 @@ import dev.parley.bus.LiveFile;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
+import dev.parley.libp2p.RequestChannel;
 import dev.parley.libp2p.Stream;
 import dev.parley.protocol.Bytes;
 import dev.parley.transfer.TransferNetwork.Node;
@@ -47,7 +48,7 @@ class HostilePeerAttackTest {
   void stalling_origin_delays_a_file_only_until_the_timeout() {
     LiveFile file = stalledFile();
 
-    network.awaitFile(victim, file, PeerChannel.TIMEOUT_MILLIS + 5 * SECOND);
+    network.awaitFile(victim, file, RequestChannel.TIMEOUT_MILLIS + 5 * SECOND);
   }
 
   @Test

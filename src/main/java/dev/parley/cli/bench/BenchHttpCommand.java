@@ -129,7 +129,7 @@ final class BenchHttpCommand extends Command implements Callable<Integer> {
     try {
       return new LoadPlan(
           mode.get(),
-          concern.get() == WriteConcern.COMMITTED,
+          concern.get(),
           connections.get(),
           rate.get(),
           ceiling.get(),

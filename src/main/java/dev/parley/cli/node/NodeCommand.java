@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,7 +126,9 @@ public final class NodeCommand extends Command implements Callable<Integer> {
       vertx.close().await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
       throw e;
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(vertx, node), "parley-stop"));
+    long stopSeconds = SHUTDOWN_SECONDS + settings.options().http().pool().drain().toSeconds();
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> stop(vertx, node, stopSeconds), "parley-stop"));
     started = true;
     announce("ready" + addresses(settings, node));
     if (!node.certified().isComplete()) {
@@ -260,10 +263,13 @@ public final class NodeCommand extends Command implements Callable<Integer> {
   }
 
   /** Shutdown hook: stops the node. The exit code is 0 after a clean stop, whatever the signal. */
-  private static void stop(Vertx vertx, Parley node) {
+  private static void stop(Vertx vertx, Parley node, long seconds) {
     int code = 0;
     try {
-      node.close().eventually(vertx::close).await(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+      node.close().eventually(vertx::close).await(seconds, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      System.err.println("parley node: did not stop cleanly within " + seconds + " seconds");
+      code = 1;
     } catch (Exception e) {
       System.err.println("parley node: did not stop cleanly: " + e.getMessage());
       code = 1;

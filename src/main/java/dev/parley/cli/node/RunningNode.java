@@ -2,13 +2,13 @@ package dev.parley.cli.node;
 
 import dev.parley.bus.Compaction;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.UnreachableException;
 import dev.parley.http.operator.DataApi;
 import dev.parley.node.UrlFile;
-import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Failure;
@@ -19,17 +19,17 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 
-/** The node that has a data directory open, which stores and compacts for a command. */
+/** The node that has a data directory open, which reads, stores and compacts for a command. */
 final class RunningNode implements AutoCloseable {
 
   /** Half of the default limit of a body. A larger record goes alone. */
   private static final int BODY_BYTES = 128 * 1024;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final String RECORDS = "/operator/records";
   private static final String COMPACTION = "/operator/compaction";
 
   private final Path data;
@@ -52,15 +52,15 @@ final class RunningNode implements AutoCloseable {
     JsonArray entries = new JsonArray();
     int bytes = 0;
     for (SignedRecord record : records) {
-      String cbor = Base64.getEncoder().encodeToString(RecordCodec.encode(record));
-      boolean isFull = entries.size() == DataApi.MAX_RECORDS || bytes + cbor.length() > BODY_BYTES;
+      String entry = DataApi.encode(record);
+      boolean isFull = entries.size() == DataApi.MAX_RECORDS || bytes + entry.length() > BODY_BYTES;
       if (isFull && !entries.isEmpty()) {
         results.addAll(send(entries));
         entries = new JsonArray();
         bytes = 0;
       }
-      entries.add(record.domain().kind() + ":" + cbor);
-      bytes += cbor.length();
+      entries.add(entry);
+      bytes += entry.length();
     }
     results.addAll(send(entries));
     List<Outcome> outcomes = new ArrayList<>();
@@ -69,7 +69,7 @@ final class RunningNode implements AutoCloseable {
   }
 
   private JsonArray send(JsonArray entries) {
-    return post("/operator/records", JsonObject.of("records", entries)).getJsonArray("outcomes");
+    return post(RECORDS, JsonObject.of("records", entries)).getJsonArray("outcomes");
   }
 
   private static Outcome outcome(SignedRecord record, String result) {
@@ -78,6 +78,15 @@ final class RunningNode implements AutoCloseable {
       case "known" -> Outcome.known(record.key(), record.hlc());
       default -> Outcome.refused(record.key(), Refusal.valueOf(result.toUpperCase(Locale.ROOT)));
     };
+  }
+
+  /** The records after a cursor. A failure has the client's exception as its cause. */
+  Query.Arrivals.Page arrivals(String cursor) {
+    JsonObject json =
+        await(link.client().requests().get(RECORDS + "?after=" + cursor, body -> body));
+    List<SignedRecord> records =
+        json.getJsonArray("records").stream().map(entry -> DataApi.decode((String) entry)).toList();
+    return new Query.Arrivals.Page(records, json.getString("cursor"), json.getBoolean("more"));
   }
 
   Compaction startCompaction() {

@@ -113,7 +113,7 @@ public final class StatsCommand extends Command implements Callable<Integer> {
   }
 
   private void ofData() throws IOException {
-    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    Path data = operator.directory();
     StoreOptions options = ParleyOptions.storeIn(data);
     StoreInspection inspection = StoreInspection.of(options);
     FileInspection files = new FileInspection(FileDirectory.in(data));

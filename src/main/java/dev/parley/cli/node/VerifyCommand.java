@@ -84,7 +84,7 @@ public final class VerifyCommand extends Command implements Callable<Integer> {
   }
 
   private boolean verify() throws IOException {
-    Path data = operator.data() == null ? Path.of("data") : operator.data();
+    Path data = operator.directory();
     Signatures verifier = new Signatures(Secp256k1.load());
     BiConsumer<Object, Object> report =
         (place, problem) ->

@@ -20,7 +20,14 @@ import java.util.concurrent.Callable;
 record FileRequests(ParleyClient client, Recipient chat, Address author, Hash id) {
 
   /** What a node lacks. */
-  record State(boolean hasList, BitSet missing) {}
+  record State(boolean hasList, BitSet missing) {
+
+    static State empty(int pieces) {
+      BitSet all = new BitSet(pieces);
+      all.set(0, pieces);
+      return new State(false, all);
+    }
+  }
 
   static boolean isRefusal(Throwable failure, String code) {
     return failure instanceof ApiException refusal && refusal.code().equals(code);

@@ -58,7 +58,7 @@ final class PieceSender {
             failure ->
                 isRefusal(failure, "no_file")
                     ? node.announce(Pieces.sizeFor(size))
-                        .compose(written -> node.state(Slices.count(size)))
+                        .map(written -> State.empty(Slices.count(size)))
                     : Future.failedFuture(failure));
   }
 

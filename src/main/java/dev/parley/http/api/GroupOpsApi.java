@@ -2,6 +2,7 @@ package dev.parley.http.api;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.WriterClient;
+import dev.parley.crypto.Consent;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Credentials;
 import dev.parley.http.server.Endpoint;
@@ -9,6 +10,7 @@ import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Context;
@@ -33,6 +35,7 @@ public final class GroupOpsApi {
   private final RecordSubmitter writes;
   private final ReplayWaiter replays;
   private final InstantSource clock;
+  private final Successors successors;
 
   public GroupOpsApi(
       Vertx vertx,
@@ -41,7 +44,9 @@ public final class GroupOpsApi {
       WriterClient undoingWriter,
       RecordSubmitter writes,
       ReplayWaiter replays,
+      Successors successors,
       InstantSource clock) {
+    this.successors = successors;
     this.vertx = vertx;
     this.authority = authority;
     this.normalWriter = normalWriter;
@@ -70,6 +75,11 @@ public final class GroupOpsApi {
     return submit(call, op, normalWriter, call.query().untilDurable());
   }
 
+  /** Responds with the results of submitted ops. */
+  public void answer(HttpCall call, List<OpResult> results) {
+    writes.answer(call, results);
+  }
+
   /** An old op is only looked up: it may be a retry after a lost response. */
   private Future<OpResult> submit(
       HttpCall call, MemberOp op, WriterClient writer, boolean untilDurable) {
@@ -77,7 +87,14 @@ public final class GroupOpsApi {
         Credentials.isFresh(op.signed().originTs(), clock.millis())
             ? replays.submit(writer, op, untilDurable)
             : writes.known(op);
-    return submitted.transform(done -> Future.succeededFuture(OpResult.of(call, op, done)));
+    return submitted.transform(
+        done -> {
+          OpResult result = OpResult.of(call, op, done);
+          if (result.error() == null) {
+            call.exchange().wrote(op);
+          }
+          return Future.succeededFuture(result);
+        });
   }
 
   private final class Batch {
@@ -86,6 +103,7 @@ public final class GroupOpsApi {
     private final WriterClient writer;
     private final boolean untilDurable;
     private final boolean[] isSigned;
+    private final boolean[] hasConsent;
     private final Context context = vertx.getOrCreateContext();
 
     Batch(HttpCall call, OpsBody body, boolean untilDurable) {
@@ -94,12 +112,14 @@ public final class GroupOpsApi {
       this.writer = body.undo() ? undoingWriter : normalWriter;
       this.untilDurable = untilDurable;
       this.isSigned = new boolean[ops.size()];
+      this.hasConsent = new boolean[ops.size()];
     }
 
     void verifyFrom(int first) {
       int end = Math.min(ops.size(), first + OPS_A_TURN);
       for (int i = first; i < end; i++) {
         isSigned[i] = authority.isSigned(ops.get(i));
+        hasConsent[i] = isSigned[i] && Consent.isGiven(ops.get(i));
       }
       if (end < ops.size()) {
         context.runOnContext(turn -> call.run(() -> verifyFrom(end)));
@@ -113,9 +133,26 @@ public final class GroupOpsApi {
       List<Future<OpResult>> results = new ArrayList<>();
       for (int i = 0; i < ops.size(); i++) {
         MemberOp op = ops.get(i);
-        results.add(isSigned[i] ? submit(call, op, writer, untilDurable) : notSigned(op));
+        results.add(isSigned[i] ? submitSigned(op, hasConsent[i]) : notSigned(op));
       }
-      call.then(Future.all(results), all -> OpResult.answer(call, all.list()));
+      call.then(Future.all(results), all -> answer(call, all.list()));
+    }
+
+    private Future<OpResult> submitSigned(MemberOp op, boolean consents) {
+      if (GroupOp.of(op).successor() == null) {
+        return submit(call, op, writer, untilDurable);
+      }
+      if (!consents) {
+        HttpError error = HttpError.invalid("terms", "must have the consent of the successor");
+        return Future.succeededFuture(OpResult.rejected(op, error));
+      }
+      // The leave stands even if the successor is not let in. That key then asks for itself.
+      return submit(call, op, writer, untilDurable)
+          .compose(
+              result ->
+                  result.error() == null
+                      ? successors.admit(op).otherwiseEmpty().map(result)
+                      : Future.succeededFuture(result));
     }
 
     private static Future<OpResult> notSigned(MemberOp op) {

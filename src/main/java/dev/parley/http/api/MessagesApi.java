@@ -174,7 +174,8 @@ public final class MessagesApi {
   }
 
   private void answer(HttpCall call, Outcome outcome, ReadMark stored) {
-    submitter.answer(call, outcome, json -> json.name("position").decimal(stored.position()));
+    submitter.answer(
+        call, stored, outcome, json -> json.name("position").decimal(stored.position()));
   }
 
   private static long position(byte[] body) {

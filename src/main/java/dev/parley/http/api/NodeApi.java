@@ -11,11 +11,12 @@ import dev.parley.http.monitor.NodeDescription;
 import dev.parley.http.monitor.RecentAnswer;
 import dev.parley.http.monitor.StoreWarnings;
 import dev.parley.http.server.Authenticator;
+import dev.parley.http.server.Credentials;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.QueryParameters;
+import dev.parley.http.server.Siblings;
 import dev.parley.protocol.Access;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
@@ -34,8 +35,10 @@ public final class NodeApi {
   private final InstantSource clock;
   private final int bodyBytes;
   private final Authenticator authenticator;
-  private final Predicate<Address> isOperator;
+  private final Predicate<Credentials> isOperator;
   private final boolean showPeers;
+  private final List<OtherNode> others;
+  private final Siblings siblings;
   private final NetworkClient network;
   private final RecentAnswer<List<Warning>> warnings;
   private final RecentAnswer<StoreCondition.Limits> storeLimits;
@@ -48,6 +51,7 @@ public final class NodeApi {
   /**
    * @param bodyBytes the limit of request bodies
    * @param showPeers whether everybody may see the peers' identities, and not only operators
+   * @param others where clients may go on; a private node names none here
    */
   public NodeApi(
       NodeDescription node,
@@ -55,7 +59,9 @@ public final class NodeApi {
       InstantSource clock,
       int bodyBytes,
       boolean showPeers,
-      Predicate<Address> isOperator,
+      List<OtherNode> others,
+      Siblings siblings,
+      Predicate<Credentials> isOperator,
       Authenticator authenticator,
       NetworkClient network,
       ReaderClient reader) {
@@ -64,6 +70,8 @@ public final class NodeApi {
     this.clock = clock;
     this.bodyBytes = bodyBytes;
     this.showPeers = showPeers;
+    this.others = others;
+    this.siblings = siblings;
     this.isOperator = isOperator;
     this.authenticator = authenticator;
     this.network = network;
@@ -92,7 +100,7 @@ public final class NodeApi {
           both -> call.answer(200, forStrangers(state.result(), kept.result())));
       return;
     }
-    boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials().user());
+    boolean withPeers = showPeers || isSigned && isOperator.test(call.credentials());
     Future<List<Warning>> known = warnings.latest();
     call.then(
         Future.all(state, kept, known),
@@ -124,6 +132,13 @@ public final class NodeApi {
   private JsonWriter node(
       NetworkState state, StoreCondition.Limits kept, List<Warning> found, boolean withPeers) {
     JsonWriter json = basics(state, kept);
+    if (access != Access.PRIVATE) {
+      json.name("other_nodes").array();
+      for (OtherNode other : others) {
+        json.object().field("url", other.url()).field("peer_id", other.id().toString()).end();
+      }
+      json.endArray();
+    }
     // Warnings may name peers.
     StoreWarnings.write(json.name("warnings"), found, state, withPeers);
     json.field("peers", state.peers().size()).name("network");
@@ -139,6 +154,9 @@ public final class NodeApi {
     state.addresses().forEach(json::string);
     json.endArray().field("protocol", "p2p-mes-1").field("version", node.version());
     json.field("access", access.toString());
+    if (!siblings.addresses().isEmpty()) {
+      json.field("has_siblings", true);
+    }
     if (kept != null) {
       json.field("message_days", kept.messageDays()).field("file_days", kept.fileDays());
       json.field("largest_file", kept.largestFile());

@@ -4,11 +4,15 @@ import dev.parley.bus.Outcome;
 import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
+import dev.parley.http.server.Wait;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.AsyncResult;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * What became of one op of a request.
@@ -42,22 +46,36 @@ public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
     return error == null && outcome.status() == Outcome.Status.STORED;
   }
 
-  /** Responds with all results. It is the first error if no op is new. */
-  public static void answer(HttpCall call, List<OpResult> results) {
+  private WriteStatus status(Wait wait, Set<Hash> confirmed) {
+    return WriteStatus.of(outcome, wait, confirmed.contains(op.key()));
+  }
+
+  /**
+   * Responds with all results. It is the first error if no op is new.
+   *
+   * @param confirmed the ops that a sibling has confirmed
+   */
+  static void answer(HttpCall call, List<OpResult> results, Set<Hash> confirmed) {
+    Wait wait = call.query().waitUntil();
     HttpError first =
         results.stream().map(OpResult::error).filter(Objects::nonNull).findFirst().orElse(null);
     boolean anyNew = results.stream().anyMatch(OpResult::isNew);
     if (first != null && !anyNew) {
-      call.refuse(first, write(call, first.open(), results).end());
+      call.refuse(first, write(first.open(), results, wait, confirmed).end());
       return;
     }
-    int stored = call.query().untilDurable() ? 201 : 202;
+    WriteStatus status =
+        results.stream()
+            .filter(result -> result.error == null)
+            .map(result -> result.status(wait, confirmed))
+            .min(Comparator.naturalOrder())
+            .orElse(WriteStatus.KNOWN);
     JsonWriter json = new JsonWriter(64 + 160 * results.size()).object();
-    call.answer(anyNew ? stored : 200, write(call, json, results).end());
+    call.answer(status.code(), write(json, results, wait, confirmed).end());
   }
 
-  private static JsonWriter write(HttpCall call, JsonWriter json, List<OpResult> results) {
-    boolean untilDurable = call.query().untilDurable();
+  private static JsonWriter write(
+      JsonWriter json, List<OpResult> results, Wait wait, Set<Hash> confirmed) {
     json.name("results").array();
     for (OpResult result : results) {
       json.object().field("op_id", result.op.key());
@@ -66,7 +84,7 @@ public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
         result.error.writeUnseen(json);
       } else {
         json.name("hlc").decimal(result.outcome.hlc());
-        json.field("status", RecordSubmitter.word(result.outcome, untilDurable));
+        json.field("status", result.status(wait, confirmed).word());
       }
       json.end();
     }

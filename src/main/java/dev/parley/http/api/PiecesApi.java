@@ -20,6 +20,7 @@ import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.Pieces;
+import io.vertx.core.Future;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,6 +32,9 @@ public final class PiecesApi {
 
   private static final Pattern INDEX = Pattern.compile("0|[1-9]\\d{0,3}");
 
+  /** For how many pieces the state of a file waits, one after the other. */
+  private static final int MAX_GATHERED = 32;
+
   /**
    * What a path names.
    *
@@ -41,8 +45,14 @@ public final class PiecesApi {
   private final Authenticator authenticator;
   private final ReaderClient reader;
   private final FilesClient files;
+  private final boolean isBalanced;
 
-  public PiecesApi(Authenticator authenticator, ReaderClient reader, FilesClient files) {
+  /**
+   * @param isBalanced whether a load balancer may have sent other parts of an upload to other nodes
+   */
+  public PiecesApi(
+      Authenticator authenticator, ReaderClient reader, FilesClient files, boolean isBalanced) {
+    this.isBalanced = isBalanced;
     this.authenticator = authenticator;
     this.reader = reader;
     this.files = files;
@@ -61,7 +71,28 @@ public final class PiecesApi {
     withFile(
         call,
         target(call),
-        file -> call.then(files.state(file), state -> call.answer(200, json(file, state))));
+        file -> {
+          boolean isUploader = file.ref().author().equals(call.credentials().user());
+          call.then(
+              gather(file, isBalanced && isUploader ? MAX_GATHERED : 0),
+              state -> call.answer(200, json(file, state)));
+        });
+  }
+
+  /** Waits for the pieces that other nodes have, so that the uploader does not send them again. */
+  private Future<FileState> gather(LiveFile file, int waits) {
+    return files
+        .state(file)
+        .compose(
+            state -> {
+              int first = state.hasList() ? state.missing().nextSetBit(0) : LIST;
+              if (waits == 0 || state.missing().isEmpty()) {
+                return Future.succeededFuture(state);
+              }
+              return files
+                  .await(file, first)
+                  .compose(bytes -> gather(file, bytes == null ? 0 : waits - 1));
+            });
   }
 
   private void read(HttpCall call) {
@@ -94,8 +125,21 @@ public final class PiecesApi {
         target,
         file ->
             call.then(
-                files.upload(file, target.index(), bytes, call.bodyHash()),
+                upload(file, target.index(), bytes, call.bodyHash()),
                 isNew -> call.answerNothing()));
+  }
+
+  /** Waits for the list if another node may have got it. */
+  private Future<Boolean> upload(LiveFile file, int index, Bytes bytes, Hash hash) {
+    return files
+        .upload(file, index, bytes, hash)
+        .recover(
+            failure ->
+                isBalanced && Refusal.of(failure) == Refusal.LIST_MISSING
+                    ? files
+                        .await(file, LIST)
+                        .compose(list -> files.upload(file, index, bytes, hash))
+                    : Future.failedFuture(failure));
   }
 
   /** A file that the caller may not read gets the same answer as one that does not exist. */

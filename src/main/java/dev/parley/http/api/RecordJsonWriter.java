@@ -89,7 +89,7 @@ public final class RecordJsonWriter {
     }
   }
 
-  static void op(JsonWriter json, MemberOp op) {
+  public static void op(JsonWriter json, MemberOp op) {
     opFields(json.object(), op).end();
   }
 

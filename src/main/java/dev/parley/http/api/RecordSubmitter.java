@@ -6,12 +6,18 @@ import dev.parley.bus.WriterClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
+import dev.parley.http.server.Wait;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Submits verified records to the writer, and responds with the outcome. */
 public final class RecordSubmitter {
@@ -20,13 +26,19 @@ public final class RecordSubmitter {
   private final WriterClient writer;
   private final ReaderClient reader;
   private final ReplayWaiter replays;
+  private final ReplicationWaiter replication;
 
   public RecordSubmitter(
-      Authenticator authenticator, WriterClient writer, ReaderClient reader, ReplayWaiter replays) {
+      Authenticator authenticator,
+      WriterClient writer,
+      ReaderClient reader,
+      ReplayWaiter replays,
+      ReplicationWaiter replication) {
     this.authenticator = authenticator;
     this.writer = writer;
     this.reader = reader;
     this.replays = replays;
+    this.replication = replication;
   }
 
   /**
@@ -42,7 +54,10 @@ public final class RecordSubmitter {
   /** Submits a verified record, and responds. */
   public void submitVerified(
       HttpCall call, SignedRecord record, BiConsumer<JsonWriter, Outcome> fields) {
-    store(call, record, outcome -> answer(call, outcome, json -> fields.accept(json, outcome)));
+    store(
+        call,
+        record,
+        outcome -> answer(call, record, outcome, json -> fields.accept(json, outcome)));
   }
 
   /** Stores a verified record, and continues with its outcome unless it is refused. */
@@ -57,6 +72,7 @@ public final class RecordSubmitter {
           if (outcome.status() == Outcome.Status.REFUSED) {
             throw HttpError.by(outcome);
           }
+          call.exchange().wrote(record);
           next.accept(outcome);
         });
   }
@@ -84,30 +100,48 @@ public final class RecordSubmitter {
   }
 
   /**
-   * Responds to a write.
+   * Responds to the write of a record, after a sibling's confirmation if the request asks for one.
    *
    * @param fields writes the fields of the response before its status
    */
-  public void answer(HttpCall call, Outcome outcome, Consumer<JsonWriter> fields) {
-    boolean untilDurable = call.query().untilDurable();
+  void answer(HttpCall call, SignedRecord record, Outcome outcome, Consumer<JsonWriter> fields) {
+    respond(call, () -> replication.storedCopy(record, outcome), outcome, fields);
+  }
+
+  /** The same for a repeated request, whose op is stored already. */
+  public void answerKnown(HttpCall call, Hash op, Consumer<JsonWriter> fields) {
+    respond(call, () -> replication.storedCopy(Domain.MEMBERS, op), Outcome.known(op, 0), fields);
+  }
+
+  private void respond(
+      HttpCall call,
+      Supplier<Future<SignedRecord>> storedCopy,
+      Outcome outcome,
+      Consumer<JsonWriter> fields) {
+    Wait wait = call.query().waitUntil();
     JsonWriter json = new JsonWriter(320).object();
     fields.accept(json);
-    json.field("status", word(outcome, untilDurable)).end();
-    call.answer(status(outcome, untilDurable), json);
+    Consumer<Set<Hash>> send =
+        confirmed -> {
+          WriteStatus status = WriteStatus.of(outcome, wait, !confirmed.isEmpty());
+          call.answer(status.code(), json.field("status", status.word()).end());
+        };
+    if (wait == Wait.REPLICATED) {
+      call.then(replication.await(List.of(storedCopy.get())), send);
+    } else {
+      send.accept(Set.of());
+    }
   }
 
-  /** The status of an outcome in JSON. */
-  static String word(Outcome outcome, boolean untilDurable) {
-    if (outcome.status() == Outcome.Status.KNOWN) {
-      return "known";
+  /** Responds with the results of ops, after their confirmations if the request asks for them. */
+  void answer(HttpCall call, List<OpResult> results) {
+    List<OpResult> stored = results.stream().filter(result -> result.error() == null).toList();
+    if (call.query().waitUntil() != Wait.REPLICATED || stored.isEmpty()) {
+      OpResult.answer(call, results, Set.of());
+      return;
     }
-    return untilDurable ? "committed" : "accepted";
-  }
-
-  private static int status(Outcome outcome, boolean untilDurable) {
-    if (outcome.status() == Outcome.Status.KNOWN) {
-      return 200;
-    }
-    return untilDurable ? 201 : 202;
+    List<Future<SignedRecord>> copies =
+        stored.stream().map(one -> replication.storedCopy(one.op(), one.outcome())).toList();
+    call.then(replication.await(copies), confirmed -> OpResult.answer(call, results, confirmed));
   }
 }

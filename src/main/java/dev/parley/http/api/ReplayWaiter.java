@@ -29,7 +29,7 @@ public final class ReplayWaiter {
     this.maxWaiting = maxWaiting;
   }
 
-  Future<Outcome> submit(WriterClient writer, MemberOp op, boolean untilDurable) {
+  public Future<Outcome> submit(WriterClient writer, MemberOp op, boolean untilDurable) {
     return writer
         .submit(op, untilDurable)
         .compose(

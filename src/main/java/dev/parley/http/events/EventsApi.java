@@ -17,7 +17,7 @@ public final class EventsApi {
   private static final CharSequence LAST_EVENT_ID = HttpHeaders.createOptimized("last-event-id");
 
   /** Matches this node's cursors, and also any format that another node might use. */
-  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+  private static final Pattern CURSOR = Pattern.compile("[A-Za-z0-9._-]{1,256}");
 
   private final Authenticator authenticator;
   private final ClientIp clientIp;

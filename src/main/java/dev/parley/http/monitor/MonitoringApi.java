@@ -3,6 +3,7 @@ package dev.parley.http.monitor;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Refusal;
 import dev.parley.bus.StoreCondition;
 import dev.parley.bus.StoreStats;
 import dev.parley.bus.Warning;
@@ -39,7 +40,7 @@ public final class MonitoringApi {
   private final BooleanSupplier serves;
 
   /**
-   * @param serves whether the entrance lets users in
+   * @param serves whether users should be sent here
    */
   public MonitoringApi(
       Vertx vertx,
@@ -96,15 +97,19 @@ public final class MonitoringApi {
     call.answer(200, status(true).end());
   }
 
-  /** A node that is catching up is ready: it accepts writes, and serves the records that it has. */
+  /** Without a load balancer, a node that is catching up is ready: it serves what it has. */
   private void ready(HttpCall call, boolean withDetails, boolean withPeers) {
     Future<NetworkState> networkState = network.state();
     reader
         .stats()
         .onComplete(
             answer -> {
-              boolean up =
-                  answer.succeeded() && answer.result().writable() && serves.getAsBoolean();
+              // A busy node stays ready, or a flood could take all nodes from their balancer.
+              boolean works =
+                  answer.succeeded()
+                      ? answer.result().writable()
+                      : Refusal.of(answer.cause()) == Refusal.OVERLOADED;
+              boolean up = works && serves.getAsBoolean();
               List<Warning> warnings = answer.succeeded() ? answer.result().warnings() : List.of();
               call.then(
                   networkState,

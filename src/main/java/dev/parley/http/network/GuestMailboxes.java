@@ -1,11 +1,13 @@
 package dev.parley.http.network;
 
+import dev.parley.http.pool.Pool;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RecordCodec;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -16,8 +18,8 @@ import java.util.UUID;
 
 /**
  * The mailboxes in which two devices of a member meet to transfer the keys. Their messages are
- * signed by throwaway keys, so they stay in memory and never reach the store or another node. The
- * HTTP servers of a cluster each have a copy. Thread-safe.
+ * signed by throwaway keys, so they stay in memory and never reach the store. The HTTP servers of a
+ * cluster and the nodes of a pool each have a copy. Thread-safe.
  */
 public final class GuestMailboxes {
 
@@ -37,12 +39,15 @@ public final class GuestMailboxes {
   private final String process = UUID.randomUUID().toString();
   private final Vertx vertx;
   private final String busAddress;
+  private final Pool pool;
   private final InstantSource clock;
 
-  public GuestMailboxes(Vertx vertx, String busAddress, InstantSource clock) {
+  public GuestMailboxes(Vertx vertx, String busAddress, Pool pool, InstantSource clock) {
     this.vertx = vertx;
     this.busAddress = busAddress;
     this.clock = clock;
+    this.pool = pool;
+    pool.serve(Pool.Topic.MAILBOX, this::merge, () -> addresses().forEach(this::share));
   }
 
   /** Starts to copy the changes of other processes. */
@@ -55,7 +60,7 @@ public final class GuestMailboxes {
 
   /** Opens a mailbox, which may replace the member's oldest. False if the node has too many. */
   boolean open(Address address, Address member) {
-    boolean isOpen = put(address, member);
+    boolean isOpen = put(address, member, clock.millis() + LIFETIME_MS);
     if (isOpen) {
       publish(address, new JsonObject().put("member", member.toString()));
     }
@@ -84,7 +89,38 @@ public final class GuestMailboxes {
     mailboxes.values().removeIf(mailbox -> mailbox.expires() <= now);
   }
 
-  private synchronized boolean put(Address address, Address member) {
+  /** Sends a mailbox to the other nodes of the pool. Completes when they have it. */
+  synchronized Future<?> share(Address address) {
+    Mailbox mailbox = mailboxes.get(address);
+    if (mailbox == null || pool == Pool.NONE) {
+      return Future.succeededFuture();
+    }
+    JsonArray messages = new JsonArray();
+    mailbox.messages().forEach(message -> messages.add(RecordCodec.encode(message)));
+    return pool.tellAll(
+        Pool.Topic.MAILBOX,
+        new JsonObject()
+            .put("address", address.toString())
+            .put("member", mailbox.member().toString())
+            .put("expires", mailbox.expires())
+            .put("messages", messages));
+  }
+
+  private synchronized List<Address> addresses() {
+    return List.copyOf(mailboxes.keySet());
+  }
+
+  private JsonObject merge(JsonObject mailbox) {
+    Address address = Address.parse(mailbox.getString("address"));
+    put(address, Address.parse(mailbox.getString("member")), mailbox.getLong("expires"));
+    JsonArray messages = mailbox.getJsonArray("messages");
+    for (int i = 0; i < messages.size(); i++) {
+      put(address, (Message) RecordCodec.decode(Domain.MESSAGES, messages.getBinary(i)));
+    }
+    return new JsonObject();
+  }
+
+  private synchronized boolean put(Address address, Address member, long expires) {
     removeExpired();
     if (mailboxes.containsKey(address)) {
       return true;
@@ -99,7 +135,7 @@ public final class GuestMailboxes {
     if (mailboxes.size() >= MAX_MAILBOXES) {
       return false;
     }
-    mailboxes.put(address, new Mailbox(member, clock.millis() + LIFETIME_MS, new ArrayList<>()));
+    mailboxes.put(address, new Mailbox(member, expires, new ArrayList<>()));
     return true;
   }
 
@@ -128,7 +164,7 @@ public final class GuestMailboxes {
     }
     Address address = Address.parse(change.getString("address"));
     if (change.containsKey("member")) {
-      put(address, Address.parse(change.getString("member")));
+      put(address, Address.parse(change.getString("member")), clock.millis() + LIFETIME_MS);
     } else {
       put(address, (Message) RecordCodec.decode(Domain.MESSAGES, change.getBinary("message")));
     }

@@ -59,7 +59,8 @@ public final class GuestsApi {
     if (!guests.open(address, call.credentials().user())) {
       throw HttpError.because(ErrorCode.OVERLOADED, "too many devices are being linked: try again");
     }
-    call.answer(200, new JsonWriter(64).object().field("address", address).end());
+    JsonWriter json = new JsonWriter(64).object().field("address", address).end();
+    call.then(guests.share(address), shared -> call.answer(200, json));
   }
 
   /** Serves the verified call of a key outside the roster. False if it concerns no mailbox. */
@@ -127,7 +128,8 @@ public final class GuestsApi {
     }
     JsonWriter json = new JsonWriter(320).object();
     MessagesApi.sent(message).accept(json, Outcome.stored(message.key(), hlc));
-    call.answer(202, json.field("status", "accepted").end());
+    call.then(
+        guests.share(mailbox), shared -> call.answer(202, json.field("status", "accepted").end()));
     return true;
   }
 }

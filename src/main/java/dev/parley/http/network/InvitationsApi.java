@@ -14,8 +14,11 @@ import dev.parley.http.server.HttpError;
 import dev.parley.http.server.QueryParameters;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Domain;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -80,7 +83,10 @@ public final class InvitationsApi {
       return;
     }
     call.then(
-        inviters.of(live.invitation()).compose(inviter -> nodesFor(offer).map(inviter::andThen)),
+        inviters
+            .of(live.invitation())
+            .compose(inviter -> nodesFor(offer).map(inviter::andThen))
+            .compose(fields -> replacedBy(offer).map(fields::andThen)),
         fields -> {
           JsonWriter json = new JsonWriter(2_048).object();
           destination(json.name("network"), offer.network());
@@ -94,6 +100,23 @@ public final class InvitationsApi {
     return isLive(offer.network()) && offer.network().invitation().forNodes()
         ? reader.roster().compose(nodes::of)
         : Future.succeededFuture(json -> {});
+  }
+
+  /** Names the lost key whose owner the link is for, so that the owner's client makes a new one. */
+  private Future<Consumer<JsonWriter>> replacedBy(Offer offer) {
+    if (!isLive(offer.network())) {
+      return Future.succeededFuture(json -> {});
+    }
+    return reader
+        .record(Domain.MEMBERS, offer.network().invitation().op())
+        .map(add -> add instanceof MemberOp op ? GroupOp.of(op).replaces() : null)
+        .map(
+            old ->
+                json -> {
+                  if (old != null) {
+                    json.field("replaces", old);
+                  }
+                });
   }
 
   private static boolean isLive(Destination to) {

@@ -59,7 +59,7 @@ public final class JoinApi {
 
   private void join(HttpCall call) {
     authenticator.requireRequest(call);
-    call.query().untilDurable();
+    call.query().waitUntil();
     JoinBody body = JoinBody.read(call);
     if (!body.ops().stream().allMatch(authenticator::isSigned)) {
       throw HttpError.because(ErrorCode.BAD_SIGNATURE, "sig does not sign the op by invitation");
@@ -175,7 +175,7 @@ public final class JoinApi {
 
     private void answer() {
       results.sort(Comparator.comparingInt(result -> body.ops().indexOf(result.op())));
-      OpResult.answer(call, results);
+      ops.answer(call, results);
     }
   }
 }

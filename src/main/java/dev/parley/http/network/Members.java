@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Roster;
+import dev.parley.http.server.Siblings;
 import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ public final class Members {
       Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
 
   private final Address node;
+  private final Siblings siblings;
 
   private record State(Roster roster, boolean hasNode) {}
 
@@ -30,8 +32,10 @@ public final class Members {
 
   /**
    * @param node the address of this node
+   * @param siblings is kept equal to the nodes of the roster
    */
-  public Members(Address node) {
+  public Members(Address node, Siblings siblings) {
+    this.siblings = siblings;
     this.node = node;
   }
 
@@ -53,6 +57,7 @@ public final class Members {
 
   synchronized void update(Roster roster) {
     if (state.roster().id() == null || roster.version() > state.roster().version()) {
+      siblings.replace(roster.nodes().stream().map(Roster.Node::address).toList());
       state = new State(roster, roster.node(node) != null);
     }
   }
@@ -61,6 +66,13 @@ public final class Members {
   boolean isCached(Address user) {
     Long version = found.getIfPresent(user);
     return version != null && version >= roster().lastRemoval();
+  }
+
+  /** Whether a user is not a person of the network. */
+  public Future<Boolean> isOutsider(ReaderClient reader, Address user) {
+    return isCached(user)
+        ? Future.succeededFuture(false)
+        : outsiders(reader, List.of(user)).map(found -> !found.isEmpty());
   }
 
   /** Asks the store which of these users are not people of the network. */

@@ -1,7 +1,6 @@
 package dev.parley.http.network;
 
 import dev.parley.bus.Invitation;
-import dev.parley.bus.Outcome;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Roster;
@@ -17,6 +16,7 @@ import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
@@ -63,7 +63,13 @@ public final class NetworkApi {
   /** Adds what a node answers that is not private. */
   public static void addAbsentTo(
       Map<Endpoint, Consumer<HttpCall>> actions, Authenticator authenticator) {
-    for (Endpoint endpoint : List.of(Endpoint.NETWORK, Endpoint.INVITE, Endpoint.GUESTS)) {
+    for (Endpoint endpoint :
+        List.of(
+            Endpoint.NETWORK,
+            Endpoint.INVITE,
+            Endpoint.SUCCESSORS,
+            Endpoint.SUCCEED,
+            Endpoint.GUESTS)) {
       actions.put(
           endpoint,
           call -> {
@@ -104,7 +110,7 @@ public final class NetworkApi {
 
   private void invite(HttpCall call) {
     authenticator.requireRequest(call);
-    call.query().untilDurable();
+    call.query().waitUntil();
     InviteBody body = InviteBody.read(call);
     Future<Roster> roster = reader.roster();
     Future<Invitation.Offer> offer =
@@ -115,8 +121,8 @@ public final class NetworkApi {
         all -> {
           Invitation.Destination earlier = offer.result().network();
           if (earlier != null && body.describes(earlier.invitation())) {
-            Outcome known = Outcome.known(earlier.invitation().op(), 0);
-            submitter.answer(call, known, json -> json.field("op_id", known.key()));
+            Hash known = earlier.invitation().op();
+            submitter.answerKnown(call, known, json -> json.field("op_id", known));
           } else if (standing.result().get(0) != Standing.STRANGER) {
             // Otherwise a member could bring back a link that an admin has revoked.
             throw HttpError.because(ErrorCode.EXISTS, "the roster has this address already");

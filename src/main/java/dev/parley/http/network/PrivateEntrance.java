@@ -5,7 +5,9 @@ import dev.parley.bus.Invitation;
 import dev.parley.bus.Invitation.Destination;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.RosterQuery;
 import dev.parley.http.api.OpsBody;
+import dev.parley.http.operator.Operators;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.Entrance;
@@ -19,7 +21,6 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * The entrance of a private node, for one event loop. An endpoint that is not named here is for
@@ -37,19 +38,19 @@ public final class PrivateEntrance implements Entrance {
   private static final int BODY_BYTES_A_TOKEN = 256;
 
   private final Members members;
-  private final Predicate<Address> isOperator;
+  private final Operators operators;
   private final Authenticator authenticator;
   private final ReaderClient reader;
   private final GuestsApi guests;
 
   public PrivateEntrance(
       Members members,
-      Predicate<Address> isOperator,
+      Operators operators,
       Authenticator authenticator,
       ReaderClient reader,
       GuestsApi guests) {
     this.members = members;
-    this.isOperator = isOperator;
+    this.operators = operators;
     this.authenticator = authenticator;
     this.reader = reader;
     this.guests = guests;
@@ -64,8 +65,8 @@ public final class PrivateEntrance implements Entrance {
       return;
     }
     authenticator.verifyOnly(call, endpoint);
-    if (isForOperators(call.endpoint()) && isOperator.test(user)) {
-      endpoint.accept(call);
+    if (isForOperators(call.endpoint()) && operators.contains(call.credentials())) {
+      admitOperator(call, endpoint);
     } else if (members.hasNode()) {
       lookUp(call, endpoint);
     } else {
@@ -89,10 +90,28 @@ public final class PrivateEntrance implements Entrance {
     }
   }
 
+  /**
+   * An operator need not be a member, but a retired key is stolen. If the store cannot tell, the
+   * call fails. The key of the node's own commands always works.
+   */
+  private void admitOperator(HttpCall call, Consumer<HttpCall> endpoint) {
+    Address user = call.credentials().user();
+    if (operators.isMachine(user)) {
+      endpoint.accept(call);
+      return;
+    }
+    call.then(
+        reader.rosterOps(new RosterQuery.Retiring(user)),
+        retiring -> {
+          if (!retiring.isEmpty()) {
+            throw notInvited();
+          }
+          endpoint.accept(call);
+        });
+  }
+
   private static boolean isForOperators(Endpoint endpoint) {
-    return endpoint.maySign()
-        || endpoint.template().startsWith(Endpoint.OPERATOR.template())
-        || endpoint == Endpoint.STORAGE;
+    return endpoint.maySign() || endpoint.isForOperators() || endpoint == Endpoint.STORAGE;
   }
 
   private void lookUp(HttpCall call, Consumer<HttpCall> endpoint) {
@@ -123,13 +142,16 @@ public final class PrivateEntrance implements Entrance {
     return switch (call.endpoint()) {
       case OPS, READ_OPS, MEMBERS, INVITATIONS, LEAVE ->
           call.chatParameter().equals(members.roster().id());
-      case NODE, READY, NETWORK, IDENTITY, IDENTITIES, RECORD -> true;
+      case NODE, READY, NETWORK, SUCCESSORS, IDENTITY, IDENTITIES, RECORD -> true;
       default -> false;
     };
   }
 
   private void admitOutsider(HttpCall call, Consumer<HttpCall> endpoint) {
-    boolean checksLink = call.endpoint() == Endpoint.INVITATION || call.endpoint() == Endpoint.JOIN;
+    boolean checksLink =
+        call.endpoint() == Endpoint.INVITATION
+            || call.endpoint() == Endpoint.JOIN
+            || call.endpoint() == Endpoint.SUCCEED;
     if (!members.hasNode()) {
       throw checksLink ? nodeRemoved() : notInvited();
     }
@@ -138,8 +160,22 @@ public final class PrivateEntrance implements Entrance {
     } else if (call.endpoint() == Endpoint.OPS) {
       admitRevocation(call, endpoint);
     } else if (!guests.serve(call)) {
-      throw notInvited();
+      refuseOutsider(call);
     }
+  }
+
+  /** The holder of a retired key learns why it is refused. The signature has been verified. */
+  private void refuseOutsider(HttpCall call) {
+    call.then(
+        reader.rosterOps(new RosterQuery.Retiring(call.credentials().user())),
+        retiring -> {
+          if (retiring.isEmpty()) {
+            throw notInvited();
+          }
+          HttpError error =
+              HttpError.because(ErrorCode.NOT_INVITED, "a new key has taken the place of this one");
+          call.refuse(error, error.open().field("reason", "replaced").end());
+        });
   }
 
   /** The key of a link may send one op, once: its own removal. */
@@ -187,7 +223,7 @@ public final class PrivateEntrance implements Entrance {
     return op;
   }
 
-  private static HttpError notInvited() {
+  static HttpError notInvited() {
     return HttpError.because(
         ErrorCode.NOT_INVITED, "you are not in this network: ask a member for a link");
   }

@@ -5,6 +5,8 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.Compaction;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
+import dev.parley.bus.Query;
+import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Submission;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
@@ -25,7 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The endpoints by which {@code parley import} and {@code parley compact} use a running node. */
+/**
+ * The endpoints by which {@code parley export}, {@code import} and {@code compact} use a running
+ * node.
+ */
 public final class DataApi {
 
   /** The records of one request. */
@@ -35,21 +40,49 @@ public final class DataApi {
 
   private final Vertx vertx;
   private final Addresses addresses;
+  private final ReaderClient reader;
   private final Authenticator authenticator;
   private final OperatorAccess access;
 
   public DataApi(
-      Vertx vertx, Addresses addresses, Authenticator authenticator, OperatorAccess access) {
+      Vertx vertx,
+      Addresses addresses,
+      ReaderClient reader,
+      Authenticator authenticator,
+      OperatorAccess access) {
     this.vertx = vertx;
     this.addresses = addresses;
+    this.reader = reader;
     this.authenticator = authenticator;
     this.access = access;
   }
 
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
+    actions.put(Endpoint.EXPORT_RECORDS, this::exportRecords);
     actions.put(Endpoint.IMPORT_RECORDS, this::importRecords);
     actions.put(Endpoint.COMPACT, this::compact);
     actions.put(Endpoint.COMPACTION, this::compaction);
+  }
+
+  private void exportRecords(HttpCall call) {
+    if (!access.admitsMachine(call)) {
+      return;
+    }
+    String after = call.query().text("after");
+    if (after == null) {
+      throw HttpError.invalid("after", "is required");
+    }
+    call.then(
+        reader.arrivals(new Query.Arrivals(after)),
+        page -> {
+          if (page.cursor() == null) {
+            throw HttpError.invalid("after", "is too old, or is not a cursor of this database");
+          }
+          JsonWriter json = new JsonWriter(1_024).object().name(RECORDS).array();
+          page.records().forEach(record -> json.string(encode(record)));
+          json.endArray().field("cursor", page.cursor()).field("more", page.more());
+          call.answer(200, json.end());
+        });
   }
 
   /** A replay stores nothing new, so it needs no guard. */
@@ -81,8 +114,14 @@ public final class DataApi {
     }
   }
 
-  /** An entry is the record's kind, a colon, and its CBOR in base64. */
-  private static SignedRecord decode(String entry) {
+  /** An entry of a list of records is the record's kind, a colon, and its CBOR in base64. */
+  public static String encode(SignedRecord record) {
+    return record.domain().kind()
+        + ":"
+        + Base64.getEncoder().encodeToString(RecordCodec.encode(record));
+  }
+
+  public static SignedRecord decode(String entry) {
     int colon = entry.indexOf(':');
     try {
       Domain domain = Domain.ofKind(entry.substring(0, Math.max(0, colon)));

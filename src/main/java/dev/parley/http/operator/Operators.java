@@ -3,6 +3,7 @@ package dev.parley.http.operator;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
+import dev.parley.http.server.Credentials;
 import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
@@ -77,8 +78,13 @@ public final class Operators {
     return operators.contains(user);
   }
 
+  /** Whether a request names an operator, and is signed for this node and not for a sibling. */
+  public boolean contains(Credentials request) {
+    return !request.isForSibling() && contains(request.user());
+  }
+
   /** Whether this is the key that commands derive from the node's own key. */
-  boolean isMachine(Address user) {
+  public boolean isMachine(Address user) {
     return user.equals(options.machine());
   }
 

@@ -92,7 +92,7 @@ public final class StorageApi {
     Query.LargestAuthors asked =
         new Query.LargestAuthors(query.limit(MAX_AUTHORS), standing(query.text("standing")));
     Address user = call.credentials().user();
-    if (operators.contains(user)) {
+    if (operators.contains(call.credentials())) {
       answer(call, asked);
       return;
     }

@@ -21,10 +21,13 @@ public final class ClientFiles {
   /**
    * A strict Content Security Policy, because the page holds keys: only its own scripts run, and
    * nothing can turn text into HTML. The only Trusted Types policy lets the page set the URL of its
-   * service worker.
+   * service worker. The page may connect to any HTTPS address, so that it can go on at another
+   * node: a list of the nodes would show them to strangers, and go stale in caches.
    */
   static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
+      "default-src 'none'; script-src 'self'; style-src 'self'; "
+          + Page.ANY_NODE
+          + ";"
           + " img-src 'self' data: blob:; media-src 'self' blob:; manifest-src 'self';"
           + " worker-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
           + " require-trusted-types-for 'script'; trusted-types parley-worker";

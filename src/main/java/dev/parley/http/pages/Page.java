@@ -1,11 +1,13 @@
 package dev.parley.http.pages;
 
 import dev.parley.http.server.Gzip;
+import dev.parley.http.server.LocalMachine;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -19,9 +21,14 @@ public final class Page {
   private static final int MIN_GZIP_BYTES = 1_024;
   private static final String FILE_POLICY = "default-src 'none'; sandbox";
 
+  /** Where the web client and its service worker may connect. */
+  static final String ANY_NODE = "connect-src 'self' https:";
+
+  /** The same for a page on loopback, whose other nodes may have no certificates. */
+  private static final String ANY_NODE_OR_LOOPBACK = ANY_NODE + " http://127.0.0.1:*";
+
   /** The Content Security Policy of the service worker. */
-  private static final String WORKER_POLICY =
-      "default-src 'none'; script-src 'self'; connect-src 'self'";
+  private static final String WORKER_POLICY = "default-src 'none'; script-src 'self'; " + ANY_NODE;
 
   static final String SCRIPT = "text/javascript; charset=utf-8";
   private static final String FOR_MINUTES = "public, max-age=300";
@@ -74,7 +81,7 @@ public final class Page {
       response.putHeader("service-worker-allowed", "/");
     }
     // Also needed in a 304: browsers replace the headers of their cached copy.
-    response.putHeader("content-security-policy", policy);
+    response.putHeader("content-security-policy", policyFor(routing.request().authority()));
     if (policy.equals(ClientFiles.POLICY)) {
       response.putHeader("permissions-policy", ClientFiles.PERMISSIONS);
     }
@@ -90,5 +97,10 @@ public final class Page {
       response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
     return gzip ? gzipped : plain;
+  }
+
+  private String policyFor(HostAndPort authority) {
+    boolean isLoopback = authority != null && LocalMachine.isHost(authority.host());
+    return isLoopback ? policy.replace(ANY_NODE, ANY_NODE_OR_LOOPBACK) : policy;
   }
 }

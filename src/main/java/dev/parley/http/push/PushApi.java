@@ -1,6 +1,7 @@
 package dev.parley.http.push;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.News;
 import dev.parley.http.push.Subscriptions.TooMany;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.ClientIp;
@@ -20,13 +21,19 @@ public final class PushApi {
 
   private final InstantSource clock;
   private final WebPush push;
+  private final SharedSubscriptions shared;
   private final Authenticator authenticator;
   private final ClientIp clientIp;
 
   public PushApi(
-      WebPush push, InstantSource clock, Authenticator authenticator, ClientIp clientIp) {
+      WebPush push,
+      SharedSubscriptions shared,
+      InstantSource clock,
+      Authenticator authenticator,
+      ClientIp clientIp) {
     this.clock = clock;
     this.push = push;
+    this.shared = shared;
     this.authenticator = authenticator;
     this.clientIp = clientIp;
   }
@@ -34,6 +41,7 @@ public final class PushApi {
   public void addTo(Map<Endpoint, Consumer<HttpCall>> actions) {
     actions.put(Endpoint.SUBSCRIPTIONS, this::list);
     actions.put(Endpoint.SUBSCRIBE, this::add);
+    actions.put(Endpoint.MUTE, this::mute);
     actions.put(Endpoint.UNSUBSCRIBE, this::remove);
   }
 
@@ -53,7 +61,38 @@ public final class PushApi {
     for (Subscription one : push.subscriptions().of(user)) {
       json.object().field("id", one.id()).field("host", one.host()).end();
     }
+    json.endArray().name("news").array();
+    Mutes mutes = push.subscriptions().mutes(user);
+    for (News news : push.subscriptions().news(user).list()) {
+      if (!mutes.silences(news, clock.millis())) {
+        write(news, json);
+      }
+    }
     call.answer(200, json.endArray().end());
+  }
+
+  private static void write(News news, JsonWriter json) {
+    json.object().field("chat_id", news.chat()).name("hlc").decimal(news.hlc());
+    if (news.inDialog()) {
+      json.field("peer", news.author());
+    }
+    if (!news.invites()) {
+      json.field("msg_id", news.id());
+    }
+    json.end();
+  }
+
+  private void mute(HttpCall call) {
+    Address user = user(call);
+    Mutes mutes = Mutes.fromJson(call.body());
+    try {
+      if (!push.subscriptions().mute(user, mutes)) {
+        throw HttpError.because(ErrorCode.NOT_FOUND, "you have no subscription at this node");
+      }
+    } catch (TooMany full) {
+      throw HttpError.tooManySubscriptions(full.getMessage());
+    }
+    answerShared(call, new JsonWriter(32).object().field("entries", mutes.size()).end());
   }
 
   private void add(HttpCall call) {
@@ -78,7 +117,12 @@ public final class PushApi {
     answer(call, call.parameter());
   }
 
-  private static void answer(HttpCall call, String id) {
-    call.answer(200, new JsonWriter(64).object().field("id", id).end());
+  private void answer(HttpCall call, String id) {
+    answerShared(call, new JsonWriter(64).object().field("id", id).end());
+  }
+
+  /** The browser's next request may reach another node of the pool. */
+  private void answerShared(HttpCall call, JsonWriter json) {
+    call.then(shared.share(call.credentials().user()), told -> call.answer(200, json));
   }
 }

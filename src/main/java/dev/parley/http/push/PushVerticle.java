@@ -1,27 +1,41 @@
 package dev.parley.http.push;
 
+import dev.parley.base.TokenBuckets;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Event;
 import dev.parley.bus.EventQuery;
 import dev.parley.bus.EventsClient;
+import dev.parley.bus.News;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
+import dev.parley.http.pool.Pool;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.ReadMark;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies users whose page is closed of messages in conversations that they have accepted, or that
- * a fellow member of one of their groups or of their private network has begun. Messages from
- * strangers cause no notification.
+ * Sends a push for each unread message in a conversation that its user has accepted, or that a
+ * fellow member has begun. Strangers, blocked people and muted chats cause none.
  */
 public final class PushVerticle extends VerticleBase {
 
@@ -32,36 +46,58 @@ public final class PushVerticle extends VerticleBase {
   private static final int MAX_QUERIES = 8;
   private static final int WORKERS = 4;
 
-  /**
-   * @param until when the user may get the next notification, by a monotonic clock
-   * @param visits the user's visit count at the time of the notification
-   */
-  private record Notified(long until, long visits) {}
+  private static final int MAX_DELAYED = 100_000;
+
+  /** Push services limit how often a browser is woken. Faster messages share a push. */
+  private static final int PER_SECOND = 1;
+
+  private static final int BURST = 30;
+
+  private static final int TEXT = 0;
+
+  /** News for a user with an event stream, who may read it until {@code dueMs}. */
+  private record Delayed(Address user, News news, long dueMs) {}
 
   private final WebPush push;
+  private final SharedSubscriptions shared;
+  private final PushClaims claims;
   private final Addresses addresses;
+  private final InstantSource clock;
   private final Predicate<Address> isThere;
   private final PushMetrics metrics;
-  private final Map<Address, PendingNotification> news = new HashMap<>();
+  private final Map<Address, PendingNotification> pending = new HashMap<>();
   private final LimitedQueue<PendingNotification> decisions =
       new LimitedQueue<>(MAX_QUERIES, this::decide);
+  private final Queue<Delayed> delayed = new ArrayDeque<>();
+  private final TokenBuckets<Address> rates =
+      new TokenBuckets<>(PER_SECOND, BURST, Subscriptions.MAX);
 
-  /** Users who were notified recently, and get no further notification yet. */
-  private final Map<Address, Notified> quiet = new HashMap<>();
+  /** Users whose next push waits for their rate limit. */
+  private final Set<Address> throttled = new HashSet<>();
 
   private WorkerExecutor worker;
   private ReaderClient reader;
   private PushFeed feed;
   private PushSender sender;
   private Future<Void> saving = Future.succeededFuture();
+  private Future<?> sharing = Future.succeededFuture();
 
   /**
    * @param isThere whether a user has a stream of events open; thread-safe
    */
   public PushVerticle(
-      WebPush push, Addresses addresses, Predicate<Address> isThere, PushMetrics metrics) {
+      WebPush push,
+      SharedSubscriptions shared,
+      Pool pool,
+      Addresses addresses,
+      InstantSource clock,
+      Predicate<Address> isThere,
+      PushMetrics metrics) {
     this.push = push;
+    this.shared = shared;
+    this.claims = new PushClaims(pool, push.subscriptions(), isThere, clock.millis());
     this.addresses = addresses;
+    this.clock = clock;
     this.isThere = isThere;
     this.metrics = metrics;
   }
@@ -86,7 +122,13 @@ public final class PushVerticle extends VerticleBase {
 
   private void tick() {
     feed.follow(push.subscriptions().users());
-    quiet.keySet().removeIf(user -> !isQuiet(user));
+    if (sharing.isComplete()) {
+      sharing = shared.shareAll();
+    }
+    throttled.removeIf(this::trySend);
+    while (!delayed.isEmpty() && delayed.peek().dueMs() <= monotonicMs()) {
+      endOldestDelay();
+    }
   }
 
   private Future<Void> save() {
@@ -97,7 +139,7 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private Void write() {
-    push.subscriptions().removeOld(System.currentTimeMillis());
+    push.subscriptions().removeOld(clock.millis());
     List<String> lines = push.subscriptions().changes();
     try {
       if (lines != null) {
@@ -111,53 +153,116 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void arrived(Address user, Event event) {
-    if (!PendingNotification.deservesNotification(user, event) || isQuiet(user)) {
+    if (event.record().author().equals(user)) {
+      if (event.record() instanceof ReadMark read) {
+        push.subscriptions().news(user).markRead(read.chat(), read.position());
+      }
+    } else if (event.record() instanceof Message message) {
+      takeMessage(user, message);
+    } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
+      // An open page shows the new group, and its user may have joined there by a link.
+      consider(user, new News(op.chat(), false, op.author(), null, op.hlc()), false);
+    }
+  }
+
+  private static boolean invites(Address user, MemberOp op) {
+    return op.type() == OpType.ADD && op.target().equals(user) && op.kind() != ChatKind.NETWORK;
+  }
+
+  private void takeMessage(Address user, Message message) {
+    News news = newsOf(user, message);
+    // Sync can bring old messages.
+    if (news == null || clock.millis() - Hlc.physicalMs(message.hlc()) > Hlc.DAY_MS) {
       return;
     }
-    PendingNotification latest = news.get(user);
-    if (latest == null) {
-      PendingNotification first = new PendingNotification(user);
-      latest = first;
-      news.put(user, first);
-      // Wait first: a user who has the page open, or is just opening it, needs no notification.
-      vertx.setTimer(push.options().delay().toMillis(), timer -> notifyUser(first));
-    }
-    latest.add(event);
-    if (latest.isFull()) {
-      notifyUser(latest);
+    if (isThere.test(user)) {
+      delay(user, news);
+    } else {
+      consider(user, news, false);
     }
   }
 
-  private void notifyUser(PendingNotification latest) {
-    if (news.remove(latest.user, latest) && !isThere.test(latest.user)) {
-      decisions.add(latest);
+  private void delay(Address user, News news) {
+    if (delayed.size() == MAX_DELAYED) {
+      endOldestDelay();
     }
+    delayed.add(new Delayed(user, news, monotonicMs() + push.options().delay().toMillis()));
   }
 
-  private Future<?> decide(PendingNotification latest) {
+  /**
+   * A text is news. Any other message may delete or edit the text that a notification shows: if it
+   * has the same author, that news is pushed again. Otherwise null.
+   */
+  private News newsOf(Address user, Message message) {
+    if (message.type() == TEXT) {
+      boolean inDialog = message.kind() == ChatKind.DM;
+      return new News(message.chat(), inDialog, message.author(), message.key(), message.hlc());
+    }
+    News shown = push.subscriptions().news(user).in(message.chat());
+    return shown != null && !shown.invites() && shown.author().equals(message.author())
+        ? shown
+        : null;
+  }
+
+  private void endOldestDelay() {
+    Delayed oldest = delayed.remove();
+    consider(oldest.user(), oldest.news(), true);
+  }
+
+  private void consider(Address user, News news, boolean hasWaited) {
+    if (push.subscriptions().mutes(user).silences(news, clock.millis())) {
+      return;
+    }
+    PendingNotification batch = pending.computeIfAbsent(user, PendingNotification::new);
+    batch.add(news, hasWaited);
+    if (batch.isFull()) {
+      pending.remove(user);
+    }
+    decisions.add(batch);
+  }
+
+  private Future<?> decide(PendingNotification batch) {
+    pending.remove(batch.user, batch);
     return reader
-        .shouldNotify(new Query.ShouldNotify(latest.user, latest.news()))
-        .onSuccess(
-            yes -> {
-              if (yes) {
-                notify(latest.user);
-              }
-            });
+        .shouldNotify(new Query.ShouldNotify(batch.user, batch.news()))
+        .compose(
+            notices -> Future.all(notices.all().stream().map(one -> claim(batch, one)).toList()));
   }
 
-  private boolean isQuiet(Address user) {
-    Notified last = quiet.get(user);
-    return last != null
-        && last.until() - System.nanoTime() > 0
-        && last.visits() == push.subscriptions().visits(user);
+  private Future<?> claim(PendingNotification batch, News.Notice notice) {
+    Address user = batch.user;
+    News news = notice.news();
+    Address starter = notice.starter();
+    if (starter != null && push.subscriptions().mutes(user).has(starter, clock.millis())) {
+      return Future.succeededFuture();
+    }
+    return claims
+        .claim(user, news, batch.hasWaited(news))
+        .onSuccess(verdict -> notify(user, news, verdict));
   }
 
-  private void notify(Address user) {
-    if (isQuiet(user) || isThere.test(user)) {
+  private void notify(Address user, News news, PushClaims.Verdict verdict) {
+    if (verdict == PushClaims.Verdict.ONLINE) {
+      if (!news.invites()) {
+        delay(user, news);
+      }
       return;
     }
-    long until = System.nanoTime() + push.options().quiet().toNanos();
-    quiet.put(user, new Notified(until, push.subscriptions().visits(user)));
+    push.subscriptions().news(user).add(news);
+    if (verdict == PushClaims.Verdict.SEND && !trySend(user)) {
+      throttled.add(user);
+    }
+  }
+
+  private boolean trySend(Address user) {
+    if (!rates.tryTake(user, monotonicMs())) {
+      return false;
+    }
     push.subscriptions().of(user).forEach(sender::send);
+    return true;
+  }
+
+  private static long monotonicMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 }

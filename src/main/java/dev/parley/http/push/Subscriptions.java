@@ -4,8 +4,10 @@ import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hlc;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +28,11 @@ public final class Subscriptions {
   /** The subscriptions of a user expire after this time without a visit. */
   static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
 
+  /** When all users together have this many mutes, only short lists can still grow. */
+  static final int MAX_MUTES = 250_000;
+
+  static final int SHORT_LIST = 50;
+
   private static final int MAX_IPS = 10_000;
 
   /** Thrown when a limit of subscriptions is reached. */
@@ -38,20 +45,33 @@ public final class Subscriptions {
     }
   }
 
+  /**
+   * What the other nodes of a pool get about a user.
+   *
+   * @param isEdited whether it was changed here, and not only visited or asked for
+   */
+  record Copy(List<String> lines, long seenMs, boolean isEdited) {}
+
   private record Browser(Subscription subscription, NetworkShares.Place place) {}
 
   private static final class Owner {
     final Map<String, Browser> browsers = new HashMap<>();
+    final RecentNews news = new RecentNews();
     long seenMs;
-    long visits;
+    Mutes mutes = Mutes.NONE;
   }
 
   private final PushServices services;
   private final Map<Address, Owner> owners = new HashMap<>();
   private final Map<Object, Integer> newOfIps = new BoundedMap<>(MAX_IPS);
   private final NetworkShares shares = new NetworkShares();
+
+  /** The users that {@link SharedSubscriptions} has yet to send, and whether each was edited. */
+  private final Map<Address, Boolean> unshared = new BoundedMap<>(2 * MAX);
+
   private long day;
   private int size;
+  private int allMutes;
   private boolean changed;
 
   Subscriptions(PushServices services) {
@@ -72,7 +92,9 @@ public final class Subscriptions {
       requireAllowed(owner, ip, nowMs);
       makeRoom(network);
       newOfIps.merge(ip, 1, Integer::sum);
+      unshared.put(user, true);
     }
+    seen(user, nowMs);
     put(added, network, nowMs);
     return added;
   }
@@ -116,7 +138,6 @@ public final class Subscriptions {
   private void see(Owner owner, long nowMs) {
     changed |= nowMs / Hlc.DAY_MS != owner.seenMs / Hlc.DAY_MS;
     owner.seenMs = Math.max(owner.seenMs, nowMs);
-    owner.visits++;
   }
 
   public synchronized List<Subscription> of(Address user) {
@@ -128,6 +149,14 @@ public final class Subscriptions {
 
   /** Removes a subscription of a user; false if there is none with this id. */
   public synchronized boolean remove(Address user, String id) {
+    boolean isRemoved = removeHere(user, id);
+    if (isRemoved) {
+      unshared.put(user, true);
+    }
+    return isRemoved;
+  }
+
+  private boolean removeHere(Address user, String id) {
     Owner owner = owners.get(user);
     Browser removed = owner == null ? null : owner.browsers.remove(id);
     if (removed == null) {
@@ -138,26 +167,62 @@ public final class Subscriptions {
     changed = true;
     if (owner.browsers.isEmpty()) {
       owners.remove(user);
+      allMutes -= owner.mutes.size();
     }
     return true;
   }
 
+  /** Removes them at this node only: each node of a pool decides whom it serves. */
   public synchronized void removeAll(Address user) {
-    of(user).forEach(subscription -> remove(user, subscription.id()));
+    of(user).forEach(subscription -> removeHere(user, subscription.id()));
   }
 
   /** Records a visit of the user. */
   public synchronized void seen(Address user, long nowMs) {
     Owner owner = owners.get(user);
     if (owner != null) {
+      if (nowMs / Hlc.DAY_MS > owner.seenMs / Hlc.DAY_MS) {
+        markUnshared(user);
+      }
       see(owner, nowMs);
     }
   }
 
-  /** The number of the user's visits since the node started. */
-  synchronized long visits(Address user) {
+  /** Replaces a user's mutes; false if the user has no subscription. Throws {@link TooMany}. */
+  synchronized boolean mute(Address user, Mutes mutes) {
     Owner owner = owners.get(user);
-    return owner == null ? 0 : owner.visits;
+    if (owner == null) {
+      return false;
+    }
+    int more = mutes.size() - owner.mutes.size();
+    if (more > 0 && mutes.size() > SHORT_LIST && allMutes + more > MAX_MUTES) {
+      throw new TooMany(
+          "this node has room for only "
+              + SHORT_LIST
+              + " muted chats and blocked people of a user");
+    }
+    if (!mutes.encode().equals(owner.mutes.encode())) {
+      unshared.put(user, true);
+    }
+    setMutes(owner, mutes);
+    return true;
+  }
+
+  private void setMutes(Owner owner, Mutes mutes) {
+    changed |= !mutes.encode().equals(owner.mutes.encode());
+    allMutes += mutes.size() - owner.mutes.size();
+    owner.mutes = mutes;
+  }
+
+  synchronized Mutes mutes(Address user) {
+    Owner owner = owners.get(user);
+    return owner == null ? Mutes.NONE : owner.mutes;
+  }
+
+  /** Nothing is kept for a user without a subscription. */
+  synchronized RecentNews news(Address user) {
+    Owner owner = owners.get(user);
+    return owner == null ? new RecentNews() : owner.news;
   }
 
   synchronized void removeOld(long nowMs) {
@@ -165,7 +230,7 @@ public final class Subscriptions {
         .filter(owner -> nowMs - owner.seenMs > KEPT_MS)
         .flatMap(owner -> owner.browsers.values().stream().map(Browser::subscription))
         .toList()
-        .forEach(old -> remove(old.user(), old.id()));
+        .forEach(old -> removeHere(old.user(), old.id()));
   }
 
   public synchronized Set<Address> users() {
@@ -182,23 +247,69 @@ public final class Subscriptions {
       return null;
     }
     changed = false;
+    Set<Address> written = new HashSet<>();
     return owners.values().stream()
         .flatMap(owner -> owner.browsers.values().stream())
         .sorted(Comparator.comparingLong(browser -> browser.place().number()))
-        .map(this::line)
+        .map(browser -> line(browser, written.add(browser.subscription().user())))
         .toList();
   }
 
-  private String line(Browser browser) {
+  /** The first line of a user ends with the user's mutes. */
+  private String line(Browser browser, boolean isFirst) {
     Address user = browser.subscription().user();
     ClientNetwork network = browser.place().network();
     return String.join(
-        " ",
-        user.toString(),
-        Long.toString(owners.get(user).seenMs),
-        network.provider(),
-        network.site(),
-        browser.subscription().endpoint().toString());
+            " ",
+            user.toString(),
+            Long.toString(owners.get(user).seenMs),
+            network.provider(),
+            network.site(),
+            browser.subscription().endpoint().toString(),
+            isFirst ? mutes(user).encode() : "")
+        .strip();
+  }
+
+  synchronized void markUnshared(Address user) {
+    unshared.putIfAbsent(user, false);
+  }
+
+  synchronized List<Address> unshared() {
+    return List.copyOf(unshared.keySet());
+  }
+
+  /** Null if there is nothing to send about the user. */
+  synchronized Copy takeUnshared(Address user) {
+    Boolean isEdited = unshared.remove(user);
+    Owner owner = owners.get(user);
+    if (isEdited == null || owner == null) {
+      return isEdited == null ? null : new Copy(List.of(), 0, isEdited);
+    }
+    List<String> lines = new ArrayList<>();
+    owner.browsers.values().forEach(browser -> lines.add(line(browser, lines.isEmpty())));
+    return new Copy(lines, owner.seenMs, isEdited);
+  }
+
+  /** The time of the user's last visit; 0 without a subscription. */
+  synchronized long seenMs(Address user) {
+    Owner owner = owners.get(user);
+    return owner == null ? 0 : owner.seenMs;
+  }
+
+  /** Takes the lines of another node, unless a change that was made here is still to be sent. */
+  synchronized void replace(Address user, List<String> lines) {
+    if (unshared.getOrDefault(user, false)) {
+      return;
+    }
+    for (Subscription old : of(user)) {
+      if (lines.stream().noneMatch(line -> (line + " ").contains(" " + old.endpoint() + " "))) {
+        removeHere(user, old.id());
+      }
+    }
+    if (owners.containsKey(user)) {
+      setMutes(owners.get(user), Mutes.NONE);
+    }
+    lines.stream().limit(PER_USER).forEach(this::read);
   }
 
   /** Marks the state as unsaved again, after a failed write. */
@@ -208,14 +319,20 @@ public final class Subscriptions {
 
   /** Loads a line of the file, unless the settings no longer allow its host. */
   synchronized void read(String line) {
-    String[] parts = line.split(" ", 5);
+    String[] parts = line.split(" ", 6);
     try {
-      if (parts.length == 5 && size < MAX) {
+      if (parts.length >= 5) {
         long seenMs = Long.parseLong(parts[1]);
         Subscription saved = new Subscription(Address.parse(parts[0]), services.check(parts[4]));
+        if (size >= MAX && !of(saved.user()).contains(saved)) {
+          return;
+        }
         put(saved, new ClientNetwork(parts[2], parts[3]), seenMs);
+        if (parts.length == 6) {
+          setMutes(owners.get(saved.user()), Mutes.decode(parts[5]));
+        }
       }
-    } catch (Malformed | NumberFormatException e) {
+    } catch (Malformed | IllegalArgumentException e) {
       // Drop the line. The user subscribes again at the next visit.
       changed = true;
     }

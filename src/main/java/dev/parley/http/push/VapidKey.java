@@ -4,9 +4,11 @@ import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.protocol.JsonWriter;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -14,10 +16,14 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
+import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 
 /**
  * The key with which a node identifies itself to push services (VAPID, RFC 8292). Browsers bind
@@ -26,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 public final class VapidKey {
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+  private static final String CURVE = "secp256r1";
   private static final int MAX_FILE_BYTES = 4_096;
 
   /** The DER encoding of a public P-256 key ends with its uncompressed point. */
@@ -61,10 +68,28 @@ public final class VapidKey {
     }
   }
 
+  /** The key that follows from 32 secret bytes, so that several nodes can have the same. */
+  static VapidKey of(byte[] seed) {
+    X9ECParameters curve = CustomNamedCurves.getByName(CURVE);
+    BigInteger scalar =
+        new BigInteger(1, seed).mod(curve.getN().subtract(BigInteger.ONE)).add(BigInteger.ONE);
+    try {
+      AlgorithmParameters named = AlgorithmParameters.getInstance("EC");
+      named.init(new ECGenParameterSpec(CURVE));
+      ECPrivateKeySpec secret =
+          new ECPrivateKeySpec(scalar, named.getParameterSpec(ECParameterSpec.class));
+      byte[] point = curve.getG().multiply(scalar).getEncoded(false);
+      return new VapidKey(
+          KeyFactory.getInstance("EC").generatePrivate(secret), BASE64.encodeToString(point));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   /** Generates a key pair as two lines: the private key, then the public key. */
   private static String generate() throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    generator.initialize(new ECGenParameterSpec(CURVE));
     KeyPair pair = generator.generateKeyPair();
     byte[] der = pair.getPublic().getEncoded();
     byte[] point = Arrays.copyOfRange(der, der.length - POINT_BYTES, der.length);

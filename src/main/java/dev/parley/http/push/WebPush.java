@@ -1,6 +1,7 @@
 package dev.parley.http.push;
 
 import dev.parley.base.Malformed;
+import dev.parley.http.pool.PoolOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;
@@ -18,14 +19,17 @@ public record WebPush(PushOptions options, VapidKey key, Subscriptions subscript
   /**
    * Reads key and subscriptions. Blocks on the disk. If that fails, the node runs without Web Push.
    */
-  public static WebPush load(PushOptions options) {
+  public static WebPush load(PushOptions options, PoolOptions pool) {
     Subscriptions subscriptions = new Subscriptions(new PushServices(options.hosts()));
     VapidKey key = null;
     if (options.directory() != null) {
       Path file = options.directory().resolve("push.key");
       try {
         new PushFiles(options.directory()).readInto(subscriptions);
-        key = VapidKey.loadOrCreate(file);
+        key =
+            pool.secret() == null
+                ? VapidKey.loadOrCreate(file)
+                : VapidKey.of(pool.derive("push key"));
       } catch (IOException | Malformed e) {
         LOG.warn(
             "browsers get no notifications: {} or the file `push` beside it cannot be used; delete"

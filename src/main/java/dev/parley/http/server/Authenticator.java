@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.crypto.Signatures;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.signal.Signal;
@@ -22,9 +23,21 @@ public final class Authenticator {
   private final RateLimiter perAddress;
   private final RateLimiter perIp;
   private final ClientIp clientIp;
+  private final boolean isPrivate;
 
+  /** Otherwise a thief could use up the tokens that the owner needs to lock him out. */
+  private record UserAtIp(Address user, Object ip) {}
+
+  /**
+   * @param isPrivate whether the node is private: then a user has a rate limit at each IP address
+   */
   public Authenticator(
-      Signatures signatures, RateLimiter perAddress, RateLimiter perIp, ClientIp clientIp) {
+      Signatures signatures,
+      RateLimiter perAddress,
+      RateLimiter perIp,
+      ClientIp clientIp,
+      boolean isPrivate) {
+    this.isPrivate = isPrivate;
     this.signatures = signatures;
     this.perAddress = perAddress;
     this.perIp = perIp;
@@ -61,8 +74,9 @@ public final class Authenticator {
     try {
       endpoint.accept(call);
     } catch (Verified verified) {
-      call.exchange().verifiesOnly(false);
       return;
+    } finally {
+      call.exchange().verifiesOnly(false);
     }
     throw new IllegalStateException(call.endpoint() + " did not verify its record first");
   }
@@ -143,7 +157,9 @@ public final class Authenticator {
 
   /** Takes rate limit tokens from the verified user. The response says how many are left. */
   void charge(HttpCall call, int tokens) {
-    perAddress.charge(call.credentials().user(), tokens, "address", call.response());
+    Address user = call.credentials().user();
+    Object key = isPrivate ? new UserAtIp(user, clientIp.of(call.request())) : user;
+    perAddress.charge(key, tokens, "address", call.response());
   }
 
   public boolean isSigned(SignedRecord record) {

@@ -4,7 +4,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Collection;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -23,7 +26,7 @@ public final class Cors {
   private static final CharSequence EXPOSED =
       HttpHeaders.createOptimized(
           "retry-after, date, etag, allow, www-authenticate, x-request-id, ratelimit,"
-              + " ratelimit-policy");
+              + " ratelimit-policy, x-written");
   private static final CharSequence ANY = HttpHeaders.createOptimized("*");
   private static final CharSequence REQUEST_METHOD =
       HttpHeaders.createOptimized("access-control-request-method");
@@ -36,20 +39,43 @@ public final class Cors {
   private static final CharSequence SAME_ORIGIN = HttpHeaders.createOptimized("same-origin");
 
   private final Set<String> origins;
+  private final Predicate<String> isNode;
   private final Predicate<HttpServerRequest> isLocal;
 
   /**
    * @param allowed origins, {@code *} for all; none for the default
+   * @param isNode whether an origin is that of a node of the network, whose page is always allowed
    * @param isLocal whether a request came to a node that serves this machine only: then the default
    *     is its own pages
    */
-  public Cors(Collection<String> allowed, Predicate<HttpServerRequest> isLocal) {
+  public Cors(
+      Collection<String> allowed, Predicate<String> isNode, Predicate<HttpServerRequest> isLocal) {
     this.origins = Set.copyOf(allowed);
+    this.isNode = isNode;
     this.isLocal = isLocal;
   }
 
+  /** The origin of a URL, as browsers write it; null if it is no URL of HTTP or HTTPS. */
+  public static String originOf(String url) {
+    URI uri;
+    try {
+      uri = new URI(url.toLowerCase(Locale.ROOT));
+    } catch (URISyntaxException e) {
+      return null;
+    }
+    boolean isHttps = "https".equals(uri.getScheme());
+    if (uri.getHost() == null || !isHttps && !"http".equals(uri.getScheme())) {
+      return null;
+    }
+    boolean isUsualPort = uri.getPort() < 0 || uri.getPort() == (isHttps ? 443 : 80);
+    return uri.getScheme() + "://" + uri.getHost() + (isUsualPort ? "" : ":" + uri.getPort());
+  }
+
   private boolean allows(String origin, boolean local) {
-    return allowsAny(local) || origins.contains(origin) || local && LocalMachine.isOrigin(origin);
+    return allowsAny(local)
+        || origins.contains(origin)
+        || isNode.test(origin)
+        || local && LocalMachine.isOrigin(origin);
   }
 
   private boolean allowsAny(boolean local) {

@@ -12,17 +12,25 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 
 /**
- * The values of the five signature headers. They are well-formed and for this node, but the
- * signature is not verified yet.
+ * The values of the five signature headers. They are well-formed and for this node or a sibling,
+ * but the signature is not verified yet.
  *
+ * @param node the node for which the request is signed
+ * @param isForSibling whether that is one of the {@link Siblings}, and not this node
  * @param receivedMs the node's time when the request arrived
  */
 public record Credentials(
-    Address user, long ts, NodeId node, int version, Signature signature, long receivedMs) {
+    Address user,
+    long ts,
+    NodeId node,
+    boolean isForSibling,
+    int version,
+    Signature signature,
+    long receivedMs) {
 
   public static final String ALLOWED_HEADERS =
       "X-User, X-Ts, X-Node, X-Sig, X-Sig-Version, Content-Type, If-None-Match, Last-Event-ID,"
-          + " X-Request-Id, X-Page-Code";
+          + " X-Request-Id, X-Page-Code, X-Written";
 
   private static final CharSequence X_USER = HttpHeaders.createOptimized("X-User");
   private static final CharSequence X_TS = HttpHeaders.createOptimized("X-Ts");
@@ -35,7 +43,7 @@ public record Credentials(
     return headers.contains(X_SIG);
   }
 
-  public static Credentials of(MultiMap headers, NodeId thisNode, long nowMs) {
+  public static Credentials of(MultiMap headers, Siblings siblings, long nowMs) {
     String user = required(headers, X_USER);
     String ts = required(headers, X_TS);
     String node = required(headers, X_NODE);
@@ -46,10 +54,13 @@ public record Credentials(
     long time = time(ts);
     Signature parsedSignature = signature(signature);
     int parsedVersion = version(version);
-    if (!node.equals(thisNode.toString())) {
-      throw HttpError.because(ErrorCode.WRONG_NODE, "X-Node must be " + thisNode);
+    NodeId signedFor = siblings.find(node);
+    if (signedFor == null) {
+      throw HttpError.because(ErrorCode.WRONG_NODE, "X-Node must be " + siblings.self());
     }
-    return new Credentials(address, time, thisNode, parsedVersion, parsedSignature, nowMs);
+    boolean isForSibling = !signedFor.equals(siblings.self());
+    return new Credentials(
+        address, time, signedFor, isForSibling, parsedVersion, parsedSignature, nowMs);
   }
 
   /** Whether the signed time is near the time of arrival. */

@@ -38,6 +38,7 @@ public enum Endpoint {
   EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after"),
   SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),
   SUBSCRIBE(HttpMethod.POST, "/push", Access.REQUEST),
+  MUTE(HttpMethod.PUT, "/push", Access.REQUEST),
   UNSUBSCRIBE(HttpMethod.DELETE, "/push/{id}", Access.REQUEST),
   NODE(HttpMethod.GET, "/node", Access.OPEN),
   NETWORK(HttpMethod.GET, "/network", Access.REQUEST),
@@ -45,6 +46,8 @@ public enum Endpoint {
   UNUSED_GROUPS(
       HttpMethod.GET, "/network/unused-groups/{address}", Access.REQUEST, "limit", "after"),
   INVITE(HttpMethod.POST, "/network/invitations", Access.REQUEST, "wait"),
+  SUCCESSORS(HttpMethod.GET, "/network/successors", Access.REQUEST, "limit", "after"),
+  SUCCEED(HttpMethod.POST, "/network/successors", Access.REQUEST),
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),
   JOIN(HttpMethod.POST, "/join", Access.REQUEST, "wait"),
   GUESTS(HttpMethod.POST, "/guests", Access.REQUEST),
@@ -60,6 +63,7 @@ public enum Endpoint {
   UNBLOCK_USER(HttpMethod.DELETE, "/operator/blocked-users/{address}", Access.REQUEST),
   CHECK_STORE(HttpMethod.POST, "/operator/check", Access.REQUEST),
   DELETE_PURGED(HttpMethod.DELETE, "/operator/purged", Access.REQUEST),
+  EXPORT_RECORDS(HttpMethod.GET, "/operator/records", Access.REQUEST, "after"),
   IMPORT_RECORDS(HttpMethod.POST, "/operator/records", Access.REQUEST),
   COMPACT(HttpMethod.POST, "/operator/compaction", Access.REQUEST),
   COMPACTION(HttpMethod.GET, "/operator/compaction", Access.REQUEST),
@@ -135,6 +139,11 @@ public enum Endpoint {
   /** Whether a signature is optional: the response then says more. */
   public boolean maySign() {
     return this == NODE || this == READY;
+  }
+
+  /** Whether it manages one node. Such a request must be signed for that very node. */
+  public boolean isForOperators() {
+    return template.startsWith(OPERATOR.template);
   }
 
   boolean takesBody() {

@@ -12,6 +12,7 @@ public enum ErrorCode {
   BAD_SIGNATURE(401, "The signature does not prove the user"),
   STALE_TIMESTAMP(401, "The signed time is too far from now"),
   WRONG_NODE(401, "The request was signed for another node"),
+  NOT_THIS_NODE(401, "An operator's request has reached another node"),
   UNSUPPORTED_SIG_VERSION(401, "The signature version is not supported"),
   NOT_MEMBER(403, "Only members may do this"),
   NOT_ADMIN(403, "Only admins may do this"),
@@ -48,6 +49,7 @@ public enum ErrorCode {
   GROUP_BUSY(503, "The change is not applied yet"),
   OVERLOADED(503, "The node is busy"),
   UNAVAILABLE(503, "The node cannot store or read records now"),
+  NOT_READY(503, "The node is starting or stopping"),
   NODE_REMOVED(503, "This node is not in its network"),
   STORE_TIMEOUT(503, "The node's store did not answer in time"),
   DISK_LOW(507, "The node has little free disk space");

@@ -35,7 +35,7 @@ public final class HttpError extends RuntimeException {
   public static HttpError because(ErrorCode code, String detail) {
     int retryAfterSeconds =
         switch (code) {
-          case OVERLOADED, GROUP_BUSY -> 1;
+          case OVERLOADED, GROUP_BUSY, NOT_READY -> 1;
           case UNAVAILABLE, STORE_TIMEOUT -> 5;
           case NODE_REMOVED -> 60;
           default -> 0;
@@ -119,6 +119,15 @@ public final class HttpError extends RuntimeException {
       case TOO_MANY_INVITATIONS ->
           because(
               ErrorCode.TOO_MANY_INVITATIONS, "revoke some of your links, or try again tomorrow");
+      case KEY_IN_USE ->
+          because(
+              ErrorCode.EXISTS,
+              "a successor must be a new key, and a key must be removed before it is replaced");
+      case KEY_RETIRED -> invalid("target", "has named a successor, and is locked out for good");
+      case SUCCESSOR_TOO_SOON ->
+          because(
+              ErrorCode.TOO_MANY_INVITATIONS,
+              "you changed your key less than a day ago: wait, or ask an admin to replace it");
       case STALE ->
           because(
               ErrorCode.STALE_TIMESTAMP,

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
+import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -37,6 +38,7 @@ public final class HttpExchange {
   private MemoryBudget.Lease memory;
   private Runnable onEnd;
   private Consumer<ErrorCode> onError;
+  private Consumer<SignedRecord> onWrite = record -> {};
   private Hash bodyHash;
   private boolean verifiesOnly;
   private boolean ended;
@@ -129,6 +131,16 @@ public final class HttpExchange {
   /** Sets the action that runs if the response is an error. */
   public void onError(Consumer<ErrorCode> action) {
     this.onError = action;
+  }
+
+  /** Sets the action that runs for each record that the request stores, or finds stored. */
+  public void onWrite(Consumer<SignedRecord> action) {
+    this.onWrite = action;
+  }
+
+  /** Reports such a record. Call it before the response. */
+  public void wrote(SignedRecord record) {
+    onWrite.accept(record);
   }
 
   /** The hash of a long body, which a worker has computed; null for any other. */

@@ -68,13 +68,24 @@ public final class QueryParameters {
     }
   }
 
-  /** Whether {@code wait=committed} is asked for. */
-  public boolean untilDurable() {
+  public Wait waitUntil() {
     String wait = values.get("wait");
-    if (wait != null && !wait.equals("committed")) {
-      throw HttpError.invalid("wait", "must be committed");
+    if (wait == null) {
+      return Wait.ACCEPTED;
     }
-    return wait != null;
+    return switch (wait) {
+      case "committed" -> Wait.COMMITTED;
+      case "replicated" -> Wait.REPLICATED;
+      default -> throw HttpError.invalid("wait", "must be committed or replicated");
+    };
+  }
+
+  /**
+   * Whether the writer is to answer only when the record is durable. With {@code wait=replicated}
+   * it answers earlier, so that the record travels while the disk syncs.
+   */
+  public boolean untilDurable() {
+    return waitUntil() == Wait.COMMITTED;
   }
 
   public int limit() {
@@ -115,18 +126,28 @@ public final class QueryParameters {
 
   /** The cursor of the previous page, null if absent. */
   public Bytes cursor(String name, int bytes) {
+    return cursor(name, bytes, 1);
+  }
+
+  /** The same for a cursor of several parts, each of this size. */
+  public Bytes cursor(String name, int bytes, int maxParts) {
     String text = values.get(name);
     if (text == null) {
       return null;
     }
-    if (text.length() == 2 * bytes) {
+    int parts = text.length() / (2 * bytes);
+    if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {
       try {
         return Bytes.of(HexFormat.of().parseHex(text));
       } catch (IllegalArgumentException notHex) {
         // Refused below.
       }
     }
-    throw HttpError.invalid(name, "must be a cursor of " + 2 * bytes + " hex digits");
+    String digits =
+        2 * bytes
+            + " hex digits"
+            + (maxParts == 1 ? "" : ", or of up to " + maxParts + " such parts");
+    throw HttpError.invalid(name, "must be a cursor of " + digits);
   }
 
   public MessageRange range() {

@@ -1,8 +1,8 @@
 package dev.parley.http.server;
 
+import dev.parley.http.pool.Readiness;
 import dev.parley.http.server.Endpoint.Access;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Pieces;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -38,6 +38,7 @@ public final class RequestPipeline {
   private final Map<Endpoint, Consumer<HttpCall>> actions;
   private final ForeignPages foreignPages;
   private final Entrance entrance;
+  private final Readiness readiness;
   private final ResponseWriter responses;
   private final HttpMetrics metrics;
   private final MissingStoreLog missingStore = new MissingStoreLog();
@@ -45,7 +46,7 @@ public final class RequestPipeline {
   private final MemoryBudget memory;
   private final RateLimiter perIp;
   private final ClientIp clientIp;
-  private final NodeId node;
+  private final Siblings siblings;
   private final InstantSource clock;
   private final int maxInFlight;
   private final HttpLimits limits;
@@ -58,17 +59,18 @@ public final class RequestPipeline {
 
   /**
    * @param limits the share of this event loop
-   * @param node the peer id for which requests must be signed
+   * @param siblings the nodes for which requests may be signed
    * @param actions what to do for each endpoint that is served here
    */
   public RequestPipeline(
       Vertx vertx,
       HttpLimits limits,
-      NodeId node,
+      Siblings siblings,
       InstantSource clock,
       Cors cors,
       ForeignPages foreignPages,
       Entrance entrance,
+      Readiness readiness,
       RateLimiter perIp,
       ClientIp clientIp,
       HttpMetrics metrics,
@@ -78,6 +80,7 @@ public final class RequestPipeline {
     this.limits = limits;
     this.foreignPages = foreignPages;
     this.entrance = entrance;
+    this.readiness = readiness;
     this.metrics = metrics;
     this.responses = new ResponseWriter(vertx, cors, limits, clock);
     this.bodies = new BodyReader(vertx, limits);
@@ -87,7 +90,7 @@ public final class RequestPipeline {
     vertx.setPeriodic(MEMORY_TICK_MS, this::tick);
     this.perIp = perIp;
     this.clientIp = clientIp;
-    this.node = node;
+    this.siblings = siblings;
     this.clock = clock;
   }
 
@@ -145,6 +148,10 @@ public final class RequestPipeline {
       Cors.answerPreflight(exchange.response());
       exchange.end(204, null);
       return;
+    }
+    String notReady = readiness.refusal(request);
+    if (notReady != null && (endpoint == null || !endpoint.isOperations())) {
+      throw HttpError.because(ErrorCode.NOT_READY, notReady);
     }
     Object ip = clientIp.of(request);
     boolean isSigned =
@@ -208,7 +215,13 @@ public final class RequestPipeline {
 
   private void admitSigned(HttpExchange exchange, Endpoint endpoint, String parameter, Object ip) {
     HttpServerRequest request = exchange.request();
-    Credentials claimed = Credentials.of(request.headers(), node, clock.millis());
+    Credentials claimed = Credentials.of(request.headers(), siblings, clock.millis());
+    if (claimed.isForSibling() && endpoint.isForOperators()) {
+      // Otherwise a node could repeat at all others what an operator has asked of it.
+      throw HttpError.because(
+          ErrorCode.NOT_THIS_NODE,
+          "an operator's request must reach the node that it is signed for: use that node's own address, not a load balancer");
+    }
     if (!claimed.isFresh() && !(endpoint.access() == Access.RECORD && claimed.isLate())) {
       throw claimed.stale();
     }

@@ -1,146 +1,130 @@
 package dev.parley.node.cluster;
 
-import com.hazelcast.config.Config;
-import com.hazelcast.config.JoinConfig;
-import com.hazelcast.config.NetworkConfig;
-import com.hazelcast.config.SocketInterceptorConfig;
-import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.instance.EndpointQualifier;
-import com.hazelcast.instance.impl.DefaultNodeContext;
-import com.hazelcast.instance.impl.DefaultNodeExtension;
-import com.hazelcast.instance.impl.HazelcastInstanceFactory;
-import com.hazelcast.instance.impl.Node;
-import com.hazelcast.instance.impl.NodeExtension;
-import com.hazelcast.nio.MemberSocketInterceptor;
 import dev.parley.node.CannotStart;
 import dev.parley.node.FailureText;
-import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.spi.cluster.hazelcast.ConfigUtil;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.Set;
 import java.util.UUID;
+import org.infinispan.configuration.cache.CacheMode;
+import org.infinispan.configuration.global.GlobalConfigurationBuilder;
+import org.infinispan.configuration.global.ShutdownHookBehavior;
+import org.infinispan.configuration.parsing.ConfigurationBuilderHolder;
+import org.infinispan.manager.DefaultCacheManager;
+import org.infinispan.remoting.transport.jgroups.JGroupsTransport;
+import org.jgroups.JChannel;
+import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.FRAG4;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.UNICAST3;
+import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.protocols.pbcast.NAKACK2;
+import org.jgroups.protocols.pbcast.STABLE;
 
 /**
- * Creates a clustered Vert.x with Hazelcast. Both listen on one address only, and accept only
- * members that know the secret of the cluster.
+ * Creates a clustered Vert.x. JGroups knows who is a member, Infinispan replicates who listens to
+ * which address of the event bus, and Vert.x carries the messages. That takes two ports, and both
+ * speak only mutual TLS.
  */
 public final class Cluster {
+
+  private static final long HEARTBEAT_MS = 1_000;
+
+  /** A member that is silent for so long is excluded. It is taken back when it answers again. */
+  private static final long SILENCE_MS = 10_000;
+
+  /** How long a new member looks for the others, before it starts a cluster of its own. */
+  private static final long SEARCH_MS = 3_000;
+
+  private static final long RETRANSMIT_MS = 200;
 
   private Cluster() {}
 
   /** Joins the cluster or creates it. Blocks for a few seconds. */
   public static Future<Vertx> join(VertxOptions options, ClusterOptions cluster) {
+    DefaultCacheManager caches;
     try {
-      requireFreePort(cluster);
-    } catch (IOException e) {
-      return Future.failedFuture(
-          new CannotStart(
-              "cannot listen on %s:%d (cluster.host and cluster.port): %s"
-                  .formatted(cluster.host(), cluster.port(), FailureText.of(e)),
-              e));
+      requireFree(cluster.host(), cluster.port(), "cluster.port");
+      requireFree(cluster.host(), cluster.busPort(), "cluster.bus_port");
+      caches = new DefaultCacheManager(configuration(channel(cluster)), true);
+    } catch (Exception e) {
+      return Future.failedFuture(e);
     }
-    HazelcastInstance member =
-        HazelcastInstanceFactory.newHazelcastInstance(
-            config(cluster), "parley-" + UUID.randomUUID(), new Context(cluster));
     return Vertx.builder()
         .with(new VertxOptions(options).setEventBusOptions(bus(cluster)))
-        .withClusterManager(new Manager(member))
+        .withClusterManager(new RoutingTable(caches))
         .buildClustered()
-        .onFailure(failure -> member.shutdown());
+        .onFailure(failure -> caches.stop());
   }
 
-  /** Hazelcast would report a port that is in use with a stack trace, and without the setting. */
-  private static void requireFreePort(ClusterOptions cluster) throws IOException {
-    new ServerSocket(cluster.port(), 1, InetAddress.getByName(cluster.host())).close();
+  /** The libraries would report a port that is in use without the setting. */
+  private static void requireFree(String host, int port, String setting) {
+    try {
+      new ServerSocket(port, 1, InetAddress.getByName(host)).close();
+    } catch (IOException e) {
+      throw new CannotStart(
+          "cannot listen on %s:%d (cluster.host and %s): %s"
+              .formatted(host, port, setting, FailureText.of(e)),
+          e);
+    }
   }
 
-  private static Config config(ClusterOptions cluster) {
-    // The configuration of Vert.x defines the maps that it needs.
-    Config config = ConfigUtil.loadConfig();
-    config.getMemberAttributeConfig().setAttribute("__vertx.nodeId", UUID.randomUUID().toString());
-    // Turn off Hazelcast's telemetry.
-    config.setProperty("hazelcast.phone.home.enabled", "false");
-    config.setProperty("hazelcast.logging.type", "slf4j");
+  /** JGroups' usual stack for TCP, without multicast and without FD_SOCK, which has no TLS. */
+  private static JChannel channel(ClusterOptions cluster) throws Exception {
+    return new JChannel(
+            new TlsTransport(cluster.address(), cluster.secret().membersCertificate().context()),
+            new MemberDiscovery(cluster.members()),
+            new MERGE3().setMinInterval(1_000).setMaxInterval(3_000),
+            new FD_ALL3().setInterval(HEARTBEAT_MS).setTimeout(SILENCE_MS),
+            new VERIFY_SUSPECT2(),
+            new NAKACK2().useMcastXmit(false).setXmitInterval(RETRANSMIT_MS),
+            new UNICAST3().setXmitInterval(RETRANSMIT_MS).setConnCloseTimeout(5_000),
+            new STABLE(),
+            new GMS().setJoinTimeout(SEARCH_MS).printLocalAddress(false),
+            new FRAG4())
+        // Vert.x tells members apart by this name, so a restarted process needs a new one.
+        .name("%s:%d/%.8s".formatted(cluster.host(), cluster.port(), UUID.randomUUID()));
+  }
+
+  private static ConfigurationBuilderHolder configuration(JChannel channel) {
+    ConfigurationBuilderHolder holder = new ConfigurationBuilderHolder();
+    GlobalConfigurationBuilder global = holder.getGlobalConfigurationBuilder();
+    global.transport().clusterName("parley").transport(new JGroupsTransport(channel));
+    global.metrics().gauges(false).histograms(false);
     // The node leaves the cluster itself, when it has stopped.
-    config.setProperty("hazelcast.shutdownhook.enabled", "false");
-    config.setProperty("hazelcast.socket.bind.any", "false");
-    NetworkConfig network = config.getNetworkConfig();
-    // Otherwise Hazelcast also dials the next two ports, on which any local user can listen.
-    network.setPort(cluster.port()).setPortAutoIncrement(false).setPublicAddress(null);
-    network.getInterfaces().setEnabled(true).clear().addInterface(cluster.host());
-    JoinConfig join = network.getJoin();
-    join.getAutoDetectionConfig().setEnabled(false);
-    join.getMulticastConfig().setEnabled(false);
-    join.getTcpIpConfig().setEnabled(true).setMembers(cluster.members());
-    network.setSocketInterceptorConfig(
-        new SocketInterceptorConfig().setEnabled(cluster.secret().isPresent()));
-    return config;
+    global.shutdown().hookBehavior(ShutdownHookBehavior.DONT_REGISTER);
+    for (String cache : RoutingTable.CACHES) {
+      holder.newConfigurationBuilder(cache).clustering().cacheMode(CacheMode.REPL_SYNC);
+    }
+    // For the shared maps of a program that embeds a node.
+    holder
+        .newConfigurationBuilder("__vertx.distributed.cache.configuration")
+        .template(true)
+        .clustering()
+        .cacheMode(CacheMode.DIST_SYNC);
+    return holder;
   }
 
   private static EventBusOptions bus(ClusterOptions cluster) {
-    EventBusOptions bus = new EventBusOptions().setHost(cluster.host()).setPort(cluster.busPort());
-    cluster
-        .secret()
-        .ifPresent(
-            secret -> {
-              PemKeyCertOptions certificate = secret.certificate();
-              bus.setSsl(true)
-                  .setKeyCertOptions(certificate)
-                  .setTrustOptions(ClusterSecret.trust(certificate))
-                  .setClientAuth(ClientAuth.REQUIRED);
-            });
+    DerivedCertificate certificate = cluster.secret().busCertificate();
+    EventBusOptions bus =
+        new EventBusOptions()
+            .setHost(cluster.address().getAddress().getHostAddress())
+            .setPort(cluster.busPort())
+            .setSsl(true)
+            .setKeyCertOptions(certificate.identity())
+            .setTrustOptions(certificate.trust())
+            // The event bus would trust every server by default.
+            .setTrustAll(false)
+            .setClientAuth(ClientAuth.REQUIRED);
+    bus.setEnabledSecureTransportProtocols(Set.of(TlsServer.PROTOCOL));
     return bus;
-  }
-
-  /** Shuts Hazelcast down when Vert.x leaves the cluster. */
-  private static final class Manager extends HazelcastClusterManager {
-
-    private final HazelcastInstance member;
-
-    Manager(HazelcastInstance member) {
-      super(member);
-      this.member = member;
-    }
-
-    @Override
-    public void leave(Completable<Void> promise) {
-      super.leave(
-          (left, failure) ->
-              new Thread(
-                      () -> {
-                        member.shutdown();
-                        promise.complete(left, failure);
-                      },
-                      "parley-leave-cluster")
-                  .start());
-    }
-  }
-
-  /** Installs the handshake at an extension point of Hazelcast's commercial edition. */
-  private static final class Context extends DefaultNodeContext {
-
-    private final ClusterOptions cluster;
-
-    Context(ClusterOptions cluster) {
-      this.cluster = cluster;
-    }
-
-    @Override
-    public NodeExtension createNodeExtension(Node node) {
-      return new DefaultNodeExtension(node) {
-        @Override
-        public MemberSocketInterceptor getSocketInterceptor(EndpointQualifier endpoint) {
-          return cluster.secret().map(MemberHandshake::new).orElse(null);
-        }
-      };
-    }
   }
 }

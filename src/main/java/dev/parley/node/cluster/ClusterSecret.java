@@ -1,20 +1,16 @@
 package dev.parley.node.cluster;
 
 import dev.parley.crypto.HexSecretFile;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.net.PemKeyCertOptions;
-import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The shared secret of a cluster. Two keys are derived from it: one for the {@link MemberHandshake}
- * of Hazelcast, and one for the TLS certificate of the event bus, which all members have in common.
+ * The shared secret of a cluster. Every member derives the same two TLS certificates from it, one
+ * for each port, so that a connection to one port cannot be redirected to the other.
  */
 public final class ClusterSecret {
 
@@ -40,33 +36,23 @@ public final class ClusterSecret {
     return of(HexSecretFile.read(file));
   }
 
-  /** A MAC over both nonces, which proves that this member knows the secret. */
-  byte[] proof(String role, byte[] connecting, byte[] accepting) {
-    return mac(derived("join"), role.getBytes(StandardCharsets.US_ASCII), connecting, accepting);
+  DerivedCertificate membersCertificate() {
+    return certificate("members");
   }
 
-  PemKeyCertOptions certificate() {
-    DerivedCertificate certificate = DerivedCertificate.of(derived("tls 1"), derived("tls 2"));
-    return new PemKeyCertOptions()
-        .setCertValue(Buffer.buffer(certificate.certificatePem()))
-        .setKeyValue(Buffer.buffer(certificate.keyPem()));
+  DerivedCertificate busCertificate() {
+    return certificate("bus");
   }
 
-  /** Trusts only this certificate. */
-  static PemTrustOptions trust(PemKeyCertOptions certificate) {
-    return new PemTrustOptions().addCertValue(certificate.getCertValue());
+  private DerivedCertificate certificate(String port) {
+    return DerivedCertificate.of(derived(port + " 1"), derived(port + " 2"));
   }
 
   private byte[] derived(String purpose) {
-    return mac(secret, ("parley cluster " + purpose).getBytes(StandardCharsets.US_ASCII));
-  }
-
-  private static byte[] mac(byte[] key, byte[]... parts) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      Arrays.stream(parts).forEach(mac::update);
-      return mac.doFinal();
+      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+      return mac.doFinal(("parley cluster " + purpose).getBytes(StandardCharsets.US_ASCII));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has HmacSHA256", e);
     }

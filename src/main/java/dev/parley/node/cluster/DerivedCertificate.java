@@ -1,14 +1,28 @@
 package dev.parley.node.cluster;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Encoding;
 import org.bouncycastle.asn1.ASN1Integer;
@@ -34,8 +48,11 @@ import org.bouncycastle.crypto.signers.HMacDSAKCalculator;
 /**
  * A self-signed TLS certificate and its P-256 key, both derived from a seed, so that all members of
  * a cluster have the same one.
+ *
+ * @param certificate X.509 in DER
+ * @param key PKCS #8 in DER
  */
-record DerivedCertificate(String certificatePem, String keyPem) {
+record DerivedCertificate(byte[] certificate, byte[] key) {
 
   private static final ECDomainParameters CURVE =
       new ECDomainParameters(CustomNamedCurves.getByName("secp256r1"));
@@ -54,14 +71,49 @@ record DerivedCertificate(String certificatePem, String keyPem) {
     ECPrivateKey form = new ECPrivateKey(256, key, new DERBitString(point), null);
     try {
       return new DerivedCertificate(
-          pem("CERTIFICATE", certificate(key, new SubjectPublicKeyInfo(ofKey, point))),
-          pem("PRIVATE KEY", new PrivateKeyInfo(ofKey, form)));
+          certificate(key, new SubjectPublicKeyInfo(ofKey, point)),
+          new PrivateKeyInfo(ofKey, form).getEncoded(ASN1Encoding.DER));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static ASN1Encodable certificate(BigInteger key, SubjectPublicKeyInfo publicKey)
+  PemKeyCertOptions identity() {
+    return new PemKeyCertOptions()
+        .setCertValue(pem("CERTIFICATE", certificate))
+        .setKeyValue(pem("PRIVATE KEY", key));
+  }
+
+  /** Trusts only this certificate. */
+  PemTrustOptions trust() {
+    return new PemTrustOptions().addCertValue(pem("CERTIFICATE", certificate));
+  }
+
+  /** Shows this certificate, and trusts no other. */
+  SSLContext context() {
+    try {
+      Certificate own =
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(new ByteArrayInputStream(certificate));
+      PrivateKey secret =
+          KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+      char[] password = "only in memory".toCharArray();
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      store.setKeyEntry("member", secret, password, new Certificate[] {own});
+      KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+      keys.init(store, password);
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("every Java has TLS 1.3 with P-256", e);
+    }
+  }
+
+  private static byte[] certificate(BigInteger key, SubjectPublicKeyInfo publicKey)
       throws IOException {
     AlgorithmIdentifier signing = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
     V3TBSCertificateGenerator content = new V3TBSCertificateGenerator();
@@ -74,7 +126,8 @@ record DerivedCertificate(String certificatePem, String keyPem) {
     content.setSubjectPublicKeyInfo(publicKey);
     TBSCertificate signed = content.generateTBSCertificate();
     byte[] signature = sign(key, signed.getEncoded(ASN1Encoding.DER));
-    return new DERSequence(new ASN1Encodable[] {signed, signing, new DERBitString(signature)});
+    return new DERSequence(new ASN1Encodable[] {signed, signing, new DERBitString(signature)})
+        .getEncoded(ASN1Encoding.DER);
   }
 
   private static byte[] sign(BigInteger key, byte[] content) throws IOException {
@@ -94,16 +147,10 @@ record DerivedCertificate(String certificatePem, String keyPem) {
     }
   }
 
-  private static String pem(String type, ASN1Encodable content) throws IOException {
-    byte[] bytes = content.toASN1Primitive().getEncoded(ASN1Encoding.DER);
+  private static Buffer pem(String type, byte[] content) {
     Base64.Encoder lines = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII));
-    return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
-        .formatted(type, lines.encodeToString(bytes));
-  }
-
-  /** Leaves out the private key. */
-  @Override
-  public String toString() {
-    return certificatePem;
+    return Buffer.buffer(
+        "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+            .formatted(type, lines.encodeToString(content)));
   }
 }

@@ -77,6 +77,22 @@ final class FirstLink {
                 : Future.succeededFuture());
   }
 
+  /** Appoints a newcomer who has used the link at another node, as behind a load balancer. */
+  Future<Void> check() {
+    if (link == null) {
+      return Future.succeededFuture();
+    }
+    return inTurn(
+        () ->
+            saved()
+                .compose(this::newcomer)
+                .compose(
+                    newcomer ->
+                        newcomer == null
+                            ? Future.succeededFuture()
+                            : withRoot(root -> appoint(root, newcomer))));
+  }
+
   private Future<Void> inTurn(Supplier<Future<Void>> step) {
     Future<Void> done = last.transform(earlier -> step.get());
     last = done;

@@ -1,6 +1,8 @@
 package dev.parley.node.network;
 
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Roster;
+import dev.parley.bus.RosterWatch;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.JoinLink;
@@ -27,6 +29,8 @@ public final class MembershipVerticle extends VerticleBase {
   private final ThisNode node;
   private final NetworkFile file;
   private final FirstLink firstLink;
+  private RetiredAdmins retiredAdmins;
+  private RosterWatch watch;
 
   public MembershipVerticle(
       ThisNode node, NetworkFile file, Function<Address, Future<Void>> appointOperator) {
@@ -38,9 +42,28 @@ public final class MembershipVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     if (file.membership().isPrivate()) {
+      retiredAdmins = new RetiredAdmins(node, file.membership().network());
+      watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
     }
     return storeFounding().compose(stored -> listen());
+  }
+
+  @Override
+  public Future<?> stop() {
+    return watch == null ? Future.succeededFuture() : watch.close();
+  }
+
+  private void rosterChanged(Roster roster) {
+    retiredAdmins.check();
+    if (roster.nodes().size() > 1) {
+      firstLink.check().onFailure(MembershipVerticle::warnOfFirstAdmin);
+    }
+  }
+
+  private static void warnOfFirstAdmin(Throwable failure) {
+    LOG.warn(
+        "cannot appoint the first admin; the next start tries again: {}", failure.getMessage());
   }
 
   private Future<?> listen() {
@@ -75,9 +98,7 @@ public final class MembershipVerticle extends VerticleBase {
         .onSuccess(join::reply)
         .onFailure(
             failure -> {
-              LOG.warn(
-                  "cannot appoint the first admin; the next start tries again: {}",
-                  failure.getMessage());
+              warnOfFirstAdmin(failure);
               join.fail(-1, failure.getMessage());
             });
   }
@@ -89,6 +110,7 @@ public final class MembershipVerticle extends VerticleBase {
             links
                 .revoke()
                 .onFailure(e -> LOG.warn("cannot revoke the links that ended: {}", e.getMessage()))
+                .onComplete(done -> retiredAdmins.check())
                 .onComplete(done -> revokeLater(links)));
   }
 

@@ -76,6 +76,12 @@ final class RootOps implements OpAttempts.Target<Void> {
     return OpAttempts.run(this, new Change(OpType.ADD, target, role, "", terms), joins -> {});
   }
 
+  /** Signs an op that changes nothing, and is after the heads. */
+  Future<Void> confirmHeads() {
+    Change nothing = new Change(OpType.CONFIGURE, address(), Role.MEMBER, "", Terms.NONE);
+    return OpAttempts.run(this, nothing, joins -> {});
+  }
+
   /**
    * Ends a link, and keeps those who have joined by it.
    *

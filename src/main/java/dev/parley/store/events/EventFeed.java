@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class EventFeed {
   private static final int PARTNERS_PER_SECOND = 100_000;
 
   private final Database database;
+  private final EventCursors cursors;
   private final LongSupplier clock;
   private final TokenBucket partners;
   private final EventReads reads;
@@ -73,11 +75,13 @@ final class EventFeed {
    */
   EventFeed(
       Database database,
+      EventCursors cursors,
       Listener.Wire wire,
       Random random,
       LongSupplier clock,
       long maxMemberships) {
     this.database = database;
+    this.cursors = cursors;
     this.clock = clock;
     partners = new TokenBucket(PARTNERS_PER_SECOND, PARTNERS_PER_SECOND, clock.getAsLong());
     reads = new EventReads(database);
@@ -103,18 +107,27 @@ final class EventFeed {
     if (query.after() == null) {
       return live(query, listener, subscriber, List.of(), null);
     }
-    Resync resync = resync(query.after());
+    String position = cursors.positionIn(query.after());
+    Resync resync = position == null ? Resync.UNKNOWN_CURSOR : resync(position);
     if (resync != null) {
       return live(query, listener, subscriber, List.of(), resync);
     }
-    MissedEvents.Page page =
-        missed.after(Arrival.numberIn(query.after()), subscriber, query.maxBytes());
+    MissedEvents.Page page = missed.after(Arrival.numberIn(position), subscriber, query.maxBytes());
     if (page == null) {
       return live(query, listener, subscriber, List.of(), Resync.TOO_MUCH);
     }
+    UnaryOperator<String> behind = own -> cursors.behind(own, query.after());
+    List<Event> events = page.events().stream().map(event -> withCursor(event, behind)).toList();
     return page.complete()
-        ? live(query, listener, subscriber, page.events(), null)
-        : new EventPage(page.events(), page.last().cursor(), false, null, listener.session());
+        ? live(query, listener, subscriber, events, null)
+        : new EventPage(
+            events, behind.apply(page.last().cursor()), false, null, listener.session());
+  }
+
+  /** Turns the position of an event in the arrival log into a cursor for clients. */
+  private static Event withCursor(Event event, UnaryOperator<String> cursorAt) {
+    String cursor = cursorAt.apply(event.cursor());
+    return new Event(cursor, event.record(), event.kind(), event.peer(), event.standing());
   }
 
   /** Why a stream cannot be resumed at a cursor, null if it can. */
@@ -134,7 +147,7 @@ final class EventFeed {
       List<Event> events,
       Resync resync) {
     registry.open(listener, query.stream(), subscriber);
-    return new EventPage(events, newest.cursor(), true, resync, listener.session());
+    return new EventPage(events, cursors.live(newest.cursor()), true, resync, listener.session());
   }
 
   void close(EventQuery.Close query) {
@@ -143,7 +156,8 @@ final class EventFeed {
 
   EventQuery.Checked check(EventQuery.Check query) {
     Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
-    return new EventQuery.Checked(listener.session(), listener.sent(), newest.cursor());
+    return new EventQuery.Checked(
+        listener.session(), listener.sent(), cursors.live(newest.cursor()));
   }
 
   /** Sends a signal to the other users of its chat who have accepted that chat. */
@@ -198,10 +212,11 @@ final class EventFeed {
   private void dispatch(Arrival arrival) {
     Set<Subscriber> candidates = find(arrival);
     boolean isIdentity = arrival.domain() == Domain.IDENTITY;
-    Event event = candidates.isEmpty() && !isIdentity ? null : reads.event(arrival);
-    if (event == null) {
+    Event found = candidates.isEmpty() && !isIdentity ? null : reads.event(arrival);
+    if (found == null) {
       return;
     }
+    Event event = withCursor(found, cursors::live);
     if (isIdentity) {
       candidates = union(candidates, partners(event.record().author()));
     }

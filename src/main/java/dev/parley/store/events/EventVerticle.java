@@ -4,6 +4,7 @@ import dev.parley.bus.Addresses;
 import dev.parley.bus.EventQuery;
 import dev.parley.bus.LiveEvents;
 import dev.parley.bus.Refusal;
+import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.signal.Signal;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.RefusedQuery;
@@ -29,6 +30,8 @@ public final class EventVerticle extends VerticleBase {
   private final Addresses addresses;
   private final Database database;
   private final SignalRules signals;
+  private final EventCursors cursors;
+  private final RecentPositions positions;
 
   /** Null while nobody listens. */
   private EventFeed feed;
@@ -36,8 +39,11 @@ public final class EventVerticle extends VerticleBase {
   private MessageConsumer<EventQuery> queries;
   private MessageConsumer<Object> arrivals;
   private boolean advancing;
+  private boolean stopped;
 
-  public EventVerticle(Addresses addresses, Database database) {
+  public EventVerticle(Addresses addresses, Database database, HybridClock clock) {
+    this.cursors = new EventCursors(addresses.peerId());
+    this.positions = new RecentPositions(database, clock);
     this.addresses = addresses;
     this.database = database;
     this.signals = new SignalRules(database);
@@ -47,6 +53,8 @@ public final class EventVerticle extends VerticleBase {
   public Future<?> start() {
     EventBus bus = vertx.eventBus();
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> forgetSilent());
+    sample();
+    vertx.setPeriodic(RecentPositions.SAMPLE_MS, timer -> sample());
     arrivals = bus.localConsumer(addresses.arrivals(), message -> advance());
     queries = bus.<EventQuery>consumer(addresses.events()).handler(this::answer);
     return queries.completion();
@@ -54,9 +62,26 @@ public final class EventVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
+    stopped = true;
     return Future.join(queries.unregister(), arrivals.unregister())
         .onComplete(silent -> feed = null)
         .compose(silent -> Workers.afterQueuedTasks(context));
+  }
+
+  private void sample() {
+    try {
+      if (!stopped) {
+        positions.sample();
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("cannot read the end of the arrival log: {}", e.toString());
+    }
+  }
+
+  /** The feed catches up first: the sibling's position holds only for what arrives from now on. */
+  private void confirm(EventQuery.Confirm confirm) {
+    while (feed != null && feed.advance()) {}
+    cursors.confirm(confirm.peerId(), confirm.cursor());
   }
 
   private void forgetSilent() {
@@ -83,6 +108,10 @@ public final class EventVerticle extends VerticleBase {
         message.reply(feed().check(check));
       } else if (query instanceof EventQuery.Relay relay) {
         message.reply(relay(relay.signal()));
+      } else if (query instanceof EventQuery.OlderPosition older) {
+        message.reply(positions.olderThan(older.ageMs()));
+      } else if (query instanceof EventQuery.Confirm confirm) {
+        confirm(confirm);
       } else if (feed != null) {
         feed.close((EventQuery.Close) query);
       }
@@ -107,6 +136,7 @@ public final class EventVerticle extends VerticleBase {
       feed =
           new EventFeed(
               database,
+              cursors,
               this::send,
               new SecureRandom(),
               EventVerticle::nowMs,

@@ -136,7 +136,7 @@ final class GroupPermissions {
     if (removesPerson && !target.isMember() && !undoesAdmin) {
       return Refusal.NOT_FOUND;
     }
-    if (removesPerson && target.membership() == null) {
+    if (removesPerson && target.isMember() && target.membership() == null) {
       requireJoins(target.by());
     }
     for (Grant grant : open(target.membership())) {
@@ -145,7 +145,9 @@ final class GroupPermissions {
         if (grant.isAdmin() && power != null && !power.isOlderThan(grant.place())) {
           return Refusal.NOT_ADMIN;
         }
-        require(grant.place().op());
+        if (!(undoesAdmin && hasUnseenGiver(grant))) {
+          require(grant.place().op());
+        }
       }
     }
     if (author.isAdmin() && past != null) {
@@ -154,14 +156,27 @@ final class GroupPermissions {
     return lacksCovered || !lacking.isEmpty() ? Refusal.STALE_PREV : null;
   }
 
+  /**
+   * Whether an undo need not name a grant, because it comes from a link or an admin whose own Add
+   * the op has not seen. The target may have made these, and naming them would keep all that it did
+   * before.
+   */
+  private boolean hasUnseenGiver(Grant grant) {
+    Membership giver = rows.member(chat, grant.by()).membership();
+    return giver == null
+        || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.place().op()))
+            && rows.limited(chat, grant.by()).limit(MAX_UNSEEN).noneMatch(add -> isSeen(add.id()));
+  }
+
   private boolean hasLimitedRoleToRemove() {
     return rows.limited(chat, op.target()).anyMatch(add -> add.isRemovedBy(op) && !add.ended());
   }
 
   /** Whether the op can end an Add of its target as admin, even if the target has given that up. */
   private boolean outranks(Seniority power, MemberRow target) {
-    return target.membership() != null
-        && target.membership().grants().stream()
+    // With too many grants for a row that is assumed, or an admin could escape by many Adds.
+    return target.membership() == null
+        || target.membership().grants().stream()
             .anyMatch(
                 grant ->
                     grant.isAdmin()

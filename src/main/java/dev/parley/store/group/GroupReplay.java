@@ -169,14 +169,8 @@ public final class GroupReplay {
       changes.add(new Change(Column.CHATS_META, chat.view(), group));
     }
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
-    try (RocksIterator stored = database.within(Column.MEMBERS)) {
-      stored.seek(GroupKeys.prefix(chat, GroupKeys.PLACE));
-      for (; stored.isValid() && Arrays.compareUnsigned(stored.key(), end) < 0; stored.next()) {
-        if (isObsolete(stored.key(), stored.value())) {
-          changes.add(new Change(Column.MEMBERS, stored.key(), null));
-        }
-      }
-    }
+    deleteObsolete(GroupKeys.PLACE, end);
+    deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.REPLACED + 1)));
     long number = rows.lastListed(chat);
     if (!unlisted.isEmpty()) {
       // Before the rows that get the numbers, in case the node stops in between.
@@ -190,6 +184,17 @@ public final class GroupReplay {
       wanted.put(Bytes.of(GroupKeys.listed(chat, ++number)), id.view());
     }
     wanted.forEach((key, value) -> changes.add(new Change(Column.MEMBERS, key.view(), value)));
+  }
+
+  private void deleteObsolete(byte firstForm, byte[] end) {
+    try (RocksIterator stored = database.within(Column.MEMBERS)) {
+      stored.seek(GroupKeys.prefix(chat, firstForm));
+      for (; stored.isValid() && Arrays.compareUnsigned(stored.key(), end) < 0; stored.next()) {
+        if (isObsolete(stored.key(), stored.value())) {
+          changes.add(new Change(Column.MEMBERS, stored.key(), null));
+        }
+      }
+    }
   }
 
   /** Whether a stored row must go. If it is right as it is, it is no longer wanted. */

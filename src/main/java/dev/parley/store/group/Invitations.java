@@ -62,7 +62,22 @@ public final class Invitations {
     return status(chat, add).state();
   }
 
-  private Status status(Hash chat, LimitedAdd add) {
+  /**
+   * If a member's request for a link reaches several nodes at once, each signs an add. They are one
+   * link: their uses add up, and the revocation of one is that of all.
+   */
+  private LimitedAdd withCopies(Hash chat, LimitedAdd add) {
+    if (add.inviter() == null) {
+      return add;
+    }
+    return rows.limited(chat, add.key())
+        .filter(other -> add.inviter().equals(other.inviter()) && !other.id().equals(add.id()))
+        .limit(Invitation.MAX_JOINED)
+        .reduce(add, LimitedAdd::withCopy);
+  }
+
+  private Status status(Hash chat, LimitedAdd stored) {
+    LimitedAdd add = withCopies(chat, stored);
     Address gone =
         add.makers().stream()
             .sorted()
@@ -108,7 +123,8 @@ public final class Invitations {
   }
 
   private boolean isIn(Hash chat, LimitedAdd add, Address maker) {
-    return rows.role(chat, maker) != null || !maker.equals(add.inviter()) && isNode(chat, maker);
+    return rows.role(chat, maker) != null && !roster.retired().contains(maker)
+        || !maker.equals(add.inviter()) && isNode(chat, maker);
   }
 
   boolean isNode(Hash chat, Address key) {

@@ -71,8 +71,21 @@ final class LimitedPermissions {
     if (isIn) {
       return Outcome.known(op.id(), op.hlc());
     }
-    Refusal refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(chat, add);
+    Refusal refusal = add.role() == Role.NODE ? invitationRefusal(add) : joinRefusal(add);
     return refusal == null ? null : Outcome.refused(op.id(), refusal);
+  }
+
+  private Refusal joinRefusal(LimitedAdd link) {
+    Address old = link.inviter();
+    boolean isForSuccessor =
+        old != null
+            && link.isOpen()
+            && chat.equals(roster.id())
+            && invitations.isNode(chat, link.author())
+            && old.equals(GroupOp.of(rows.op(chat, link.id())).replaces());
+    return isForSuccessor
+        ? new SuccessorPermissions(rows, roster).joinRefusal(old, op)
+        : joinRefusal(chat, link);
   }
 
   private Refusal joinRefusal(Hash where, LimitedAdd link) {
@@ -80,7 +93,7 @@ final class LimitedPermissions {
     if (state != State.LIVE) {
       return state.refusal();
     }
-    if (wasRemovedAfter(where, link.from())) {
+    if (wasRemovedAfter(where, link.from()) || roster.retired().contains(op.target())) {
       return Refusal.NEWCOMER_REMOVED;
     }
     GroupRow group = rows.row(where);
@@ -101,6 +114,9 @@ final class LimitedPermissions {
   }
 
   private Refusal invitationRefusal(LimitedAdd node) {
+    if (node.isOpen() && op.replaces() != null && chat.equals(roster.id())) {
+      return new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op);
+    }
     Address inviter = op.terms().address(Term.INVITER);
     if (!node.isOpen() || inviter == null || rows.role(chat, inviter) == null) {
       return Refusal.NOT_MEMBER;

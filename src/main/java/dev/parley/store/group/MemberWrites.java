@@ -79,6 +79,7 @@ public final class MemberWrites {
   private final InboxRows inbox;
   private final RosterTracker roster;
   private final Invitations invitations;
+  private final RosterRows rosterRows;
 
   /** The groups whose derived rows are out of date. */
   private final Map<Hash, Postponed> postponed = new LinkedHashMap<>();
@@ -102,6 +103,7 @@ public final class MemberWrites {
     this.groups = new GroupRows(database);
     this.inbox = inbox;
     this.roster = roster;
+    this.rosterRows = new RosterRows(database);
     this.invitations = new Invitations(groups, roster, clock::nowMs);
     try (RocksIterator rows = database.scan(Column.REPLAYS)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
@@ -130,6 +132,7 @@ public final class MemberWrites {
     }
     inbox.accept(stamped);
     store(stamped);
+    noteRetirement(stamped);
     update(stamped);
     Outcome stored = Outcome.stored(stamped.key(), stamped.hlc());
     return source != Source.REPLICA && postponed.containsKey(op.chat())
@@ -145,9 +148,12 @@ public final class MemberWrites {
         add != null && groups.role(chat, op.author()) != Role.ADMIN && !op.isSteppingDown();
     Outcome outcome =
         isLimited
-            ? new LimitedPermissions(groups, invitations, new RosterRows(database), chat, op)
-                .check(add)
+            ? new LimitedPermissions(groups, invitations, rosterRows, chat, op).check(add)
             : new GroupPermissions(groups, chat, op, undo, isReplaying).check();
+    if (outcome == null && !isLimited && chat.equals(rosterRows.id())) {
+      Refusal refusal = new SuccessorPermissions(groups, rosterRows).check(op);
+      outcome = refusal == null ? null : Outcome.refused(op.id(), refusal);
+    }
     if (frozen.contains(chat)
         && !mayThaw(chat, op)
         && (outcome == null || outcome.refusal() != Refusal.NOT_MEMBER)) {
@@ -246,6 +252,7 @@ public final class MemberWrites {
       batch.put(Column.MEMBERS, key, NOTHING);
     }
     batch.index(op, op.chat().view(), Fingerprint.ofEncoded(encoded));
+    batch.arrived(op);
   }
 
   /** Updates the derived rows of the group for a stored op. */
@@ -301,9 +308,22 @@ public final class MemberWrites {
     return true;
   }
 
+  /** These ops can retire a key though it loses no role, so the entrances must look again. */
+  private void noteRetirement(MemberOp op) {
+    GroupOp it = GroupOp.of(op);
+    boolean removesReplaced =
+        it.isRevoking()
+            && op.chat().equals(rosterRows.id())
+            && rosterRows.retired().isReplaced(op.target());
+    if (it.successor() != null || it.replaces() != null || removesReplaced) {
+      roster.changed(op.chat(), true);
+    }
+  }
+
   /** Applies one op. If it gives a key power, adds that key's stored ops to {@code released}. */
   private boolean updateRows(MemberOp op, Set<MemberOp> released) throws RocksDBException {
     Hash chat = op.chat();
+    noteRetirement(op);
     GroupChange change = new GroupChange(database, batch, inbox, roster, chat);
     GroupUpdate update = new GroupUpdate(groups, change, chat, GroupOp.of(op));
     if (!update.run()) {
@@ -396,7 +416,6 @@ public final class MemberWrites {
   /** Writes a part of the changes that a replay has found. */
   void applyReplay(Hash chat, List<GroupReplay.Change> changes) throws RocksDBException {
     halfWritten.add(chat);
-    RosterRows rosterRows = new RosterRows(database);
     if (chat.equals(rosterRows.id()) && changes.stream().anyMatch(MemberWrites::voidsAdd)) {
       rosterRows.countVoiding();
     }

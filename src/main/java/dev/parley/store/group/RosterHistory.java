@@ -6,13 +6,16 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Seniority;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.OpPlace;
+import dev.parley.store.rows.RetiredKeys;
 import dev.parley.store.rows.RosterRows;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,8 +26,10 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.rocksdb.RocksIterator;
 
 /** Answers {@link RosterQuery}s. Blocks on the disk. */
@@ -32,11 +37,13 @@ public final class RosterHistory {
 
   private final Database database;
   private final GroupRows groups;
+  private final RetiredKeys retired;
   private final Hash id;
 
   public RosterHistory(Database database) {
     this.database = database;
     this.groups = new GroupRows(database);
+    this.retired = new RetiredKeys(database);
     this.id = new RosterRows(database).id();
   }
 
@@ -50,8 +57,32 @@ public final class RosterHistory {
       return new RosterQuery.Ops(inOrder(asked.of(), between(asked.of(), asked.without())));
     } else if (query instanceof RosterQuery.RemovalsOf asked) {
       return new RosterQuery.Ops(removalsOf(asked.node()));
+    } else if (query instanceof RosterQuery.Retiring asked) {
+      return new RosterQuery.Ops(Stream.ofNullable(retired.retiredBy(asked.key())).toList());
+    } else if (query instanceof RosterQuery.LeavesOf asked) {
+      return new RosterQuery.Ops(retired.leavesOf(asked.key()));
+    } else if (query instanceof RosterQuery.Leaves asked) {
+      return new RosterQuery.Ops(leaves(asked));
+    } else if (query instanceof RosterQuery.LeavesWithoutEnd) {
+      return new RosterQuery.Ops(leavesWithoutEnd(roster));
     }
     return new RosterQuery.Ops(roster.heads());
+  }
+
+  private List<Hash> leaves(RosterQuery.Leaves asked) {
+    return Stream.iterate(retired.nextLeaver(asked.after()), Objects::nonNull, retired::nextLeaver)
+        .filter(key -> !groups.member(id, key).equals(MemberRow.STRANGER))
+        .limit(asked.keys())
+        .flatMap(key -> retired.leavesOf(key).stream())
+        .toList();
+  }
+
+  private List<Hash> leavesWithoutEnd(GroupRow roster) {
+    return groups
+        .leftAfter(id, new Seniority(0, roster.created()))
+        .flatMap(key -> retired.leavesOf(key).stream())
+        .filter(leave -> place(leave) != null)
+        .toList();
   }
 
   /** Null outside the trunk. */

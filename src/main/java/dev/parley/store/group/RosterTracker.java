@@ -7,6 +7,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.RetiredKeys;
 import dev.parley.store.rows.RosterRows;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,6 +38,10 @@ public final class RosterTracker {
 
   public Roster current() {
     return current;
+  }
+
+  RetiredKeys retired() {
+    return rows.retired();
   }
 
   /** Adds a listener. It is called on the writer's thread, after a change is written. */

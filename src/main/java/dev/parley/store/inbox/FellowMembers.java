@@ -10,6 +10,7 @@ import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MemberRow;
+import dev.parley.store.rows.RetiredKeys;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.NavigableSet;
@@ -50,6 +51,15 @@ final class FellowMembers {
       Hash network = database.options().network();
       if (network != null && groups.member(network, user).isMember()) {
         addMembers(rows, network, sorted, found);
+        // What a colleague began does not turn into a request when that colleague changes keys.
+        RetiredKeys retired = new RetiredKeys(database);
+        sorted.stream()
+            .filter(
+                key ->
+                    !found.contains(key)
+                        && retired.contains(key)
+                        && retired.firstGrant(key) != null)
+            .forEach(found::add);
       }
       for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
         Group group = groups.group(chat);

@@ -50,15 +50,25 @@ public final class NotificationReads {
     this.positions = new ReadPositions(database);
   }
 
-  public boolean shouldNotify(Address user, List<News> news) {
+  public News.Notices noticesOf(Address user, List<News> news) {
     List<Chat> chats = chats(user, news);
     Set<Address> fellows =
         fellowMembers.among(
             chats.stream().filter(chat -> !chat.accepted()).map(Chat::starter).toList(), user);
     Budget budget = new Budget(MAX_COUNTED);
-    return chats.stream()
-        .filter(chat -> chat.accepted() || fellows.contains(chat.starter()))
-        .anyMatch(chat -> chat.news().invited() || hasUnread(user, chat, budget));
+    return new News.Notices(
+        chats.stream()
+            .filter(chat -> chat.accepted() || fellows.contains(chat.starter()))
+            .filter(
+                chat ->
+                    chat.news().invites() ? beginsMembership(chat) : isUnread(user, chat, budget))
+            .map(chat -> new News.Notice(chat.news(), chat.accepted() ? null : chat.starter()))
+            .toList());
+  }
+
+  /** A later add only changes the user's role. */
+  private static boolean beginsMembership(Chat chat) {
+    return chat.news().hlc() <= chat.since();
   }
 
   /** The chats of the news, without groups that the user is no longer in. */
@@ -66,8 +76,8 @@ public final class NotificationReads {
     List<Chat> chats = new ArrayList<>();
     for (News one : news) {
       boolean accepted = inbox.isAccepted(user, one.chat());
-      if (one.peer() != null) {
-        chats.add(new Chat(one, accepted, one.peer(), 0));
+      if (one.inDialog()) {
+        chats.add(new Chat(one, accepted, one.author(), 0));
         continue;
       }
       MemberRow member = groups.member(one.chat(), user);
@@ -79,13 +89,14 @@ public final class NotificationReads {
     return chats;
   }
 
-  private boolean hasUnread(Address user, Chat chat, Budget budget) {
+  private boolean isUnread(Address user, Chat chat, Budget budget) {
     Hash id = chat.news().chat();
-    boolean isDialog = chat.news().peer() != null;
+    boolean isDialog = chat.news().inDialog();
     Group group = isDialog ? null : groups.group(id);
     RecentMessages recent = isDialog ? summaries.recentInDialog(id) : summaries.recentInGroup(id);
     ReadPosition read = positions.of(user, id);
     long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
-    return summaries.unread(user, id, group, recent, after, budget).count() > 0;
+    return chat.news().hlc() > after
+        && summaries.unread(user, id, group, recent, after, budget).count() > 0;
   }
 }

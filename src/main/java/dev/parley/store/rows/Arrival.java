@@ -68,7 +68,7 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
     return isNeverReplaced ? 0 : Keys.longAt(record.digest().view(), 0);
   }
 
-  /** The cursor that clients get for the position after this arrival. */
+  /** The position after this arrival, which is this node's part of a client's cursor. */
   public String cursor() {
     return number + "-" + HexFormat.of().formatHex(key.view(), 0, CHECKED_BYTES);
   }

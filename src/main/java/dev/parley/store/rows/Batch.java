@@ -98,6 +98,11 @@ public final class Batch implements AutoCloseable {
     arrivals.add(rows, record.domain(), record.key(), Arrival.version(record), tag, other);
   }
 
+  /** The same for a record of which no client is told now. An export still has to follow it. */
+  public void arrived(SignedRecord record) throws RocksDBException {
+    arrived(record, Tag.NONE, Tag.NONE);
+  }
+
   /** The same for a message or an op that is in the store. */
   public void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
     arrivals.add(rows, domain, key, 0, tag, other);

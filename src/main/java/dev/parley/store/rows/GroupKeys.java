@@ -64,7 +64,7 @@ public final class GroupKeys {
   /** No further fields, to the last number of {@link #LISTED}. A number is never used twice. */
   public static final byte LAST_LISTED = 15;
 
-  // From here on each row follows from one op alone, so a replay changes none of them.
+  // In the next four forms each row follows from one op alone, so a replay changes none of them.
 
   /** {@code op_id[32]}: the Creates. */
   public static final byte CREATE = 16;
@@ -76,6 +76,15 @@ public final class GroupKeys {
    * {@code named[32] author[20] op_id[32]}: an op that gives up a role, by each op that it names.
    */
   static final byte NAMED = 18;
+
+  /** {@code author[20] successor[20] op_id[32]}: a leave that names a successor. */
+  static final byte SUCCESSOR = 19;
+
+  /**
+   * {@code replaced[20] op_id[32]}: an admin's invitation that counts in a roster, and replaces a
+   * key. Unlike the four forms before it, a replay changes these rows.
+   */
+  public static final byte REPLACED = 20;
 
   public static final int FORM = Hash.LENGTH;
 
@@ -137,6 +146,9 @@ public final class GroupKeys {
     keys.add(of(chat, AUTHOR, op.author(), flag(op.isGivingUp()), op.id()));
     if (op.isGivingUp()) {
       op.prev().forEach(named -> keys.add(of(chat, NAMED, named, op.author(), op.id())));
+    }
+    if (op.successor() != null) {
+      keys.add(of(chat, SUCCESSOR, op.author(), op.successor(), op.id()));
     }
     return keys;
   }

@@ -225,7 +225,7 @@ public final class GroupRows {
   }
 
   /** Reads the rows with a prefix lazily, a page at a time, so the stream need not be closed. */
-  private <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
+  <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
     Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
     return StreamSupport.stream(
         Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false);
@@ -283,6 +283,10 @@ public final class GroupRows {
     }
     if (kind != ChatKind.NETWORK || op.terms().isEmpty()) {
       return Map.of();
+    }
+    if (op.replaces() != null) {
+      return Map.of(
+          Bytes.of(GroupKeys.of(chat, GroupKeys.REPLACED, op.replaces(), op.id())), NOTHING);
     }
     return switch (op.type()) {
       case CONFIGURE ->

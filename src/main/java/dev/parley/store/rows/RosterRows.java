@@ -28,17 +28,23 @@ public final class RosterRows {
 
   private final Database database;
   private final GroupRows groups;
+  private final RetiredKeys retired;
   private final Hash id;
 
   public RosterRows(Database database) {
     this.database = database;
     this.groups = new GroupRows(database);
+    this.retired = new RetiredKeys(database);
     this.id = database.options().network();
   }
 
   /** The network id, null if the node is not private. */
   public Hash id() {
     return id;
+  }
+
+  public RetiredKeys retired() {
+    return retired;
   }
 
   public NetworkSettings settings() {
@@ -97,7 +103,7 @@ public final class RosterRows {
       return Standing.STRANGER;
     }
     Role role = groups.role(id, key);
-    if (role != null) {
+    if (role != null && !retired.contains(key)) {
       return role == Role.ADMIN ? Standing.ADMIN : Standing.MEMBER;
     }
     if (!groups.hasAdd(id, key)) {

@@ -227,7 +227,7 @@ class RunningNodesTest {
   /** The TCP addresses; the URL always follows them. */
   private List<String> addresses(String url, String... announced) {
     NodeId peer = ann.peerId();
-    NodeInfo info = new NodeInfo(peer, List.of(announced), "p2p-mes-1", "test", Map.of());
+    NodeInfo info = new NodeInfo(peer, List.of(announced), "p2p-mes-1", "test", Map.of(), false);
     List<Multiaddr> all = NodeComparison.addresses(URI.create(url), info);
     assertThat(all).last().isEqualTo(Multiaddr.ofUrl(URI.create(url)));
     return all.stream().filter(Multiaddr::isTcp).map(Multiaddr::toString).toList();

@@ -48,7 +48,9 @@ class OverloadTest {
       refused(alice.send(stranger(node), "hi"), code);
       refused(alice.send(stranger(node), "hi", "?wait=committed"), code);
       refused(alice.get("/conversations"), code);
-      assertThat(open(alice, "/health/ready").status()).isEqualTo(503);
+      // A node that is only busy stays ready.
+      assertThat(open(alice, "/health/ready").status())
+          .isEqualTo(fault == Refusal.OVERLOADED ? 200 : 503);
       assertThat(open(alice, "/health/live").status()).isEqualTo(200);
 
       store.fault.set(null);

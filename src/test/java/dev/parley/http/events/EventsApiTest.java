@@ -181,7 +181,7 @@ class EventsApiTest {
   void an_invalid_request_is_refused_before_the_stream_begins() {
     assertThat(alice.get("/events?after=a%20b").field()).isEqualTo("after");
     assertThat(alice.get("/events?after=").field()).isEqualTo("after");
-    assertThat(alice.get("/events?after=" + "a".repeat(65)).field()).isEqualTo("after");
+    assertThat(alice.get("/events?after=" + "a".repeat(257)).field()).isEqualTo("after");
     assertThat(alice.get("/events?limit=1").field()).isEqualTo("limit");
     Map<String, String> headers = alice.requestHeaders("GET", "/events", "", ++alice.ts);
     headers.put("Last-Event-ID", "ä");

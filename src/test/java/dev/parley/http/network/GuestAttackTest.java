@@ -7,6 +7,7 @@ import dev.parley.bus.Addresses;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.pool.Pool;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -80,7 +81,7 @@ class GuestAttackTest {
   void another_http_server_of_the_node_gets_a_copy_of_the_mailbox() {
     String address = Addresses.of(network.node.id).guests();
     GuestMailboxes other =
-        new GuestMailboxes(network.node.vertx(), address, InstantSource.system());
+        new GuestMailboxes(network.node.vertx(), address, Pool.NONE, InstantSource.system());
     TestNode.await(other.listen());
 
     open(meeting);

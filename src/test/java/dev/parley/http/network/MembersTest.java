@@ -9,12 +9,16 @@ import dev.parley.bus.Roster;
 import dev.parley.bus.Standing;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.TestNode;
+import dev.parley.http.server.Siblings;
+import dev.parley.libp2p.KeyType;
+import dev.parley.libp2p.PrivateKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -28,7 +32,13 @@ class MembersTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final Address ben = SigningKey.random().address();
-  private final Members members = new Members(SigningKey.random().address());
+  private final Members members =
+      new Members(
+          SigningKey.random().address(),
+          new Siblings(
+              NodeId.of(
+                  PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes()),
+              List.of()));
   private final BlockingQueue<io.vertx.core.eventbus.Message<Object>> queries =
       new LinkedBlockingQueue<>();
   private ReaderClient reader;

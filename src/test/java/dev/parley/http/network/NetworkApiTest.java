@@ -5,6 +5,9 @@ import static dev.parley.http.network.TestNetwork.group;
 import static dev.parley.http.network.TestNetwork.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Addresses;
+import dev.parley.bus.confirm.ConfirmRequest;
+import dev.parley.bus.confirm.ConfirmResult;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.network.TestNetwork.Link;
@@ -18,6 +21,7 @@ import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -102,6 +106,30 @@ class NetworkApiTest {
         .isEqualTo(ben.address().toString());
     network.remove(ben);
     assertThat(join(network.stranger(), link).code()).isEqualTo("invitation_ended");
+  }
+
+  @Test
+  void a_link_its_repeat_and_a_join_wait_for_a_second_node_if_asked() {
+    JsonObject request = request(key);
+    ben.wait = "replicated";
+    Link link = invited(request);
+    assertThat(invite(ben, request).json().getString("status")).isEqualTo("committed");
+    TestUser newcomer = network.stranger();
+    newcomer.wait = "replicated";
+    ConfirmRequest.Answer confirmed = new ConfirmRequest.Answer(List.of(ConfirmResult.REPLICATED));
+    MessageConsumer<ConfirmRequest> sibling =
+        network
+            .node
+            .vertx()
+            .eventBus()
+            .consumer(Addresses.of(network.node.id).confirm(), asked -> asked.reply(confirmed));
+
+    try {
+      assertThat(invite(ben, request).json().getString("status")).isEqualTo("replicated");
+      assertThat(join(newcomer, link).body()).contains("\"replicated\"");
+    } finally {
+      sibling.unregister();
+    }
   }
 
   @Test

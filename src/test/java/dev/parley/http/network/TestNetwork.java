@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.Submission;
+import dev.parley.crypto.Consent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.TestNode;
@@ -15,11 +17,13 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Terms;
 import dev.parley.store.db.StoreOptions;
@@ -65,6 +69,9 @@ final class TestNetwork implements AutoCloseable {
   final TestUser admin;
   final TestUser operator;
 
+  /** An operator whom the settings name, and who is not in the roster at first. */
+  final TestUser namedOperator;
+
   TestNetwork(Path directory) {
     this(directory, TestNode.options());
   }
@@ -72,15 +79,17 @@ final class TestNetwork implements AutoCloseable {
   TestNetwork(Path directory, HttpOptions options) {
     SigningKey rootKey = SigningKey.random();
     SigningKey operatorKey = SigningKey.random();
+    SigningKey namedKey = SigningKey.random();
     Bytes nonce = nonce();
     roster = new Chat(Ids.groupChat(rootKey.address(), ChatKind.NETWORK, nonce), ChatKind.NETWORK);
     node =
         TestNode.withStore(
             StoreOptions.at(directory).withNetwork(roster.id()),
             options.withAccess(Access.PRIVATE),
-            new OperatorOptions(List.of(), null, operatorKey.address(), null));
+            new OperatorOptions(List.of(namedKey.address()), null, operatorKey.address(), null));
     root = new TestUser(node, rootKey);
     operator = new TestUser(node, operatorKey);
+    namedOperator = new TestUser(node, namedKey);
     admin = new TestUser(node);
     MemberOp create = MemberOp.create(ChatKind.NETWORK, nonce, NAME, root.unsigned(++root.ts));
     MemberOp addNode =
@@ -150,6 +159,47 @@ final class TestNetwork implements AutoCloseable {
   void remove(TestUser member) {
     change(admin, roster, OpType.REMOVE, member.address(), Role.MEMBER, Terms.NONE);
     Awaitility.await().until(() -> member.now().get("/conversations").status() == 403);
+  }
+
+  /** A leave of the roster that names the heads, the author's adds and a successor. */
+  MemberOp leave(TestUser old, TestUser successor) {
+    return leave(old, Consent.terms(roster.id(), old.address(), successor.key));
+  }
+
+  MemberOp leave(TestUser old, Terms terms) {
+    JsonObject page = old.now().get("/groups/" + roster.id() + "/invitations").json();
+    List<Hash> prev = new ArrayList<>(hashes(page.getJsonArray("heads")));
+    prev.addAll(hashes(page.getJsonArray("own_adds")));
+    return op(old, roster, OpType.REMOVE, old.address(), Role.MEMBER, terms, prev);
+  }
+
+  /** Stores signed ops without any check, as if another node had taken them a moment from now. */
+  void receive(List<MemberOp> ops) {
+    long hlc = Hlc.of(System.currentTimeMillis() + 1, 0);
+    node.store(
+        ops.stream().<SignedRecord>map(op -> op.stamped(hlc)).toList(), Submission.Source.REPLICA);
+  }
+
+  Reply send(TestUser author, MemberOp op) {
+    return author.now().ops(op.chat(), author.json(op));
+  }
+
+  /** The old key leaves, and the node lets in the new key, which this returns. */
+  TestUser changeKey(TestUser old) {
+    TestUser successor = stranger();
+    Reply reply = send(old, leave(old, successor));
+    assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    awaitRefusal(old);
+    return successor;
+  }
+
+  static void awaitRefusal(TestUser user) {
+    Awaitility.await().until(() -> user.now().get("/conversations").status() == 403);
+  }
+
+  static Reply succeed(TestUser successor, TestUser old) {
+    String body = new JsonObject().put("predecessor", old.address().toString()).encode();
+    return successor.now().signed("POST", "/network/successors", body);
   }
 
   static Chat group(TestUser creator) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.http.push.Subscriptions.TooMany;
 import dev.parley.protocol.Address;
+import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -113,6 +114,40 @@ class SubscriptionFloodAttackTest {
     read.read(user(2) + " " + NOW + " - - https://removed.example.org/x");
     assertThat(read.users()).containsExactly(user(1));
     assertThat(read.of(user(1))).isEqualTo(subscriptions.of(user(1)));
+  }
+
+  @Test
+  void long_lists_of_mutes_are_limited_and_leave_room_for_short_ones() {
+    Mutes longest = blocking(Mutes.MAX);
+    int fitting = Subscriptions.MAX_MUTES / Mutes.MAX;
+    IntStream.rangeClosed(0, fitting).forEach(i -> add(i, 0, i));
+    IntStream.range(0, fitting).forEach(i -> subscriptions.mute(user(i), longest));
+
+    assertThatThrownBy(() -> subscriptions.mute(user(fitting), longest))
+        .isInstanceOf(TooMany.class);
+    assertThat(subscriptions.mute(user(fitting), blocking(Subscriptions.SHORT_LIST))).isTrue();
+    subscriptions.removeAll(user(0));
+    assertThat(subscriptions.mute(user(fitting), longest)).isTrue();
+  }
+
+  @Test
+  void mutes_survive_a_restart() {
+    add(1, 0, "ip");
+    add(1, 1, "ip");
+    subscriptions.changes();
+    subscriptions.mute(user(1), blocking(3));
+
+    Subscriptions restarted = new Subscriptions(new PushServices(List.of()));
+    subscriptions.changes().forEach(restarted::read);
+
+    assertThat(restarted.of(user(1))).hasSize(2);
+    assertThat(restarted.mutes(user(1)).has(user(2), NOW)).isTrue();
+    assertThat(restarted.mutes(user(1)).has(user(3), NOW)).isFalse();
+  }
+
+  private static Mutes blocking(int count) {
+    List<String> users = IntStream.range(0, count).mapToObj(i -> user(i).toString()).toList();
+    return Mutes.fromJson(new JsonObject().put("blocked", users).toBuffer().getBytes());
   }
 
   private void add(int user, int browser, Object ip) {

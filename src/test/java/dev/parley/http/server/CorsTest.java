@@ -6,6 +6,8 @@ import dev.parley.http.FaultyStore;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
+import dev.parley.http.api.OtherNode;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.util.List;
@@ -16,10 +18,15 @@ import org.junit.jupiter.api.Test;
 /** CORS headers for pages of other origins. */
 class CorsTest {
 
+  private static final String PEER = "16Uiu2HAmQBvUdUdLK1otajx95jwuMdBa8GhFLtm8sf3nychNusBJ";
+
   @AutoClose
   private static final TestNode node =
       TestNode.with(
-          new FaultyStore(), TestNode.options().withCorsOrigins(List.of("https://chat.example")));
+          new FaultyStore(),
+          TestNode.options()
+              .withCorsOrigins(List.of("https://chat.example"))
+              .withOtherNodes(List.of(OtherNode.parse("https://B.example:443/chat#" + PEER))));
 
   @Test
   void a_preflight_names_what_a_page_may_send() {
@@ -61,6 +68,16 @@ class CorsTest {
 
     assertThat(page.header("content-security-policy")).contains("sandbox allow-scripts");
     assertThat(description.header("access-control-allow-origin")).isEqualTo("*");
+  }
+
+  @Test
+  void the_page_of_a_node_in_the_setting_is_allowed_and_clients_are_told_of_that_node() {
+    Reply reply =
+        new TestUser(node).call("GET", "/node", null, Map.of("Origin", "https://b.example"));
+
+    assertThat(reply.header("access-control-allow-origin")).isEqualTo("https://b.example");
+    assertThat(new JsonObject(reply.body()).getJsonArray("other_nodes"))
+        .containsExactly(JsonObject.of("url", "https://B.example:443/chat", "peer_id", PEER));
   }
 
   @Test

@@ -17,6 +17,7 @@ public final class TestFeed {
   /** Enough for a few events, so that what was missed comes in several pages. */
   private static final int PAGE_BYTES = 2_000;
 
+  final EventCursors cursors;
   final EventFeed feed;
   final List<LiveEvents> sent = new ArrayList<>();
   private final List<TestStream> streams = new ArrayList<>();
@@ -30,7 +31,14 @@ public final class TestFeed {
   }
 
   public TestFeed(TestStore store, long maxMemberships) {
-    feed = new EventFeed(store.database, this::take, new Random(1), () -> nowMs, maxMemberships);
+    this(store, maxMemberships, "16Uiu2HAmFirst1");
+  }
+
+  TestFeed(TestStore store, long maxMemberships, String peerId) {
+    cursors = new EventCursors(peerId);
+    feed =
+        new EventFeed(
+            store.database, cursors, this::take, new Random(1), () -> nowMs, maxMemberships);
   }
 
   private Future<?> take(String listener, LiveEvents told) {

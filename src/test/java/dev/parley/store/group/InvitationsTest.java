@@ -213,6 +213,39 @@ class InvitationsTest {
   }
 
   @Test
+  void the_adds_of_several_nodes_for_one_link_share_its_uses() {
+    List<MemberOp> adds = signedByTwoNodes();
+
+    roster.accepted(roster.join(adds.get(0), cem));
+
+    assertThat(store.local(roster.join(adds.get(1), user(9))).refusal())
+        .isEqualTo(Invitation.State.USED_UP.refusal());
+  }
+
+  @Test
+  void revoking_one_of_those_adds_revokes_the_link() {
+    List<MemberOp> adds = signedByTwoNodes();
+    List<Hash> first = List.of(adds.get(0).key());
+
+    roster.accepted(roster.op(link, OpType.REMOVE, link, INVITATION, NONE, first));
+
+    assertThat(store.local(roster.join(adds.get(1), cem)).refusal())
+        .isEqualTo(Refusal.INVITATION_REVOKED);
+  }
+
+  /** Ben's request for a link with one use has reached two nodes at once. */
+  private List<MemberOp> signedByTwoNodes() {
+    Terms terms = NONE.with(Term.USES, 1).with(Term.INVITER, ben);
+    List<MemberOp> adds = new ArrayList<>();
+    for (MemberOp nodeAdd :
+        List.of(addNodeAndBen(), roster.accepted(roster.add(root, user(7), NODE, NONE)))) {
+      adds.add(roster.join(nodeAdd, link, INVITATION, terms));
+    }
+    adds.forEach(roster::replica);
+    return adds;
+  }
+
+  @Test
   void a_member_gets_10_live_links_and_20_a_day() {
     MemberOp nodeAdd = addNodeAndBen();
     for (int round = 0; round < 2; round++) {

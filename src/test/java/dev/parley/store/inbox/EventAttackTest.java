@@ -128,12 +128,13 @@ class EventAttackTest {
     store.local(message);
     store.local(Records.create(alice, 1, ChatKind.GROUP, "title", NOW));
     TestStream stream = feed.open(alice);
+    String before = stream.cursor;
     for (Hash chat : List.of(message.chat(), group)) {
       store.replica(ReadMark.of(chat, 1, Records.signed(mallory, NOW)).stamped(Hlc.of(NOW, 0)));
     }
     feed.advance();
     assertThat(stream.events).isEmpty();
-    assertThat(feed.open(alice, ArrivalLog.at(store.database, 2).cursor()).events).isEmpty();
+    assertThat(feed.open(alice, before).events).isEmpty();
   }
 
   @Test

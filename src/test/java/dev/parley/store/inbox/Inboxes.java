@@ -72,22 +72,29 @@ final class Inboxes implements AutoCloseable {
   }
 
   News writes(Address from, Address to) {
-    Message message = Records.dialog(from, to, "hi", store.nowMs);
-    store.local(message);
-    return new News(message.chat(), from, false);
+    return stored(Records.dialog(from, to, "hi", store.nowMs));
   }
 
   News writesIn(Address from, Hash group) {
-    store.local(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
-    return new News(group, null, false);
+    return stored(Records.toGroup(from, group, ChatKind.GROUP, "hi", store.nowMs));
+  }
+
+  private News stored(Message message) {
+    return news(message, store.local(message).hlc());
+  }
+
+  static News news(Message message, long hlc) {
+    return new News(
+        message.chat(), message.kind() == ChatKind.DM, message.author(), message.key(), hlc);
   }
 
   static News invitation(Hash group) {
-    return new News(group, null, true);
+    return new News(group, false, null, null, 0);
   }
 
   boolean notifies(Address user, News... news) {
-    return (Boolean) store.reads.answer(new Query.ShouldNotify(user, List.of(news)));
+    Query query = new Query.ShouldNotify(user, List.of(news));
+    return !((News.Notices) store.reads.answer(query)).all().isEmpty();
   }
 
   @Override

@@ -35,6 +35,18 @@ class NotificationReadsTest {
   }
 
   @Test
+  void a_read_message_does_not_notify_because_a_later_one_is_unread() {
+    News first = inboxes.writes(bob, alice);
+    inboxes.store.nowMs++;
+    News second = inboxes.writes(bob, alice);
+
+    inboxes.store.local(ReadMark.of(first.chat(), first.hlc(), Records.signed(alice, Records.NOW)));
+
+    assertThat(inboxes.notifies(alice, first)).isFalse();
+    assertThat(inboxes.notifies(alice, second)).isTrue();
+  }
+
+  @Test
   void a_message_in_an_accepted_dialog_notifies_until_it_is_read() {
     News news = inboxes.writes(bob, alice);
     assertThat(inboxes.notifies(alice, news)).isFalse();
@@ -66,7 +78,7 @@ class NotificationReadsTest {
       club.store.replica(fromOutside);
 
       assertThat(club.notifies(alice, club.writes(bob, alice))).isTrue();
-      assertThat(club.notifies(alice, new News(fromOutside.chat(), carol, false))).isFalse();
+      assertThat(club.notifies(alice, Inboxes.news(fromOutside, club.store.nowMs << 16))).isFalse();
     }
   }
 

@@ -1,11 +1,7 @@
-package dev.parley.transfer;
+package dev.parley.libp2p;
 
-import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
-import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.Libp2pException.Reason;
-import dev.parley.libp2p.Loop;
-import dev.parley.libp2p.Stream;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -13,36 +9,38 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /** Sends pipelined requests over one stream, and closes the stream when it is idle. */
-final class PeerChannel {
+public final class RequestChannel {
 
-  /** Enough for a piece at 9 KB/s. */
-  static final long TIMEOUT_MILLIS = 30_000;
+  /** Enough for 256 KiB at 9 KB/s. */
+  public static final long TIMEOUT_MILLIS = 30_000;
 
   private static final long IDLE_MILLIS = 20_000;
 
   private record Pending(byte[] request, Promise<byte[]> answer, long sentAt) {}
 
   private final Loop loop;
+  private final int maxAnswerBytes;
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
   private FramedStream frames;
   private Loop.Timer timer;
   private long answeredAt;
   private boolean closed;
 
-  PeerChannel(Future<Stream> opening, Loop loop) {
+  public RequestChannel(Future<Stream> opening, Loop loop, int maxAnswerBytes) {
+    this.maxAnswerBytes = maxAnswerBytes;
     this.loop = loop;
     answeredAt = loop.now();
     timer = loop.schedule(IDLE_MILLIS, this::check);
     opening.onComplete(this::opened, cause -> loop.execute(() -> abort(cause)));
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return closed;
   }
 
   /** Sends a request on a channel that is not closed. */
-  Future<byte[]> ask(TransferRequest request) {
-    Pending next = new Pending(TransferCodec.encode(request), Promise.promise(), loop.now());
+  public Future<byte[]> ask(byte[] request) {
+    Pending next = new Pending(request, Promise.promise(), loop.now());
     pending.add(next);
     if (frames != null) {
       frames.write(FramedStream.wrap(next.request()));
@@ -55,7 +53,7 @@ final class PeerChannel {
       stream.reset();
       return;
     }
-    frames = new FramedStream(stream, Prefix.INT32, TransferCodec.MAX_ANSWER_BYTES);
+    frames = new FramedStream(stream, Prefix.INT32, maxAnswerBytes);
     stream.closeHandler(cause -> abort(cause == null ? ended() : cause));
     frames.failureHandler(this::abort).endHandler(end -> abort(ended()));
     frames.handler(this::received);
@@ -87,7 +85,7 @@ final class PeerChannel {
   }
 
   /** Resets the stream; pending requests fail with a {@link Libp2pException}. */
-  void abort(Throwable cause) {
+  public void abort(Throwable cause) {
     if (isClosed()) {
       return;
     }

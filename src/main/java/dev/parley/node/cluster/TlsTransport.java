@@ -1,0 +1,77 @@
+package dev.parley.node.cluster;
+
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.BasicTCP;
+import org.jgroups.protocols.TCP;
+
+/** The lowest layer of JGroups: its transport for TCP, on a {@link TlsServer}. */
+final class TlsTransport extends BasicTCP {
+
+  private final InetSocketAddress address;
+  private final SSLContext tls;
+  private TlsServer server;
+
+  TlsTransport(InetSocketAddress address, SSLContext tls) {
+    this.address = address;
+    this.tls = tls;
+    setId(ClassConfigurator.getProtocolId(TCP.class));
+    setBindAddress(address.getAddress());
+    setBindPort(address.getPort());
+  }
+
+  @Override
+  public void start() throws Exception {
+    server = new TlsServer(getThreadFactory(), getTimer(), address, tls, this::suspect);
+    server.receiver(this);
+    super.start();
+  }
+
+  /** So a killed process is noticed at the next heartbeat. JGroups asks it once more. */
+  private void suspect(Address unreachable) {
+    List<Address> suspects =
+        List.copyOf(members).stream()
+            .filter(member -> unreachable.equals(getPhysicalAddressFromCache(member)))
+            .toList();
+    if (!suspects.isEmpty()) {
+      up_prot.up(new Event(Event.SUSPECT, suspects));
+    }
+  }
+
+  @Override
+  public void stop() {
+    super.stop();
+    server.stop();
+  }
+
+  @Override
+  protected void handleConnect() throws Exception {
+    server.start();
+  }
+
+  @Override
+  public void send(Address to, byte[] data, int offset, int length) throws Exception {
+    server.send(to, data, offset, length);
+  }
+
+  @Override
+  public void retainAll(Collection<Address> members) {
+    server.retainAll(members);
+  }
+
+  @Override
+  public String printConnections() {
+    return server.printConnections();
+  }
+
+  @Override
+  protected PhysicalAddress getPhysicalAddress() {
+    return server == null ? null : (PhysicalAddress) server.localAddress();
+  }
+}

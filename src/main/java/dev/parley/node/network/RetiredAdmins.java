@@ -1,0 +1,63 @@
+package dev.parley.node.network;
+
+import dev.parley.bus.ReaderClient;
+import dev.parley.bus.RosterQuery;
+import dev.parley.protocol.Hash;
+import io.vertx.core.Future;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Signs an op with the root key after an admin has left with a successor. Until a senior admin does
+ * that, the old key could still sign ops that count, with the help of a node. For use on one
+ * context only.
+ */
+final class RetiredAdmins {
+  private static final Logger LOG = LoggerFactory.getLogger(RetiredAdmins.class);
+
+  private final ThisNode node;
+  private final Hash network;
+  private final ReaderClient reader;
+
+  /** The leaves that the last op was for. If they still have no end, another would not help. */
+  private List<Hash> confirmed = List.of();
+
+  private boolean isRunning;
+  private boolean runsAgain;
+
+  RetiredAdmins(ThisNode node, Hash network) {
+    this.node = node;
+    this.network = network;
+    reader = new ReaderClient(node.vertx(), node.addresses(), 1);
+  }
+
+  /** Does nothing without the root key. */
+  void check() {
+    runsAgain = isRunning;
+    if (isRunning) {
+      return;
+    }
+    isRunning = true;
+    reader
+        .rosterOps(new RosterQuery.LeavesWithoutEnd())
+        .compose(leaves -> confirmed.containsAll(leaves) ? Future.succeededFuture() : end(leaves))
+        .onFailure(e -> LOG.warn("cannot end the power of an admin's old key: {}", e.getMessage()))
+        .onComplete(
+            done -> {
+              isRunning = false;
+              if (runsAgain) {
+                check();
+              }
+            });
+  }
+
+  private Future<Void> end(List<Hash> leaves) {
+    return RootOps.load(node, network)
+        .compose(
+            root ->
+                root == null
+                    ? Future.succeededFuture()
+                    : root.confirmHeads().onSuccess(done -> confirmed = leaves));
+  }
+}

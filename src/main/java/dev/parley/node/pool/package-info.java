@@ -1,0 +1,2 @@
+/** The connection between the nodes behind one load balancer. */
+package dev.parley.node.pool;
