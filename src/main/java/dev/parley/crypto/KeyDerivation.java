@@ -9,7 +9,7 @@ import org.bouncycastle.crypto.params.KeyParameter;
  * Derives a wallet's keys from a passphrase. The parameters of foreign files are limited, since
  * they could use up all memory or CPU time.
  */
-sealed interface KeyDerivation {
+public sealed interface KeyDerivation {
 
   int KEY_LENGTH = 32;
 

@@ -4,7 +4,10 @@ import dev.parley.base.Stable;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.web3j.crypto.Bip32ECKeyPair;
 import org.web3j.crypto.MnemonicUtils;
 
@@ -16,6 +19,7 @@ public final class Mnemonic {
   private static final int ETHEREUM = 60;
   private static final int HARDENED = Bip32ECKeyPair.HARDENED_BIT;
   private static final int MAX_LENGTH = 1024;
+  private static final Pattern WORD = Pattern.compile("\\p{L}+");
 
   private final String words;
 
@@ -42,7 +46,7 @@ public final class Mnemonic {
   }
 
   /**
-   * Parses 12 or 24 English words; spacing and case don't matter.
+   * Parses 12 or 24 English words; case, numbers and punctuation don't matter.
    *
    * @throws InvalidKey if a word is not in the list, or the checksum does not match
    */
@@ -50,13 +54,19 @@ public final class Mnemonic {
     if (text.length() > MAX_LENGTH) {
       throw new InvalidKey("too long for a mnemonic");
     }
-    String[] parts = text.strip().toLowerCase(Locale.ROOT).split("\\s+");
+    String[] parts =
+        WORD.matcher(text.toLowerCase(Locale.ROOT))
+            .results()
+            .map(MatchResult::group)
+            .toArray(String[]::new);
     if (parts.length != 12 && parts.length != 24) {
       throw new InvalidKey("a mnemonic has 12 or 24 words, not " + parts.length);
     }
     for (int i = 0; i < parts.length; i++) {
       if (!MnemonicUtils.getWords().contains(parts[i])) {
-        throw new InvalidKey("word " + (i + 1) + " of the mnemonic is not in the list");
+        List<String> close = WordCorrections.of(parts[i]);
+        String advice = close.isEmpty() ? "" : "; did you mean " + String.join(" or ", close) + "?";
+        throw new InvalidKey("word " + (i + 1) + " of the mnemonic is not in the list" + advice);
       }
     }
     String words = String.join(" ", parts);

@@ -24,6 +24,7 @@ import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.history.Answer;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
@@ -36,6 +37,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * {@link dev.parley.client.chat.ChatClient} for RxJava 3: encrypts, verifies, quotes and blocks.
@@ -248,6 +250,16 @@ public final class ChatClient {
     return NetworkClient.newInstance(delegate.network());
   }
 
+  /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  public DevicesClient devices() {
+    return DevicesClient.newInstance(delegate.devices());
+  }
+
+  /** Locks out a stolen key, and tells who has a new one. */
+  public KeyChangeClient keyChanges() {
+    return KeyChangeClient.newInstance(delegate.keyChanges());
+  }
+
   /** Tells the others in a chat that the user is typing; it may be called for each keystroke. */
   public Completable typing(Recipient chat) {
     return completable(() -> delegate.typing(chat));
@@ -261,5 +273,10 @@ public final class ChatClient {
   /** Fetches a user's picture, if there is one. */
   public Maybe<byte[]> picture(Address user) {
     return maybe(() -> delegate.picture(user));
+  }
+
+  /** Fetches all messages of the accepted chats into the history, and then forgets old secrets. */
+  public Single<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
+    return single(() -> delegate.fetchAll(progress));
   }
 }

@@ -7,6 +7,7 @@ import dev.parley.base.Stable;
 import dev.parley.client.Receipt;
 import dev.parley.client.network.Colleague;
 import dev.parley.client.network.Network;
+import dev.parley.client.network.NewLink;
 import dev.parley.client.network.Purge;
 import dev.parley.client.network.StorageUsage;
 import dev.parley.protocol.Address;
@@ -64,6 +65,11 @@ public final class NetworkClient {
   /** Removes a person or a node. */
   public Single<Receipt> remove(Address address) {
     return single(() -> delegate.remove(address));
+  }
+
+  /** Removes a lost key and those that have followed it, and makes a link for its owner. */
+  public Single<NewLink> replace(Address old) {
+    return single(() -> delegate.replace(old));
   }
 
   /** The people who are in through a person, node or link. */

@@ -6,6 +6,7 @@ import dev.parley.base.Stable;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.crypto.Mnemonic;
 import io.reactivex.rxjava3.core.Single;
+import java.util.function.Consumer;
 
 /** {@link dev.parley.client.e2ee.OwnKeys} for RxJava 3: the user's keys for encryption. */
 @Stable
@@ -42,17 +43,22 @@ public final class OwnKeys {
     return single(() -> delegate.publish());
   }
 
-  /** Replaces the user's keys with random ones. The user's other devices need the new words. */
+  /** Publishes this device's keys, or new ones whose words {@code show} gets. */
+  public Single<KeyStatus> publish(Consumer<Mnemonic> show) {
+    return single(() -> delegate.publish(show));
+  }
+
+  /** Replaces the user's keys with ones that only this device has. */
   public Single<KeyStatus> reset() {
     return single(() -> delegate.reset());
   }
 
-  /** The 24 words that give another device the keys. */
-  public Single<Mnemonic> words() {
-    return single(() -> delegate.words());
+  /** Replaces the user's keys with ones from a second set of words, which {@code show} gets. */
+  public Single<KeyStatus> reset(Consumer<Mnemonic> show) {
+    return single(() -> delegate.reset(show));
   }
 
-  /** Imports the keys from the words of another device. */
+  /** Imports the keys from the user's newest words. */
   public Single<KeyStatus> enterWords(Mnemonic words) {
     return single(() -> delegate.enterWords(words));
   }

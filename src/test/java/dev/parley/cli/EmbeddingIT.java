@@ -45,7 +45,7 @@ class EmbeddingIT {
 
   private static final Path PROJECT = Path.of("src/test/embedding");
   private static final String[] ONLY_FOR_THE_COMMAND_LINE = {
-    "hazelcast", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll"
+    "infinispan", "jgroups", "logback", "picocli", "jline", "scalar", "conscrypt", "epoll"
   };
 
   @TempDir private static Path directory;

@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.chat.BlockList;
 import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
 
@@ -16,19 +16,22 @@ final class BlockCommand extends Command implements Runnable {
   BlockCommand(ChatCommand chat) {
     super(
         "Hide what somebody writes, and new groups to which they add you.",
-        "It holds on this device and needs no node. They don't learn of it.");
+        "It holds on all your devices. They don't learn of it.");
     this.chat = chat;
   }
 
   @Override
   public void run() {
-    BlockList blocked = chat.storage().blocked();
+
     if (user.get() != null) {
-      blocked.add(user.get());
+      chat.share(client -> client.block(user.get()));
       return;
     }
-    for (Address one : blocked.users()) {
-      out().println(chat.json() ? new JsonObject().put("address", one.toString()).encode() : one);
+    try (BlockingClient link = chat.open()) {
+      link.sync();
+      for (Address one : link.settings().blocked()) {
+        out().println(chat.json() ? new JsonObject().put("address", one.toString()).encode() : one);
+      }
     }
     out().flush();
   }

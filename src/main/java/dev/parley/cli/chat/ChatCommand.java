@@ -1,9 +1,11 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.ChatSetting;
 import dev.parley.cli.key.UserKeyFile;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.history.Answer;
@@ -11,11 +13,13 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /** {@code parley chat}: sends and reads messages through a node. */
 public final class ChatCommand extends Command implements Callable<Integer> {
@@ -52,9 +56,20 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("events", () -> new EventsCommand(this));
     subcommand("save", () -> new SaveCommand(this));
     subcommand("search", () -> new SearchCommand(this));
+    subcommand("fetch", () -> new FetchCommand(this));
+    subcommand("export", () -> new ChatExportCommand(this));
+    subcommand("backup", () -> new ChatBackupCommand(this));
+    subcommand("restore", () -> new ChatRestoreCommand(this));
     subcommand("forget", () -> new ForgetCommand(this));
     subcommand("block", () -> new BlockCommand(this));
     subcommand("unblock", () -> new UnblockCommand(this));
+    subcommand("mute", () -> new ChatSettingCommand(this, ChatSetting.MUTE));
+    subcommand("unmute", () -> new ChatSettingCommand(this, ChatSetting.UNMUTE));
+    subcommand("pin", () -> new ChatSettingCommand(this, ChatSetting.PIN));
+    subcommand("unpin", () -> new ChatSettingCommand(this, ChatSetting.UNPIN));
+    subcommand("nickname", () -> new NicknameCommand(this));
+    subcommand("receipts", () -> new ReceiptsCommand(this));
+    subcommand("devices", () -> new DevicesCommand(this));
     subcommand("group", () -> new GroupCommand(this));
     subcommand("join", () -> new JoinCommand(this));
     subcommand("link", () -> LinkCommand.toPerson(this));
@@ -62,11 +77,13 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("picture", () -> PictureCommand.ofUser(this));
     subcommand("keys", () -> new ChatKeysCommand(this));
     subcommand("safety", () -> new SafetyCommand(this));
+    subcommand("lost", () -> new LostCommand(this));
+    subcommand("newkeys", () -> new NewKeysCommand(this));
   }
 
   @Override
   public Integer call() throws InterruptedException, IOException {
-    return interactive.run(options(), storageWithHistory(), keyFile.muted(key()));
+    return interactive.run(options(), storageWithHistory());
   }
 
   /** Prints a warning if the answer comes from the local history only, or could not be saved. */
@@ -76,12 +93,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Connects as the key file's user. */
   BlockingClient open() {
-    return BlockingClient.blocking(options(), storage());
+    return BlockingClient.blocking(options(), storageForLookups()).reportingFailoverTo(err());
   }
 
   /** The same with an event loop, so that several pieces of a file are in flight. */
   BlockingClient openForFiles() {
-    return BlockingClient.open(options(), storage());
+    return BlockingClient.open(options(), storageForLookups()).reportingFailoverTo(err());
   }
 
   /** The same with another default for the node. */
@@ -96,7 +113,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Connects, and keeps the messages that are read. */
   BlockingClient openWithHistory() {
-    return BlockingClient.blocking(options(), storageWithHistory());
+    return BlockingClient.blocking(options(), storageWithHistory()).reportingFailoverTo(err());
+  }
+
+  /** The same with another default for the node. */
+  BlockingClient openWithHistory(URI node) {
+    return BlockingClient.blocking(options(node, key()), storageWithHistory());
   }
 
   /** Connects with the history, so that a delete that arrives erases its message there. */
@@ -123,12 +145,39 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     return keyFile.storage(key());
   }
 
+  UserKeyFile keyFile() {
+    return keyFile;
+  }
+
+  /** Changes what the user's devices agree on. Without a node, a later command sends it. */
+  void share(Function<ChatClient, Future<?>> change) {
+    try (BlockingClient link = openWithHistory()) {
+      link.await(change.apply(link.chat()));
+      warnIfUnsent(link);
+    }
+  }
+
+  void warnIfUnsent(BlockingClient link) {
+    if (link.settings().hasUnsent()) {
+      err()
+          .println(
+              "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
+      err().flush();
+    }
+  }
+
+  /** Once the device has forgotten secrets, some old messages are only in the history. */
+  private ChatStorage storageForLookups() {
+    ChatStorage storage = storageWithHistory();
+    return storage.history().fetchNotes().forgottenMs() > 0 ? storage : storage.withHistory(null);
+  }
+
   ChatStorage storageWithHistory() {
     return storage().withHistory(keyFile.history(key()));
   }
 
   /** Asks for the passphrase once. */
-  private SigningKey key() {
+  SigningKey key() {
     if (key == null) {
       key = keyFile.unlock();
     }

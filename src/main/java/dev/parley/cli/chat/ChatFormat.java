@@ -16,6 +16,7 @@ import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
 import dev.parley.client.conversation.ChatTimer;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.history.Answer;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -276,13 +278,39 @@ final class ChatFormat {
     Map<Address, String> names = link.names(chats.stream().flatMap(ChatFormat::users).toList());
     Set<Recipient> mentioned = UnreadMentions.in(link, chats);
     List<String> lines = new ArrayList<>();
-    chats.forEach(line -> lines.add(inbox(line, names, mentioned.contains(line.recipient()))));
+    SharedSettings settings = link.settings();
+    Instant now = Instant.ofEpochMilli(link.client().nowMs());
+    chats.stream()
+        .sorted(Comparator.comparing(line -> settings.rank(line.recipient(), line.lastHlc(), now)))
+        .forEach(
+            line ->
+                lines.add(
+                    inbox(
+                        line,
+                        names,
+                        mentioned.contains(line.recipient()),
+                        marks(line, settings, now))));
     if (!requests.isEmpty()) {
       lines.add("Message requests:");
       // No names are shown: a stranger could use the name of a friend.
-      requests.forEach(line -> lines.add(inbox(line, Map.of(), false)));
+      requests.forEach(line -> lines.add(inbox(line, Map.of(), false, marks(line, settings, now))));
     }
     return lines;
+  }
+
+  /** What the user has chosen for a chat. */
+  static List<String> marks(Conversation line, SharedSettings settings, Instant now) {
+    List<String> marks = new ArrayList<>();
+    if (settings.pinnedAt(line.recipient()).isPresent()) {
+      marks.add("pinned");
+    }
+    if (settings.isMuted(line.recipient(), now)) {
+      marks.add("muted");
+    }
+    if (settings.isArchived(line.recipient(), line.lastHlc(), now)) {
+      marks.add("archived");
+    }
+    return marks;
   }
 
   private static Stream<Address> users(Conversation line) {
@@ -306,7 +334,8 @@ final class ChatFormat {
         Printable.of(summary(found.content(), names)));
   }
 
-  private String inbox(Conversation line, Map<Address, String> names, boolean isMentioned) {
+  private String inbox(
+      Conversation line, Map<Address, String> names, boolean isMentioned, List<String> marks) {
     StringBuilder text = new StringBuilder();
     long ms = line.activityMs();
     text.append(ms == 0 ? " ".repeat(16) : time(DATE, ms)).append("  ");
@@ -314,8 +343,13 @@ final class ChatFormat {
     text.append(line.unread() == 0 ? " ".repeat(12) : String.format("%5s unread", unread));
     text.append(isMentioned ? " @ " : "   ").append(line.recipient());
     String title = line.peer() == null ? line.title() : names.getOrDefault(line.peer(), "");
-    if (!title.isEmpty()) {
+    if (self.equals(line.peer())) {
+      text.append(' ').append(Names.NOTES);
+    } else if (!title.isEmpty()) {
       text.append(' ').append(Printable.quoted(title));
+    }
+    if (!marks.isEmpty()) {
+      text.append(" (").append(String.join(", ", marks)).append(')');
     }
     if (line.last() != null) {
       // The name of a dialog's peer is the title.

@@ -39,6 +39,10 @@ final class ChatJson {
   /** A message with its decrypted content, and how it was encrypted. */
   static JsonObject message(ChatMessage message) {
     JsonObject json = RecordJson.message(message.read().message());
+    // A message from an archive has zeros in the place of its signature.
+    if (json.getString("sig").matches("0+")) {
+      List.of("origin", "sig", "sig_version").forEach(json::remove);
+    }
     return EncryptionFormat.put(putContent(json, message), message.protection());
   }
 

@@ -28,7 +28,6 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     subcommand("give", Give::new);
     subcommand("publish", Publish::new);
     subcommand("reset", Reset::new);
-    subcommand("words", Words::new);
   }
 
   /** Shows the status. */
@@ -40,28 +39,10 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     return 0;
   }
 
-  private final class Words extends Command implements Runnable {
-
-    Words() {
-      super(
-          "Show 24 words with which another device of yours reads and writes the same messages.",
-          "Whoever knows them reads everything that was and will be written to you.");
-    }
-
-    @Override
-    public void run() {
-      try (BlockingClient link = chat.open()) {
-        String words = link.await(link.encrypted().keys().words()).words();
-        out().println(chat.json() ? new JsonObject().put("words", words).encode() : words);
-        out().flush();
-      }
-    }
-  }
-
   private final class Enter extends Command implements Runnable {
 
     Enter() {
-      super("Read the 24 words of another device from standard input.");
+      super("Read your newest twelve words from standard input: the second set, if you have one.");
     }
 
     @Override
@@ -85,7 +66,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        print(link.await(link.encrypted().keys().publish()));
+        print(link.await(link.encrypted().keys().publish(ChatKeysCommand.this::show)));
       }
     }
   }
@@ -97,7 +78,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
     Reset() {
       super(
           "Replace your keys by new ones: after a device was lost or stolen, or if you lost them.",
-          "Your other devices need the new words. Reading old messages needs the old keys.");
+          "It prints a second set of twelve words, which your other devices need.");
     }
 
     @Override
@@ -109,7 +90,8 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
               "If your signing key was stolen, only a new address helps. Replace the keys"
                   + " for encrypted messages on all your devices?");
         }
-        print(link.await(keys.reset()));
+        print(link.await(keys.reset(ChatKeysCommand.this::show)));
+        link.sync();
       }
     }
   }
@@ -181,6 +163,17 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
       throw new Failure("add the full address of a member; `parley chat group members` lists them");
     }
     return named == null ? ((Recipient.Peer) chat).address() : named;
+  }
+
+  private void show(Mnemonic second) {
+    String words = second.words();
+    out().println(chat.json() ? new JsonObject().put("words", words).encode() : words);
+    out().flush();
+    err()
+        .println(
+            "Write down this second set of words: it opens your new messages, and is never shown again."
+                + " Keep your first words or your key file too.");
+    err().flush();
   }
 
   private void print(KeyStatus status) {

@@ -1,9 +1,12 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.cli.chat.screen.DeviceLines;
 import dev.parley.cli.chat.screen.EmojiNames;
 import dev.parley.cli.chat.screen.GroupChanges;
 import dev.parley.cli.chat.screen.LinkCommands;
 import dev.parley.cli.chat.screen.LocalFile;
+import dev.parley.cli.chat.screen.NewKeyCommands;
 import dev.parley.cli.chat.screen.Notices;
 import dev.parley.cli.chat.screen.TimerText;
 import dev.parley.cli.chat.screen.TypedLine;
@@ -54,6 +57,13 @@ final class ChatSession implements Callable<Integer> {
           "/edit",
           "/delete",
           "/timer",
+          "/mute",
+          "/unmute",
+          "/pin",
+          "/unpin",
+          "/archive",
+          "/unarchive",
+          "/devices",
           "/literal",
           "/group",
           "/link",
@@ -63,6 +73,7 @@ final class ChatSession implements Callable<Integer> {
           "/block",
           "/blocked",
           "/unblock",
+          "/newkey",
           "/unencrypted",
           "/help",
           "/quit");
@@ -79,6 +90,8 @@ final class ChatSession implements Callable<Integer> {
       /react EMOJI             react to that message; without an emoji, take the reaction back
       /edit TEXT               replace the text of your last message here; /delete deletes it
       /timer [TIME]            let new messages disappear after a time such as 5m or 1d, or: off
+      /mute [TIME], /pin, /archive   on all your devices; /unmute, /unpin and /unarchive undo it
+      /devices                 list your devices
       /literal TEXT            write without Markdown and mentions
       /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
       /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
@@ -86,6 +99,7 @@ final class ChatSession implements Callable<Integer> {
       /join LINK               join a group by a link
       /file PATH [TEXT]        send a file; /save [ID] saves the latest one, or the one with this id
       /block [ADDRESS]         hide what somebody writes; /unblock ADDRESS undoes it, /blocked lists them
+      /newkey ADDRESS          accept the new key of somebody who had this address; in a group, put it in
       /unencrypted TEXT        write even if it can't be encrypted
       /help                    show this help
       /quit                    leave\
@@ -122,7 +136,8 @@ final class ChatSession implements Callable<Integer> {
       events.next();
       greet();
       ChatArrivals arrivals =
-          new ChatArrivals(link, format, () -> marksRead ? current : null, this::say, this::shown);
+          new ChatArrivals(
+              link, format, () -> marksRead() ? current : null, this::say, this::shown);
       Thread listener = new Thread(() -> arrivals.show(events), "arrivals");
       listener.setDaemon(true);
       listener.start();
@@ -133,6 +148,10 @@ final class ChatSession implements Callable<Integer> {
         listener.join(JOIN_TIMEOUT_MILLIS);
       }
     }
+  }
+
+  private boolean marksRead() {
+    return marksRead && link.settings().readReceipts();
   }
 
   private void shown(ChatMessage message) {
@@ -154,6 +173,7 @@ final class ChatSession implements Callable<Integer> {
                 + unread
                 + (unread == 1 ? " conversation" : " conversations")
                 + ": /inbox");
+    DeviceLines.notice(link.settings(), "/devices").ifPresent(notice -> say("-- " + notice));
     KeyStatus status = link.await(link.encrypted().keys().check());
     if (!(status instanceof KeyStatus.Ready)) {
       say("-- " + EncryptionFormat.of(status));
@@ -201,12 +221,19 @@ final class ChatSession implements Callable<Integer> {
       case "/edit" -> edit(rest);
       case "/delete" -> delete(rest);
       case "/timer" -> timer(rest);
+      case "/mute", "/unmute", "/pin", "/unpin", "/archive", "/unarchive" ->
+          say(link.await(ChatSetting.of(typed.command()).apply(link.chat(), partner(), rest)));
+      case "/devices" ->
+          link.await(DeviceLines.read(link.chat().devices()))
+              .forEach(device -> say(DeviceLines.of(device)));
       case "/literal" -> send(Outgoing.of(rest));
       case "/unencrypted" -> send(typed(rest).withFallback(Fallback.PLAIN_TEXT));
       case "/file" -> send(LocalFile.parse(rest));
       case "/save" -> save(rest);
       case "/block" -> block(Address.parse(rest.isEmpty() ? peer() : rest));
       case "/blocked" -> showBlocked();
+      case "/newkey" ->
+          switchTo(link.await(NewKeyCommands.accept(link.chat(), partner(), Address.parse(rest))));
       case "/unblock" -> unblock(rest);
       case "/help" -> say(HELP);
       default -> send(typed(TypedLine.message(line)));
@@ -316,11 +343,12 @@ final class ChatSession implements Callable<Integer> {
     remarks = List.of();
     format.timed(page).forEach(this::say);
     format.blocked(recipient, "/unblock").ifPresent(this::say);
+    link.await(NewKeyCommands.notices(link.chat(), recipient)).forEach(line -> say("-- " + line));
     List<ChatMessage> newestFirst = page.messages();
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       shown(newestFirst.get(i));
     }
-    if (marksRead && page.readPosition() > 0) {
+    if (marksRead() && page.readPosition() > 0) {
       link.await(link.chat().markRead(recipient, page.readPosition()));
     }
   }

@@ -31,14 +31,15 @@ final class EncryptionFormat {
     } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
       return "Your keys for encrypted messages were made or replaced on another device, "
           + ChatFormat.date(elsewhere.since())
-          + ". Type `parley chat keys words` there and `parley chat keys enter` here. If that device"
-          + " is lost: `parley chat keys reset`.";
+          + ". Give your newest twelve words to `parley chat keys enter`. If they"
+          + " are lost: `parley chat keys reset`.";
     } else if (status instanceof KeyStatus.Unpublished unpublished) {
       return unpublished.seenBefore()
           ? "The node shows no key of yours for encrypted messages, although you have published one."
               + " It may be hiding it. `parley chat keys publish` publishes it again."
           : "You have no keys for encrypted messages yet. If no other device of yours has any, make"
-              + " them with `parley chat keys publish`.";
+              + " them with `parley chat keys publish`. If you have just imported recovery words, check"
+              + " them first: no account here has them.";
     }
     return "The node is still fetching records, so it doesn't know your key. Ask again later.";
   }

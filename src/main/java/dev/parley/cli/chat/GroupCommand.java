@@ -1,11 +1,14 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
 import dev.parley.client.GroupClient;
 import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
+import dev.parley.client.chat.KeyChangeClient;
 import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -13,7 +16,10 @@ import dev.parley.protocol.Role;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
+import dev.parley.shell.Failure;
+import dev.parley.shell.Printable;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +52,7 @@ final class GroupCommand extends Command {
     subcommand("picture", () -> PictureCommand.ofGroup(chat));
     subcommand("remove", Remove::new);
     subcommand("renew", Renew::new);
+    subcommand("replace", Replace::new);
     subcommand("title", Title::new);
   }
 
@@ -146,6 +153,49 @@ final class GroupCommand extends Command {
     public void run() {
       try (BlockingClient link = chat.open()) {
         printChat(link.await(link.client().renewGroup(group.get(), Set.copyOf(without.get()))));
+      }
+    }
+  }
+
+  private final class Replace extends Command implements Runnable {
+    private final Argument<Address> old = parameter("OLD_ADDRESS", Address.class);
+    private final Argument<List<Hash>> groups =
+        parameters(GROUP, Hash.class, "By default all groups in which you can do that.").optional();
+    private final Argument<Boolean> yes = flag("--yes", YES);
+
+    Replace() {
+      super("Put somebody's new key in the place of the old one. First says who has confirmed it.");
+    }
+
+    @Override
+    public void run() {
+      try (BlockingClient link = chat.open()) {
+        NewKey change = NewKeysCommand.find(link, old.get());
+        KeyChangeClient changes = link.chat().keyChanges();
+        List<Hash> chosen =
+            groups.get().isEmpty() ? link.await(changes.groupsToUpdate(change)) : groups.get();
+        if (chosen.isEmpty()) {
+          throw new Failure("you are no admin of a group that waits for this key");
+        }
+        link.await(NewKeyCommands.lines(link.chat(), List.of(change), one -> ""))
+            .forEach(err()::println);
+        chosen.forEach(
+            group ->
+                err()
+                    .println(
+                        group
+                            + "  "
+                            + Printable.quoted(link.await(link.encrypted().title(group)))));
+        if (!yes.get()) {
+          chat.confirm("Let the new key read what is written there from now on?");
+        }
+        for (Hash group : chosen) {
+          link.await(changes.putInPlace(group, change));
+          out()
+              .println(
+                  chat.json() ? new JsonObject().put("chat_id", group.toHex()).encode() : group);
+          out().flush();
+        }
       }
     }
   }

@@ -1,19 +1,24 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.DeviceLines;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.history.Answer;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Printable;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** {@code parley chat inbox}: lists conversations. */
 final class InboxCommand extends Command implements Runnable {
@@ -36,6 +41,7 @@ final class InboxCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.openWithHistory()) {
+      link.sync();
       ChatClient client = link.chat();
       InboxFilter first = requests.get() ? InboxFilter.REQUESTS : InboxFilter.ACCEPTED;
       Answer<ConversationPage> answer =
@@ -48,14 +54,24 @@ final class InboxCommand extends Command implements Runnable {
         lines.addAll(list(link.await(client.conversations(others, newest, null)), others));
       }
       if (chat.json()) {
+        SharedSettings settings = link.settings();
+        Instant now = Instant.ofEpochMilli(link.client().nowMs());
         Set<Recipient> mentioned = UnreadMentions.in(link, lines);
         for (Conversation line : lines) {
           JsonObject json = ChatJson.conversation(line);
+          ChatFormat.marks(line, settings, now).forEach(mark -> json.put(mark, true));
           out()
               .println(Printable.json(json.put("mentioned", mentioned.contains(line.recipient()))));
         }
       } else {
         new ChatFormat(link).inbox(lines).forEach(out()::println);
+      }
+      if (!answer.isLocal()) {
+        Set<Address> peers = lines.stream().map(Conversation::peer).collect(Collectors.toSet());
+        NewKeysCommand.notices(link, peers).forEach(err()::println);
+        DeviceLines.notice(link.settings(), "`parley chat devices`").ifPresent(err()::println);
+        // The list may have shown new contacts.
+        link.syncIfDue();
       }
       out().flush();
     }

@@ -1,10 +1,9 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.ChatWindow;
-import dev.parley.cli.chat.screen.MutedChats;
+import dev.parley.cli.chat.screen.DeviceLines;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.chat.ChatStorage;
-import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -35,9 +34,13 @@ final class InteractiveChat {
     quiet = command.flag("--quiet", "Don't ring the bell for new messages.");
   }
 
+  /** Scripts and bots are not listed: each run may have new files, and would add a device. */
+  private static void listDevice(BlockingClient link) {
+    link.await(link.chat().devices().listThisDevice(DeviceLines.DEFAULT_NAME).otherwiseEmpty());
+  }
+
   /** Runs until the user leaves; returns the exit code. */
-  int run(ClientOptions options, ChatStorage storage, DeviceStore muted)
-      throws InterruptedException, IOException {
+  int run(ClientOptions options, ChatStorage storage) throws InterruptedException, IOException {
 
     Optional<org.jline.terminal.Terminal> terminal =
         plain.get() ? Optional.empty() : LineEditor.terminal();
@@ -45,18 +48,14 @@ final class InteractiveChat {
 
       try (org.jline.terminal.Terminal screen = terminal.get();
           BlockingClient link = BlockingClient.open(options, storage)) {
-        return new ChatWindow(
-                screen,
-                link.chat(),
-                new MutedChats(muted),
-                Path.of(""),
-                !keepUnread.get(),
-                !quiet.get())
+        listDevice(link);
+        return new ChatWindow(screen, link.chat(), Path.of(""), !keepUnread.get(), !quiet.get())
             .run();
       }
     }
     try (BlockingClient link = BlockingClient.open(options, storage);
         LineConsole screen = LineConsole.of(command, ChatSession.NAMES)) {
+      listDevice(link);
       return new ChatSession(link, screen, !keepUnread.get()).call();
     }
   }

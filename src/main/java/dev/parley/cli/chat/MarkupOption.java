@@ -40,7 +40,8 @@ final class MarkupOption {
     Map<Address, String> names =
         members.isEmpty()
             ? Map.of()
-            : link.names(members.keySet().stream().limit(NAMED_MEMBERS).toList());
+            : link.await(
+                link.chat().names(members.keySet().stream().limit(NAMED_MEMBERS).toList()));
     TypedText typed = TypedText.of(text, link.chat().address(), members, names::get);
     typed.warnings().forEach(warning -> warn.accept(Printable.of(warning)));
     return typed.markup();

@@ -31,6 +31,7 @@ final class ReadCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.openWithHistory()) {
+      link.sync();
       Answer<ChatPage> answer = link.await(link.chat().messages(with.get(), paging.messages()));
       chat.explain(answer);
       ChatPage page = answer.page();
@@ -44,6 +45,9 @@ final class ReadCommand extends Command implements Runnable {
         // Only the user's last message has a status, so earlier pages show none.
         ReadPosition peerRead = paging.after() == null ? page.peerRead() : null;
         format.dated(page, peerRead, ids.get()).forEach(out()::println);
+      }
+      if (!answer.isLocal()) {
+        NewKeysCommand.notices(link, with.get()).forEach(err()::println);
       }
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));

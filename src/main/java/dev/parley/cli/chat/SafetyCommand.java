@@ -6,6 +6,8 @@ import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
+import java.util.Optional;
 
 /** {@code parley chat safety}: shows the safety number that two people compare. */
 final class SafetyCommand extends Command implements Runnable {
@@ -13,18 +15,37 @@ final class SafetyCommand extends Command implements Runnable {
   private final ChatCommand chat;
   private final Argument<Address> other = parameter("ADDRESS", Address.class);
 
+  private final Argument<Boolean> verified =
+      flag("--verified", "Note on all your devices that the numbers are the same.");
+  private final Argument<Boolean> unverified = flag("--unverified", "Take that back.");
+
   SafetyCommand(ChatCommand chat) {
     super(
         "Show the number that you and somebody else compare, by telephone for instance.",
         "If both see the same, nobody is intercepting. It never changes.");
     this.chat = chat;
+    atMostOneOf(verified, unverified);
   }
 
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
+      if (verified.get() || unverified.get()) {
+        link.await(link.chat().devices().setVerified(other.get(), verified.get()));
+        chat.warnIfUnsent(link);
+      } else {
+        link.sync();
+      }
       String number = SafetyNumber.of(link.client().address(), other.get());
-      out().println(chat.json() ? new JsonObject().put("number", number).encode() : number);
+      Optional<Instant> since = link.settings().verifiedAt(other.get());
+      if (chat.json()) {
+        JsonObject json = new JsonObject().put("number", number);
+        since.ifPresent(time -> json.put("verified_ts", time.toEpochMilli()));
+        out().println(json.encode());
+      } else {
+        out().println(number);
+        since.ifPresent(time -> err().println("You verified it on " + ChatFormat.date(time) + '.'));
+      }
       out().flush();
     }
   }

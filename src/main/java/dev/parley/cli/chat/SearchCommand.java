@@ -1,6 +1,7 @@
 package dev.parley.cli.chat;
 
 import dev.parley.cli.chat.screen.CheckedSearch;
+import dev.parley.cli.chat.screen.FetchText;
 import dev.parley.cli.chat.screen.SearchQuery;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
@@ -17,6 +18,7 @@ import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,7 +40,7 @@ final class SearchCommand extends Command implements Runnable {
 
   SearchCommand(ChatCommand chat) {
     super(
-        "Search what you have read on this device in all chats, newest first.",
+        "Search what this device has read or fetched in all chats, newest first.",
         "If the node answers, what was deleted since is erased first.",
         "A message must contain all words; case and accents don't count.",
         "With --from or --in, the words are optional.");
@@ -73,6 +75,8 @@ final class SearchCommand extends Command implements Runnable {
             .println(
                 chat.json() ? Printable.json(ChatJson.message(found)) : format.found(found, names));
       }
+      FetchText.notSearched(chat.storageWithHistory().history().fetched(), Instant.now())
+          .forEach(err()::println);
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + page.next());
       }

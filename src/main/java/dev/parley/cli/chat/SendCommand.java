@@ -4,6 +4,7 @@ import dev.parley.client.Attachment;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
+import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
@@ -43,6 +44,11 @@ final class SendCommand extends Command implements Callable<Void> {
   private final MarkupOption markup = new MarkupOption(this);
   private final Argument<Boolean> committed =
       flag("--committed", "Wait until the node has written it to disk.");
+  private final Argument<Boolean> replicated =
+      flag(
+          "--replicated",
+          "Wait until a second node has it too, for a second at most.",
+          "Prints `replicated` if one has, and `committed` if not; then it exits with 1.");
   private final Argument<Boolean> plain =
       flag(
           "--unencrypted",
@@ -65,19 +71,31 @@ final class SendCommand extends Command implements Callable<Void> {
     String words = textOrInput(Objects.requireNonNullElse(text.get(), ""));
     List<FileUpload> uploads = uploads();
     try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openForFiles()) {
-      WriteConcern delivery = committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
+      // The dialog's timer may be known only to the other devices.
+      link.syncIfDue();
       Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
       Hash replyTo =
           reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
       Outgoing message =
-          new Outgoing(words, replyTo, uploads, delivery, fallback)
+          new Outgoing(words, replyTo, uploads, concern(), fallback)
               .withMarkup(markup.of(link, to.get(), words));
-      chat.print(link.await(link.chat().send(to.get(), message)));
+      EncryptedClient.Sent sent = link.await(link.chat().send(to.get(), message));
+      chat.print(sent);
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
+      if (replicated.get() && !sent.receipt().isReplicated()) {
+        throw new Failure("the message was sent, but no second node has confirmed it");
+      }
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, "--unencrypted");
     }
     return null;
+  }
+
+  private WriteConcern concern() {
+    if (replicated.get()) {
+      return WriteConcern.REPLICATED;
+    }
+    return committed.get() ? WriteConcern.COMMITTED : WriteConcern.ACCEPTED;
   }
 
   private List<FileUpload> uploads() {

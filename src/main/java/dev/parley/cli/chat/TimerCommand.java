@@ -30,6 +30,7 @@ final class TimerCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.open()) {
+      link.syncIfDue();
       if (time.get() != null) {
         chat.print(link.await(link.chat().setTimer(with.get(), time.get())));
         return;

@@ -17,6 +17,6 @@ final class UnblockCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    chat.storage().blocked().remove(user.get());
+    chat.share(client -> client.unblock(user.get()));
   }
 }

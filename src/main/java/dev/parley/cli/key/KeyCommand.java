@@ -40,26 +40,19 @@ public final class KeyCommand extends Command {
 
   private final class Create extends Command implements Runnable {
 
-    private final Argument<Integer> words =
-        option(
-                "--words",
-                "N",
-                int.class,
-                "A mnemonic of 12 or 24 words, by default ${DEFAULT-VALUE}.")
-            .byDefault("12");
     private final Argument<Boolean> light = flag("--light", LIGHT);
 
     Create() {
-      super("Create a key file, and show its mnemonic once.");
+      super("Create a key file, and show its twelve recovery words once.");
     }
 
     @Override
     public void run() {
       keyFile.requireAbsent();
-      Mnemonic mnemonic = Mnemonic.random(words.get(), new SecureRandom());
+      Mnemonic mnemonic = Mnemonic.random(12, new SecureRandom());
       SigningKey key = mnemonic.key(0);
       keyFile.create(key, cost(light.get()));
-      OwnKeys.create(keyFile.deviceStore(key), new SecureRandom());
+      OwnKeys.create(keyFile.deviceStore(key), mnemonic);
       try {
         out().println(key.address());
         out().println(mnemonic.words());
@@ -71,7 +64,7 @@ public final class KeyCommand extends Command {
       }
       err()
           .println(
-              "Write these words down and keep them secret: they are your key, and never shown again.");
+              "Write these words down and keep them secret: they open your account and all its messages, and are never shown again.");
       err().flush();
     }
   }
@@ -101,7 +94,7 @@ public final class KeyCommand extends Command {
     private final Argument<Boolean> light = flag("--light", LIGHT);
 
     Import() {
-      super("Create a key file from a mnemonic or a hex key on standard input.");
+      super("Create a key file from recovery words or a hex key on standard input.");
     }
 
     @Override
@@ -111,8 +104,14 @@ public final class KeyCommand extends Command {
       if (line == null || line.isBlank()) {
         throw new Failure("standard input must hold a mnemonic or the 64 hex digits of a key");
       }
-      SigningKey key = read(line.strip(), index.get());
+      String text = line.strip();
+      Mnemonic words = text.matches("[^\\s,]*") ? null : Mnemonic.parse(text);
+      SigningKey key = words == null ? readHex(text) : words.key(index.get());
       keyFile.create(key, cost(light.get()));
+      // A wallet's further accounts must not share a secret, and its 24 words fit no other client.
+      if (words != null && index.get() == 0 && words.words().split(" ").length == 12) {
+        OwnKeys.recover(keyFile.deviceStore(key), words);
+      }
       out().println(key.address());
       out().flush();
     }
@@ -172,11 +171,8 @@ public final class KeyCommand extends Command {
     return light ? Wallet.Cost.LIGHT : Wallet.Cost.STANDARD;
   }
 
-  private static SigningKey read(String line, int index) {
+  private static SigningKey readHex(String line) {
     String hex = line.startsWith("0x") ? line.substring(2) : line;
-    if (hex.indexOf(' ') >= 0) {
-      return Mnemonic.parse(line).key(index);
-    }
     if (hex.length() != HEX_LENGTH) {
       throw new Failure("a key has 64 hex digits, a mnemonic 12 or 24 words");
     }

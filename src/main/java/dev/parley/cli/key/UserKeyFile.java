@@ -33,7 +33,7 @@ public final class UserKeyFile {
   private static final int MAX_BYTES = 16 * 1024;
 
   private final Command command;
-  private final Argument<Path> file;
+  private final Supplier<Path> file;
   private final Argument<Path> passphraseFile;
   private final Supplier<String> keep;
 
@@ -73,7 +73,19 @@ public final class UserKeyFile {
     this.keep = () -> null;
   }
 
-  Path path() {
+  private UserKeyFile(UserKeyFile options, Path other) {
+    this.command = options.command;
+    this.file = () -> other;
+    this.passphraseFile = options.passphraseFile;
+    this.keep = options.keep;
+  }
+
+  /** Another key file, with the same options for its passphrase. */
+  UserKeyFile at(Path other) {
+    return new UserKeyFile(this, other);
+  }
+
+  public Path path() {
     return file.get();
   }
 
@@ -123,15 +135,11 @@ public final class UserKeyFile {
   }
 
   /**
-   * The secrets, the cached groups and the blocked users, in encrypted files next to the key file.
+   * The secrets, the cached groups and the shared settings, in encrypted files next to the key
+   * file.
    */
   public ChatStorage storage(SigningKey key) {
     return ChatStorage.beside(path(), key).withKeys(deviceStore(key));
-  }
-
-  /** The store of the muted conversations, an encrypted file next to the key file. */
-  public DeviceStore muted(SigningKey key) {
-    return new EncryptedFile(path().resolveSibling(path().getFileName() + ".muted"), key);
   }
 
   private Path devicePath() {
@@ -150,7 +158,7 @@ public final class UserKeyFile {
   }
 
   /** Creates the key file with a new passphrase. Never replaces an existing file. */
-  void create(SigningKey key, Wallet.Cost cost) {
+  public void create(SigningKey key, Wallet.Cost cost) {
     // Fails early if the device file of another key is still there: it could not be decrypted.
     new EncryptedFile(devicePath(), key).read();
     try {

@@ -56,6 +56,7 @@ public final class NetworkCommand extends Command {
     subcommand("members", () -> new MembersCommand(this));
     subcommand("add", () -> new AddCommand(this));
     subcommand("remove", () -> new RemoveCommand(this));
+    subcommand("replace", () -> new ReplaceCommand(this));
     subcommand("status", () -> new StatusCommand(this));
     subcommand("set", () -> new SetCommand(this));
     subcommand("purge", () -> new PurgeCommand(this));

@@ -53,6 +53,12 @@ final class RemoveCommand extends Command implements Runnable {
     if (target.equals(network.root())) {
       throw new Failure("this is the root key, which can't be removed");
     }
+    Set<Address> successors = session.link().await(session.admin().successorsOf(target));
+    if (!successors.isEmpty() && !throwOut.get()) {
+      err().println(target + " has changed keys.");
+      successors.forEach(key -> run(session, key));
+      return;
+    }
     Set<Address> removed = new HashSet<>();
     boolean isPerson = session.link().await(session.admin().isPerson(target));
     if (isPerson || network.hasNode(target)) {

@@ -3,11 +3,13 @@ package dev.parley.client.chat;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Term;
 import io.vertx.core.Future;
@@ -20,9 +22,15 @@ import java.util.function.Function;
 
 /**
  * What blocking hides: the dialog with a blocked user, the name of that user, what that user writes
- * in groups, and the groups to which that user has added this one, until they are accepted.
+ * in groups, and the groups to which that user has added this one, until they are accepted. The
+ * messages of a chat that the user has deleted are hidden too.
  */
-record Blocking(Address self, Set<Address> users) {
+record Blocking(Address self, Set<Address> users, SharedSettings settings) {
+
+  /** Without the new keys of blocked users, which only the roster knows. */
+  static Blocking of(Address self, SharedSettings settings) {
+    return new Blocking(self, settings.blocked(), settings);
+  }
 
   boolean hides(Address user) {
     return users.contains(user) && !user.equals(self);
@@ -30,6 +38,11 @@ record Blocking(Address self, Set<Address> users) {
 
   boolean hidesDialog(Recipient chat) {
     return chat instanceof Recipient.Peer peer && hides(peer.address());
+  }
+
+  boolean hides(Recipient chat, Message message) {
+    return hides(chat, message.author())
+        || settings.isDeleted(chat, message.hlc(), message.author());
   }
 
   boolean hides(Recipient chat, Address author) {
@@ -68,7 +81,11 @@ record Blocking(Address self, Set<Address> users) {
     }
     return client
         .groupState(group.chat())
-        .map(state -> state.membership(self).isMember() && hidesInviter(state))
+        .map(
+            state ->
+                state.membership(self).isMember()
+                    && hidesInviter(state)
+                    && !settings.isAccepted(chat, state.membership(self).since()))
         .otherwise(false);
   }
 

@@ -73,6 +73,9 @@ public final class Chat {
   /** The time of the last message, in Unix milliseconds. */
   long activity;
 
+  /** The stamp of the newest message in the node's list. */
+  long listedHlc;
+
   /** The {@link #activity} at which the unread messages were loaded, to look for mentions. */
   long mentionsCheckedAt;
 
@@ -202,6 +205,7 @@ public final class Chat {
 
   void update(Conversation line) {
     kind = line.kind();
+    listedHlc = line.lastHlc();
     title = line.title();
     accepted = line.accepted();
     unread = line.unread();

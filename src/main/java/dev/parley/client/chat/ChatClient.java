@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Attachment;
@@ -15,6 +16,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.Actions;
+import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -23,6 +25,7 @@ import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.Answer;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.protocol.Address;
@@ -43,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -63,6 +67,10 @@ public final class ChatClient {
   private final ChatReader reader;
   private final ChatWriter writer;
   private final LinkCleaner cleaner;
+  private final ContinuedDialogs dialogs;
+
+  /** Null if the storage keeps no nodes. */
+  private final KnownNodes nodes;
 
   private ChatClient(ParleyClient plain, ChatStorage storage) {
     this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
@@ -71,6 +79,8 @@ public final class ChatClient {
     this.files = FileClient.of(client, storage.uploads());
     this.writer = new ChatWriter(client, files, reader);
     this.cleaner = new LinkCleaner(client.plain());
+    this.dialogs = new ContinuedDialogs(client, storage.shared());
+    this.nodes = storage.nodes() == null ? null : KnownNodes.keep(client.plain(), storage.nodes());
     reader.eraseExpired();
   }
 
@@ -112,6 +122,16 @@ public final class ChatClient {
   /** The private network that the node is in, with its people. */
   public NetworkClient network() {
     return NetworkClient.of(client.plain());
+  }
+
+  /** What the user's devices agree on: nicknames, mutes, pins and more. */
+  public DevicesClient devices() {
+    return reader.devices();
+  }
+
+  /** Locks out a stolen key, and tells who has a new one. */
+  public KeyChangeClient keyChanges() {
+    return new KeyChangeClient(this);
   }
 
   /** Sends a text; see {@link #send(Recipient, Outgoing)}. */
@@ -214,6 +234,7 @@ public final class ChatClient {
     if (!(event instanceof LiveEvent.Interrupted)) {
       cleaner.runIfDue();
       reader.eraseDue();
+      return feed.apply(event).andThen(done -> devices().tick());
     }
     return feed.apply(event);
   }
@@ -269,7 +290,8 @@ public final class ChatClient {
    * while the client runs, and at most 20 000 in a call. See {@link ChatPage#hasAllChanges}.
    */
   public Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter) {
-    return reader.messages(with, filter, PageFetch.MAX_REQUESTS);
+    return dialogs.messages(
+        with, filter, (chat, part) -> reader.messages(chat, part, PageFetch.MAX_REQUESTS));
   }
 
   /**
@@ -284,12 +306,12 @@ public final class ChatClient {
    * Lists conversations, latest activity first, without those that blocking hides. The unread
    * counts are the node's, and include hidden messages. A preview shows its message after edits;
    * that of a deleted message is a {@link Content.Delete}. A change moves no chat up within its
-   * page.
+   * page. The last page also has the contacts whose messages have expired, even above the limit.
    *
    * @param after the {@code next} of the previous page, null for the first
    */
   public Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
-    return reader.conversations(only, limit, after);
+    return reader.conversations(only, limit, after).compose(dialogs::rows);
   }
 
   /**
@@ -300,6 +322,26 @@ public final class ChatClient {
    */
   public Future<Set<Recipient>> fromFellowMembers(Collection<Recipient> requests) {
     return new FellowChats(client).among(requests);
+  }
+
+  /**
+   * Fetches all messages of the accepted chats into the history, the newest first. The next call
+   * goes on where one has ended. When all is fetched, the device forgets the secrets that were
+   * replaced more than 38 days ago: from then on, use these keys only with this history.
+   *
+   * @param progress is called after each page, and must not block
+   */
+  public Future<FetchProgress> fetchAll(Consumer<FetchProgress> progress) {
+    return fetch(chat -> true, progress);
+  }
+
+  /** The same for some of the accepted chats. */
+  @Internal
+  public Future<FetchProgress> fetch(Predicate<Recipient> chats, Consumer<FetchProgress> progress) {
+    return client
+        .plain()
+        .compute(() -> new Backfill(this, PageFetch.PAGE, progress, () -> true))
+        .compose(backfill -> backfill.run(chats));
   }
 
   /** Searches the history, and fails if there is none; see {@link ChatStorage#search}. */
@@ -398,25 +440,26 @@ public final class ChatClient {
   }
 
   /**
-   * Hides a user on this device: the dialog, the name, what the user writes in groups, and new
-   * groups to which the user adds this one. Nobody learns of it.
+   * Hides a user on all of this user's {@link #devices}: the dialog, the name, what the user writes
+   * in groups, and new groups to which the user adds this one. Nobody learns of it.
    */
   public Future<Void> block(Address user) {
-    return changeBlocked(list -> list.add(user));
+    return devices().setBlocked(List.of(user), true);
   }
 
   public Future<Void> unblock(Address user) {
-    return changeBlocked(list -> list.remove(user));
-  }
-
-  private Future<Void> changeBlocked(Consumer<BlockList> change) {
     return client
         .plain()
         .compute(
             () -> {
-              change.accept(storage.blocked());
-              return null;
-            });
+              List<Address> keys = new ArrayList<>(storage.shared().read().blocked());
+              // The block may be that of an earlier key.
+              keys.removeIf(
+                  one -> !client.knownKeyChanges().followers(List.of(one)).contains(user));
+              keys.add(user);
+              return keys;
+            })
+        .compose(keys -> devices().setBlocked(keys, false));
   }
 
   /** The blocked users, ordered by address. */
@@ -426,7 +469,17 @@ public final class ChatClient {
 
   /** Closes the client's connections, and ends its streams. */
   public Future<Void> close() {
-    return client.plain().close();
+    return nodes == null
+        ? client.plain().close()
+        : nodes.saveWrites().compose(saved -> client.plain().close());
+  }
+
+  ChatStorage storage() {
+    return storage;
+  }
+
+  ContinuedDialogs dialogs() {
+    return dialogs;
   }
 
   ChatReader reader() {

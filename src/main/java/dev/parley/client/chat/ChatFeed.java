@@ -9,6 +9,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.InboxFilter;
@@ -64,6 +65,7 @@ final class ChatFeed {
   Future<List<ChatEvent>> apply(LiveEvent event) {
     return client
         .note(event)
+        .compose(noted -> reader.devices().note(event))
         .compose(noted -> reader.blocking())
         .compose(
             blocking ->
@@ -230,19 +232,30 @@ final class ChatFeed {
 
   private Future<List<ChatEvent>> convert(LiveEvent event, Blocking blocking) {
     if (event instanceof NewMessage arrived) {
-      return reader
-          .open(arrived.chat(), List.of(arrived.message()), blocking)
+      return client
+          .open(arrived.chat(), List.of(arrived.message()))
           .compose(
-              opened ->
-                  opened.isEmpty()
+              read ->
+                  read.isEmpty()
                       ? Future.succeededFuture(List.of(new ChatEvent.NotAllowed(event.cursor())))
-                      : withQuote(opened.get(0))
-                          .compose(message -> received(event.cursor(), message, blocking)));
+                      : show(arrived, read, blocking));
     }
     // Publishes the first keys, without which nobody can encrypt for this user.
     Future<?> prepared =
         event instanceof LiveEvent.Ready ? client.keys().status() : Future.succeededFuture();
     return prepared.transform(done -> Future.succeededFuture(List.of(new ChatEvent.Other(event))));
+  }
+
+  private Future<List<ChatEvent>> show(
+      NewMessage arrived, List<ReadMessage> read, Blocking blocking) {
+    return reader
+        .show(arrived.chat(), read, blocking)
+        .compose(
+            shown ->
+                shown.isEmpty()
+                    ? Future.succeededFuture(List.of())
+                    : withQuote(shown.get(0))
+                        .compose(message -> received(arrived.cursor(), message, blocking)));
   }
 
   private Future<ChatMessage> withQuote(ChatMessage message) {

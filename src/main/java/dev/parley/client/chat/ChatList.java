@@ -2,7 +2,9 @@ package dev.parley.client.chat;
 
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The user's conversations, sorted by latest activity, with message requests last. */
+/**
+ * The user's conversations, sorted by latest activity: pinned ones first, message requests and
+ * archived ones last.
+ */
 public final class ChatList {
 
   /** Only requests are limited: strangers can make any number, but only the user can accept. */
@@ -31,12 +36,64 @@ public final class ChatList {
 
   ChatList(Address self, ChatReader reader) {
     this.reader = reader;
-    this.blocking = new Blocking(self, Set.of());
+    this.blocking = Blocking.of(self, SharedSettings.NONE);
   }
 
   /** The blocked users. */
   public Set<Address> blocked() {
     return Collections.unmodifiableSet(blocking.users());
+  }
+
+  /** What the user's devices agree on. */
+  public SharedSettings settings() {
+    return blocking.settings();
+  }
+
+  public boolean isMuted(Chat chat) {
+    return settings().isMuted(chat.recipient, now());
+  }
+
+  public boolean isPinned(Chat chat) {
+    return settings().pinnedAt(chat.recipient).isPresent();
+  }
+
+  public boolean isArchived(Chat chat) {
+    return settings().isArchived(chat.recipient, newestHlc(chat), now());
+  }
+
+  private static long newestHlc(Chat chat) {
+    return Math.max(chat.listedHlc, chat.newest());
+  }
+
+  private Instant now() {
+    return Instant.ofEpochMilli(reader.nowMs());
+  }
+
+  /** Applies other settings. Returns whether the chats have to be listed again. */
+  boolean apply(Blocking changed) {
+    SharedSettings before = settings();
+    blocking = changed;
+    List<Recipient> gone = new ArrayList<>(settings().deletedSince(before));
+    Map<Address, Address> oldKeys = settings().newKeys();
+    oldKeys.keySet().removeAll(before.newKeys().keySet());
+    oldKeys.keySet().forEach(old -> gone.add(new Recipient.Peer(old)));
+    for (Recipient one : gone) {
+      find(one)
+          .ifPresent(
+              chat -> {
+                chat.unload();
+                if (chat != open) {
+                  remove(chat);
+                }
+              });
+    }
+    Stream<Recipient> unlisted =
+        settings().contacts().keySet().stream()
+            .<Recipient>map(Recipient.Peer::new)
+            .filter(peer -> !chats.containsKey(peer));
+    return !gone.isEmpty()
+        || Stream.concat(unlisted, unaccepted().stream().map(Chat::recipient))
+            .anyMatch(chat -> settings().isAccepted(chat, 0) && !before.isAccepted(chat, 0));
   }
 
   /** Applies another list of blocked users. Messages and requests have to be loaded again. */
@@ -106,7 +163,15 @@ public final class ChatList {
 
   /** The conversations in order, without those of blocked people. */
   public List<Chat> sorted() {
-    return chats.values().stream().filter(chat -> !isBlocked(chat)).sorted(ORDER).toList();
+    Map<Chat, Long> ranks = new LinkedHashMap<>();
+    for (Chat chat : chats.values()) {
+      if (!isBlocked(chat)) {
+        ranks.put(chat, settings().rank(chat.recipient, newestHlc(chat), now()));
+      }
+    }
+    return ranks.keySet().stream()
+        .sorted(Comparator.<Chat>comparingLong(ranks::get).thenComparing(ORDER))
+        .toList();
   }
 
   boolean isBlocked(Address user) {

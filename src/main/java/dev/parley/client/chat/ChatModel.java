@@ -63,6 +63,9 @@ public final class ChatModel {
 
     default void connected() {}
 
+    /** Another device of the user is new in the list of {@link ChatList#settings}. */
+    default void newDevice() {}
+
     /** Tells after each connection whether this device has the user's keys. */
     default void keysChecked(KeyStatus status) {}
 
@@ -116,7 +119,7 @@ public final class ChatModel {
 
   private final Executor thread;
   private final LiveFeed feed;
-  private final Runnable blockedChanged;
+  private final Runnable settingsChanged;
 
   /**
    * @param thread runs each change of the model; draw again after each task
@@ -135,19 +138,19 @@ public final class ChatModel {
     this.uploads = new Outbox(this);
     this.typists = new Typists(this, thread, marksRead);
     this.feed = new LiveFeed(this);
-    this.blockedChanged = loader::loadBlocked;
+    this.settingsChanged = loader::loadSettings;
   }
 
   /** Connects, and loads the conversations. Any thread may call it. */
   public void start() {
-    client.reader().watchBlocked(blockedChanged);
-    loader.loadBlocked();
+    client.reader().watchSettings(settingsChanged);
+    loader.loadSettings();
     feed.start();
   }
 
   /** Disconnects. Any thread may call it. */
   public void stop() {
-    client.reader().unwatchBlocked(blockedChanged);
+    client.reader().unwatchSettings(settingsChanged);
     feed.stop();
   }
 
@@ -157,9 +160,10 @@ public final class ChatModel {
    */
   public void tick() {
     removeDisappeared();
-    loader.loadBlocked();
+    loader.loadSettings();
     if (connection != Connection.NOT_INVITED) {
       loader.askStatus();
+      client.devices().tick();
       outbox.sendNext();
       uploads.sendNext();
     }
@@ -169,6 +173,10 @@ public final class ChatModel {
   public void removeDisappeared() {
     chats.all().forEach(chat -> chat.changes.applyTime());
     client.reader().eraseDue();
+  }
+
+  public ChatClient client() {
+    return client;
   }
 
   public Names names() {
@@ -221,6 +229,15 @@ public final class ChatModel {
   public Chat joined(Recipient recipient) {
     Chat chat = chats.with(recipient);
     chat.accepted = true;
+    return chat;
+  }
+
+  /** Lists the dialog with an accepted new key in the place of that with the old one. */
+  public Chat continued(Address old, Recipient next) {
+    chats.find(new Recipient.Peer(old)).ifPresent(chats::remove);
+    Chat chat = joined(next);
+    chat.unload();
+    loader.refresh();
     return chat;
   }
 
@@ -333,11 +350,11 @@ public final class ChatModel {
 
   /** Blocks a user; see {@link ChatClient#block}. The future completes on any thread. */
   public Future<Void> block(Address user) {
-    return client.block(user).onSuccess(done -> loader.loadBlocked());
+    return client.block(user);
   }
 
   public Future<Void> unblock(Address user) {
-    return client.unblock(user).onSuccess(done -> loader.loadBlocked());
+    return client.unblock(user);
   }
 
   /** Runs a task on the model's thread. */

@@ -4,6 +4,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.history.Kept;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,7 +33,9 @@ final class ChatNotes {
   private static final Hash NO_ID = Hash.of(new byte[Hash.LENGTH]);
 
   private final DeviceStore store;
+  private final DeviceMap shared;
   private final Address self;
+  private final LongSupplier clock;
 
   /**
    * @param previous the user's last text, or null
@@ -84,14 +88,23 @@ final class ChatNotes {
     }
   }
 
-  ChatNotes(DeviceStore store, Address self) {
+  ChatNotes(DeviceStore store, DeviceMap shared, Address self, LongSupplier clock) {
+    this.shared = shared;
+    this.clock = clock;
     this.store = store;
     this.self = self;
   }
 
   Note read(Recipient chat) {
     byte[] stored = store.read().view();
-    return decode(stored, find(stored, chat.chat(self)));
+    Note note = decode(stored, find(stored, chat.chat(self)));
+    return chat instanceof Recipient.Peer peer
+        ? shared
+            .read()
+            .timer(peer.address())
+            .map(timer -> note.withTimer(timer, clock.getAsLong()))
+            .orElse(note)
+        : note;
   }
 
   /** Changes a note if the disk allows it: a full one must not keep the user from chatting. */
@@ -105,6 +118,12 @@ final class ChatNotes {
       } catch (UncheckedIOException e) {
         // What it would have noted is looked up at the node again.
       }
+    }
+    // Strangers must not be able to fill the map.
+    if (after.timer != null
+        && chat instanceof Recipient.Peer peer
+        && shared.read().isAccepted(chat, 0)) {
+      shared.addTimer(peer.address(), after.timer, clock.getAsLong());
     }
     return after;
   }

@@ -7,6 +7,8 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.DevicesClient;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
@@ -30,10 +32,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /** Reads messages and conversations, and applies their changes and blocking. Thread-safe. */
@@ -50,8 +52,10 @@ final class ChatReader {
   private final Address self;
   private final Ledgers ledgers = new Ledgers();
   private final ChatNotes notes;
+  private final DevicesClient devices;
+  private final SharedRows rows;
   private final ListPreviews previews = new ListPreviews(this);
-  private final AtomicReference<Blocking> lastRead = new AtomicReference<>();
+  private volatile Blocking lastRead;
   private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
 
   /** Null if no history is kept. */
@@ -61,34 +65,70 @@ final class ChatReader {
     this.client = client;
     this.storage = storage;
     this.self = client.plain().address();
-    this.notes = new ChatNotes(storage.notes(), self);
+    this.notes = new ChatNotes(storage.notes(), storage.shared(), self, this::nowMs);
+    this.devices = new DevicesClient(client, storage.shared(), this::blocking);
+    this.rows = new SharedRows(client, storage.shared());
     this.history =
         storage.history() == null
             ? null
             : HistoryClient.of(client, storage.history().withClock(this::nowMs));
   }
 
-  /** Reads the list of blocked users, and tells the watchers if it has changed. */
+  /** Reads the shared settings. If they have changed, it applies them and tells the watchers. */
   Future<Blocking> blocking() {
-    return client
-        .plain()
-        .compute(() -> new Blocking(self, storage.blocked().users()))
-        .andThen(
-            read -> {
-              if (read.succeeded() && !read.result().equals(lastRead.getAndSet(read.result()))) {
-                watchers.forEach(Runnable::run);
-              }
-            });
+    return client.plain().compute(this::readBlocking);
   }
 
-  /**
-   * The watcher runs on any thread, when a read finds that the list of blocked users has changed.
-   */
-  void watchBlocked(Runnable watcher) {
+  private synchronized Blocking readBlocking() {
+    SharedSettings settings = storage.shared().read();
+    Set<Address> users = withNewKeys(settings.blocked());
+    if (lastRead == null || lastRead.settings() != settings || !lastRead.users().equals(users)) {
+
+      eraseDeleted(settings);
+      lastRead = new Blocking(self, users, settings);
+      watchers.forEach(Runnable::run);
+    }
+    return lastRead;
+  }
+
+  private void eraseDeleted(SharedSettings settings) {
+    try {
+      if (history != null) {
+        history.history().eraseDeleted(settings);
+      }
+    } catch (UncheckedIOException e) {
+      // The messages are hidden, and the next change or start tries again.
+    }
+  }
+
+  /** The result of the latest call of {@link #blocking}. */
+  Blocking lastBlocking() {
+    return lastRead;
+  }
+
+  DevicesClient devices() {
+    return devices;
+  }
+
+  SharedRows rows() {
+    return rows;
+  }
+
+  /** Nobody escapes a block by a new key. */
+  private Set<Address> withNewKeys(Set<Address> blocked) {
+    Set<Address> all = new TreeSet<>(blocked);
+    if (!blocked.isEmpty()) {
+      all.addAll(client.knownKeyChanges().followers(blocked));
+    }
+    return all;
+  }
+
+  /** The watcher runs on any thread, when a read finds that the shared settings have changed. */
+  void watchSettings(Runnable watcher) {
     watchers.add(watcher);
   }
 
-  void unwatchBlocked(Runnable watcher) {
+  void unwatchSettings(Runnable watcher) {
     watchers.remove(watcher);
   }
 
@@ -115,12 +155,17 @@ final class ChatReader {
 
   Future<Answer<ConversationPage>> conversations(InboxFilter only, int limit, String after) {
     Future<ConversationPage> asked =
-        client.conversations(only, limit, after).compose(previews::apply);
+        client
+            .conversations(only, limit, after)
+            .compose(rows::withoutSettings)
+            .compose(previews::apply)
+            .compose(rows::apply);
     Future<Answer<ConversationPage>> listed =
         history == null
             ? asked.map(ChatReader::fromNode)
             : history.conversations(only, limit, after, asked);
     return listed
+        .compose(answer -> rows.complete(answer, only, limit, after))
         .compose(
             answer -> answer.isLocal() ? Future.succeededFuture(answer) : eraseDue().map(answer))
         .compose(
@@ -172,7 +217,7 @@ final class ChatReader {
                                       boolean isComplete =
                                           !answer.isLocal() && fetch.finish(filter, page);
                                       return answer.with(
-                                          page(with, page, isComplete, ledger, blocking));
+                                          page(with, filter, page, isComplete, ledger, blocking));
                                     })));
   }
 
@@ -201,7 +246,12 @@ final class ChatReader {
   }
 
   private ChatPage page(
-      Recipient with, ReadPage page, boolean isComplete, Ledger ledger, Blocking blocking) {
+      Recipient with,
+      MessageFilter filter,
+      ReadPage page,
+      boolean isComplete,
+      Ledger ledger,
+      Blocking blocking) {
     List<ReadMessage> listed =
         page.messages().stream()
             .filter(read -> !Content.Type.of(read.message().type()).isChange())
@@ -223,10 +273,14 @@ final class ChatReader {
         view(with, listed, ledger, blocking).stream()
             .filter(message -> !message.state().hasDisappeared())
             .toList();
+    long deletedUpTo = blocking.settings().deletedUpTo(with);
+    boolean isRestDeleted =
+        !filter.oldestFirst()
+            && listed.stream().anyMatch(read -> read.record().hlc() <= deletedUpTo);
     return new ChatPage(
         withEachGapOnce(messages),
         page.rejected(),
-        page.next(),
+        isRestDeleted ? null : page.next(),
         page.page().peerRead(),
         readPosition,
         isComplete);
@@ -251,9 +305,10 @@ final class ChatReader {
   private List<ChatMessage> view(
       Recipient with, List<ReadMessage> all, Ledger ledger, Blocking blocking) {
     ChatFacts facts = facts(with, blocking);
+    ledger.setDeleted(text -> lastRead.settings().isDeleted(with, text.hlc(), text.author()));
     long nowMs = nowMs();
     return all.stream()
-        .filter(read -> !blocking.hides(with, read.record().author()))
+        .filter(read -> !read.isSharedSettings() && !blocking.hides(with, read.record()))
         .map(read -> ChatMessage.of(with, read, ledger, facts, nowMs))
         .toList();
   }
@@ -349,9 +404,12 @@ final class ChatReader {
    * whose author may not write in the group are left out, but not those that have disappeared.
    */
   Future<List<ChatMessage>> open(Recipient with, List<Message> records, Blocking blocking) {
-    return client
-        .open(with, records)
-        .compose(read -> client.plain().compute(() -> opened(with, read, blocking)));
+    return client.open(with, records).compose(read -> show(with, read, blocking));
+  }
+
+  /** The same for messages that are decrypted. */
+  Future<List<ChatMessage>> show(Recipient with, List<ReadMessage> read, Blocking blocking) {
+    return client.plain().compute(() -> opened(with, read, blocking));
   }
 
   private List<ChatMessage> opened(Recipient with, List<ReadMessage> messages, Blocking blocking) {

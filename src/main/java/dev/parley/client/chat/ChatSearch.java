@@ -28,11 +28,11 @@ record ChatSearch(ChatStorage storage, Function<Hash, GroupState> groups, long n
       throw new IllegalStateException("this device keeps no history to search");
     }
     LocalHistory history = storage.history().withClock(() -> nowMs);
-    Blocking blocking = new Blocking(history.user(), storage.blocked().users());
+    Blocking blocking = Blocking.of(history.user(), storage.shared().read());
     SearchPage page = history.search(words, in, author, filter, groups);
     Map<Recipient, List<ReadMessage>> byChat = new HashMap<>();
     page.found().stream()
-        .filter(one -> !blocking.hides(one.chat(), one.read().message().author()))
+        .filter(one -> !blocking.hides(one.chat(), one.read().message()))
         .forEach(
             one -> byChat.computeIfAbsent(one.chat(), chat -> new ArrayList<>()).add(one.read()));
     Map<Hash, ChatMessage> shown = new HashMap<>();

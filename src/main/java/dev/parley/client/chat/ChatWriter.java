@@ -87,7 +87,15 @@ final class ChatWriter {
                     .compose(
                         sent ->
                             note(to, note -> note.withPrevious(previous(sent.receipt())))
+                                .compose(noted -> listIfOwn(to))
                                 .map(new Written(sent, text))));
+  }
+
+  /** The user's own dialog is listed from the first note on. */
+  private Future<Void> listIfOwn(Recipient chat) {
+    return chat instanceof Recipient.Peer peer && peer.address().equals(self)
+        ? reader.rows().accept(chat).compose(accepted -> reader.devices().syncIfDue())
+        : Future.succeededFuture();
   }
 
   private static Content.Previous previous(Receipt receipt) {
@@ -182,7 +190,16 @@ final class ChatWriter {
                   .send(chat, timer.toDraft(), WriteConcern.COMMITTED, Fallback.NONE, replacedTs)
                   .compose(
                       sent ->
-                          note(chat, note -> note.withTimer(posted(sent, timer), reader.nowMs()))
+                          reader
+                              .rows()
+                              .accept(chat)
+                              .compose(
+                                  accepted ->
+                                      note(
+                                          chat,
+                                          note ->
+                                              note.withTimer(posted(sent, timer), reader.nowMs())))
+                              .compose(noted -> reader.devices().syncIfDue())
                               .map(sent.receipt()));
             });
   }

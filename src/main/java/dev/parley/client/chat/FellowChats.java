@@ -54,9 +54,15 @@ record FellowChats(EncryptedClient client) {
     }
     return NetworkClient.of(client.plain())
         .peopleAmong(others)
+        .onSuccess(fellows::addAll)
+        .compose(colleagues -> client.keyChanges())
         .map(
-            colleagues -> {
-              fellows.addAll(colleagues);
+            changes -> {
+              // What a colleague began does not turn into a request when that colleague changes
+              // keys.
+              others.stream()
+                  .filter(key -> changes.wasIn(key) && changes.isRetired(key))
+                  .forEach(fellows::add);
               return fellows;
             });
   }

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * What a running client has seen of one chat: the changes by their target, the beginnings of the
@@ -38,6 +39,8 @@ final class Ledger {
   private Period complete;
 
   private int resets;
+
+  private volatile Predicate<Posted> isDeleted = text -> false;
 
   /** From one hlc to another. */
   record Period(long from, long to) {}
@@ -159,10 +162,15 @@ final class Ledger {
         && Hlc.physicalMs(complete.from) <= Math.max(0, ts - Limits.MAX_STAMP_DISTANCE_MS);
   }
 
+  /** Sets which texts the user has deleted with the chat. They are not quoted. */
+  void setDeleted(Predicate<Posted> test) {
+    isDeleted = test;
+  }
+
   /** The quote of a text of this chat, after its changes. */
   Quote quote(Hash id, ChatFacts facts, long nowMs) {
     Posted text = text(id);
-    return text == null || facts.blocked().test(text.author())
+    return text == null || isDeleted.test(text) || facts.blocked().test(text.author())
         ? Quote.unknown(id)
         : Quote.of(text, MessageView.of(text, changes(id), facts, nowMs));
   }

@@ -8,6 +8,7 @@ import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -75,7 +76,11 @@ final class ListPreviews {
 
   private boolean isMisleading(Preview last) {
     boolean mayBeChange = last.type() == Content.Type.sealed(Content.Type.EDIT.number());
-    return Content.Type.of(last.type()).isChange() || mayBeChange || hasDisappeared(last);
+    return Content.Type.of(last.type()).isChange()
+        || mayBeChange
+        || last.type() == ReadMessage.SHARED_SETTINGS
+        || last.type() == ReadMessage.LINKING
+        || hasDisappeared(last);
   }
 
   private boolean hasDisappeared(Preview last) {

@@ -5,6 +5,7 @@ import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -50,7 +51,9 @@ final class LiveChanges {
   MessageState stateOf(Posted own) {
     return MessageState.of(
         own,
-        facts != null ? facts : new Blocking(self, Set.of()).facts(recipient, chat -> null),
+        facts != null
+            ? facts
+            : Blocking.of(self, SharedSettings.NONE).facts(recipient, chat -> null),
         reader.nowMs());
   }
 

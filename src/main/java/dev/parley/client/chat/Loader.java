@@ -7,6 +7,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatModel.Connection;
+import dev.parley.client.devices.OwnDevice;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -54,19 +56,37 @@ final class Loader {
     this.marksRead = marksRead;
   }
 
-  /** Reads the list of blocked users, and loads everything again if it has changed. */
-  void loadBlocked() {
-    model.use(
-        client.reader().blocking(),
-        blocking -> {
-          if (!blocking.users().equals(model.chats.blocked())) {
-            // No event has told of the new names of those who were blocked.
-            model.chats.blocked().forEach(model.names::forget);
-            model.chats.block(blocking);
-            learnNames(blocking.users());
-            reload();
-          }
-        });
+  /** Reads the shared settings, and loads again what they change. */
+  void loadSettings() {
+    // Answers can overtake each other, so the latest one is used.
+    model.use(client.reader().blocking(), read -> apply(client.reader().lastBlocking()));
+  }
+
+  private void apply(Blocking blocking) {
+    Set<Address> blocked = model.chats.blocked();
+    boolean hasOtherBlocks = !blocking.users().equals(blocked);
+    if (!hasOtherBlocks && blocking.settings() == model.chats.settings()) {
+      return;
+    }
+    long newDevices = countNewDevices();
+    boolean isStale = model.chats.apply(blocking);
+    if (countNewDevices() > newDevices) {
+      model.listener.newDevice();
+    }
+    model.names.setNicknames(blocking.settings().nicknames());
+    if (hasOtherBlocks) {
+      // No event has told of the new names of those who were blocked.
+      blocked.forEach(model.names::forget);
+      model.chats.block(blocking);
+      learnNames(blocking.users());
+    }
+    if (hasOtherBlocks || isStale) {
+      reload();
+    }
+  }
+
+  private long countNewDevices() {
+    return model.chats.settings().devices().stream().filter(OwnDevice::isNew).count();
   }
 
   private void reload() {
@@ -300,7 +320,7 @@ final class Loader {
     chat.readUpTo =
         Math.max(before, received <= before && chat.unread > 0 ? chat.newest() : received);
     chat.unread = 0;
-    if (marksRead && chat.readUpTo > before) {
+    if (marksRead && model.chats.settings().readReceipts() && chat.readUpTo > before) {
       model.use(client.markRead(chat.recipient, chat.readUpTo), receipt -> {});
     }
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The display names of users and conversations. */
 public final class Names {
@@ -17,7 +18,9 @@ public final class Names {
   private static final int MAX_NAMES = 10_000;
   private static final int TAIL_DIGITS = 4;
   private static final String YOU = "You";
-  private static final String NOTES = "Notes to yourself";
+
+  /** The title of the user's own dialog. */
+  public static final String NOTES = "Note to self";
 
   private final Address self;
   private final UnaryOperator<String> escape;
@@ -25,6 +28,8 @@ public final class Names {
 
   /** The names that users have chosen; empty for a user without one that may be shown. */
   private final Map<Address, String> known = new BoundedMap<>(MAX_NAMES);
+
+  private Map<Address, String> nicknames = Map.of();
 
   /** The end of the address of each user whose name looks like another user's name. */
   private Map<Address, String> tails = Map.of();
@@ -54,8 +59,19 @@ public final class Names {
       String name = escape.apply(found.getOrDefault(user, ""));
       known.put(user, isMisleading(name) ? "" : name);
     }
+    findTails();
+  }
+
+  void setNicknames(Map<Address, String> all) {
+    nicknames = new HashMap<>(all);
+    nicknames.replaceAll((user, name) -> escape.apply(name));
+    findTails();
+  }
+
+  /** A stranger may imitate a nickname too. */
+  private void findTails() {
     tails =
-        known.entrySet().stream()
+        Stream.concat(known.entrySet().stream(), nicknames.entrySet().stream())
             .filter(named -> !named.getValue().isEmpty())
             .collect(
                 Collectors.groupingBy(
@@ -65,7 +81,11 @@ public final class Names {
             .stream()
             .filter(alike -> alike.size() > 1)
             .flatMap(alike -> distinctTails(alike).entrySet().stream())
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            .collect(
+                Collectors.toMap(
+                    Map.Entry::getKey,
+                    Map.Entry::getValue,
+                    (one, other) -> one.length() > other.length() ? one : other));
   }
 
   /** Whether a name is invisible, or could be taken for something that this class says itself. */
@@ -89,14 +109,19 @@ public final class Names {
     }
   }
 
+  /** The digits that tell a user from others whose names look alike; null if there are none. */
+  String tail(Address user) {
+    return tails.get(user);
+  }
+
   void forget(Address user) {
     known.remove(user);
   }
 
   /**
-   * Returns "You", the user's name, or a shortened address. If names look alike, the end of the
-   * address is appended. A blocked user, and one whose name imitates "You" or an address, is shown
-   * by the address.
+   * Returns "You", the user's nickname or name, or a shortened address. If names look alike, the
+   * end of the address is appended. A blocked user, and one whose name imitates "You" or an
+   * address, is shown by the address.
    */
   public String of(Address user) {
     return isBlocked.test(user) ? shortened(user.toString()) : evenIfBlocked(user);
@@ -104,11 +129,20 @@ public final class Names {
 
   /** The same with the name of a blocked user, for the list in which one looks for that user. */
   public String evenIfBlocked(Address user) {
+    return shown(user, nicknames.getOrDefault(user, known.getOrDefault(user, "")));
+  }
+
+  /** Like {@link #of}, for text that others will read: nicknames are private. */
+  public String withoutNickname(Address user) {
+    return shown(user, chosen(user));
+  }
+
+  private String shown(Address user, String name) {
     if (user.equals(self)) {
       return YOU;
     }
     String address = user.toString();
-    String name = known.getOrDefault(user, "");
+
     if (name.isEmpty()) {
       return shortened(address);
     }

@@ -46,14 +46,18 @@ public final class Typists {
   public void typed(Chat chat) {
     boolean isAlone = chat.recipient.equals(new Recipient.Peer(model.self));
     boolean isLive = model.connection == ChatModel.Connection.LIVE;
-    if (isOn && isLive && chat.accepted && !chat.isChannel() && !isAlone) {
+    if (isOn() && isLive && chat.accepted && !chat.isChannel() && !isAlone) {
       model.client.typing(chat.recipient);
     }
   }
 
+  private boolean isOn() {
+    return isOn && model.chats.settings().readReceipts();
+  }
+
   void began(Typing signal) {
     boolean isAccepted = model.chats.find(signal.chat()).filter(chat -> chat.accepted).isPresent();
-    if (isOn && isAccepted && signal.ts() > sent.getOrDefault(signal.author(), 0L)) {
+    if (isOn() && isAccepted && signal.ts() > sent.getOrDefault(signal.author(), 0L)) {
       typing.put(signal.author(), signal);
       model.loader.learnNames(List.of(signal.author()));
       later.execute(() -> typing.remove(signal.author(), signal));

@@ -53,7 +53,7 @@ record DeviceState(
   record GivenKeys(List<MessageKey> keys, long untilMs) {
 
     private static final int MAX = 2_048;
-    private static final long KEPT_MS = Duration.ofDays(31).toMillis();
+    static final long KEPT_MS = Duration.ofDays(31).toMillis();
 
     GivenKeys {
       keys = List.copyOf(keys);

@@ -12,7 +12,9 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
@@ -46,6 +48,8 @@ public final class EncryptedClient {
   private final OwnKeys keys;
   private final Contacts contacts;
   private final VerifiedGroups groups;
+  private final VerifiedRoster roster;
+  private final Opener opener;
   private final MessageReader reader;
   private final MessageSender sender;
   private final Previews previews;
@@ -54,12 +58,13 @@ public final class EncryptedClient {
   private EncryptedClient(ParleyClient given, DeviceStore store, GroupCache groupCache) {
     groups = new VerifiedGroups(given, groupCache);
     client = groups.client();
+    roster = new VerifiedRoster(client, groups, groupCache);
     device = new Device(store);
     keys = new OwnKeys(client, device);
     contacts = new Contacts(client, device);
-    Opener opener = new Opener(client.address(), device);
+    opener = new Opener(client.address(), device, user -> roster.known().isOut(user));
     reader = new MessageReader(client, device, keys, groups, opener);
-    sender = new MessageSender(client, device, contacts, groups);
+    sender = new MessageSender(client, device, contacts, groups, roster);
     previews = new Previews(client, groups, opener, reader);
     oldKeys = new OldKeys(client, groups, opener, reader, sender);
   }
@@ -179,6 +184,7 @@ public final class EncryptedClient {
   public Future<ReadPage> messages(Recipient with, MessageFilter filter) {
     return keys.status()
         .compose(status -> client.messages(with, filter))
+        .compose(page -> roster.find().map(page))
         .compose(
             page ->
                 reader
@@ -205,11 +211,51 @@ public final class EncryptedClient {
   public Future<ConversationPage> conversations(InboxFilter only, int limit, String after) {
     return keys.status()
         .compose(status -> client.conversations(only, limit, after))
+        .compose(page -> roster.find().map(page))
         .compose(
             page ->
                 previews
                     .open(page.conversations())
                     .map(all -> new ConversationPage(all, page.next())));
+  }
+
+  /**
+   * Who is out of the network, and who has a new key. It is cached for a minute, and never fails.
+   */
+  @Internal
+  public Future<KeyChanges> keyChanges() {
+    return roster.find();
+  }
+
+  /** The same as the node has it now. It fails unless the node is of the user's private network. */
+  @Internal
+  public Future<KeyChanges> readKeyChanges() {
+    return roster.read();
+  }
+
+  /** The same as this device last saw it. It blocks on the disk. */
+  @Internal
+  public KeyChanges knownKeyChanges() {
+    return roster.known();
+  }
+
+  /**
+   * The public keys of the user's present secret, the newest last; empty if this device lacks it.
+   * It blocks on the disk.
+   */
+  @Internal
+  public List<Bytes> presentKeys() {
+    return opener.presentKeys();
+  }
+
+  /**
+   * Whether a message is sealed from and to such keys. Anybody can seal to a public key, and a
+   * thief may have a secret that was replaced. It blocks on the disk.
+   */
+  @Internal
+  public boolean isBetweenPresentKeys(ReadMessage read) {
+    return read.protection() instanceof Protection.Encrypted
+        && opener.isBetweenPresentKeys(read.record());
   }
 
   /** The title of a group or channel, from its signed ops. */
@@ -249,6 +295,14 @@ public final class EncryptedClient {
   public Future<Void> note(LiveEvent event) {
     if (event instanceof LiveEvent.GroupChange change) {
       groups.forget(change.op().chat());
+      if (change.isOfNetwork()) {
+        roster.forget();
+      }
+    } else if (event instanceof LiveEvent.Ready) {
+      roster.forget();
+    } else if (event instanceof LiveEvent.NewMessage) {
+      // Its author may be the new key of somebody who is blocked.
+      return roster.find().mapEmpty();
     } else if (event instanceof LiveEvent.NewIdentity changed) {
       Identity identity = changed.identity();
       return identity.author().equals(client.address())
@@ -311,5 +365,11 @@ public final class EncryptedClient {
   /** Gives the keys. Fails with {@link Malformed} if the receiver is not in the chat any more. */
   public Future<Void> send(KeyOffer offer) {
     return keys.status().compose(status -> oldKeys.give(offer));
+  }
+
+  /** The secrets that this device has now. It blocks on the disk. */
+  @Internal
+  public HeldSecrets secrets() {
+    return new HeldSecrets(device, client.nowMs());
   }
 }

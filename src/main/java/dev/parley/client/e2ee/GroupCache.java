@@ -41,6 +41,9 @@ public final class GroupCache {
    */
   private static final int MAX_BYTES = 64 * 1024 * 1024;
 
+  /** In the place of a chat id: the file whose cursor is the id of the user's network. */
+  private static final Hash NETWORK = Hash.of(new byte[Hash.LENGTH]);
+
   private final Path directory;
   private final StorageKey key;
 
@@ -60,6 +63,19 @@ public final class GroupCache {
   public GroupState state(Hash chat) {
     List<MemberOp> ops = read(chat).ops();
     return ops.isEmpty() ? null : GroupState.of(ops);
+  }
+
+  /** The kept ops of a group. */
+  @Internal
+  public List<MemberOp> ops(Hash chat) {
+    return read(chat).ops();
+  }
+
+  /** Adds ops that another device of the user has verified. */
+  @Internal
+  public void add(Hash chat, List<MemberOp> ops) {
+    History kept = read(chat);
+    write(chat, new History(ops, List.of(), kept.cursor()).with(kept.ops()));
   }
 
   History read(Hash chat) {
@@ -83,6 +99,16 @@ public final class GroupCache {
     } catch (IOException e) {
       // A full disk must not keep the user from chatting.
     }
+  }
+
+  /** The id of the private network that this device has used first; null if there is none. */
+  Hash network() {
+    String id = read(NETWORK).cursor();
+    return id.isEmpty() ? null : Hash.parse(id);
+  }
+
+  void setNetwork(Hash id) {
+    write(NETWORK, new History(List.of(), List.of(), id.toHex()));
   }
 
   /** Deletes what is kept of one group. */

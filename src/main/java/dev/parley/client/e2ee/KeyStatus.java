@@ -15,7 +15,7 @@ public sealed interface KeyStatus {
   record Ready(long epoch, Instant since) implements KeyStatus {}
 
   /**
-   * The keys were created or replaced on another device. This device needs the words from there, or
+   * The keys were created or replaced on another device. This device needs their recovery words, or
    * a new beginning (a key reset).
    *
    * @param since when they were published

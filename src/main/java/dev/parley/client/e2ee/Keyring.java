@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.client.IdentityBlob;
+import dev.parley.crypto.Mnemonic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,8 @@ record Keyring(List<Line> lines) {
   /**
    * Consecutive epochs. Only the oldest secret is kept, since the later ones derive from it.
    *
-   * @param latest the newest epoch that was announced
+   * @param latest the newest epoch that was announced; 0 for a line from recovery words, until the
+   *     device has seen the user's identity
    * @param replaced the times at which epochs were replaced; an entry covers its own epoch and all
    *     epochs since the previous entry
    * @param endedMs when another line replaced this one, 0 while it is in use
@@ -80,8 +82,14 @@ record Keyring(List<Line> lines) {
       return new Line(oldest, latest, replaced, 0);
     }
 
-    private Line ended(long ts) {
-      return isInUse() ? new Line(oldest, latest, replaced, ts) : this;
+    private boolean isUnconfirmed() {
+      return latest == 0;
+    }
+
+    /** A line from recovery words may have had any epoch before that of the identity. */
+    private Line ended(IdentityBlob by, long ts) {
+      long last = isUnconfirmed() ? Math.max(1, Math.min(by.epoch() - 1, MAX_STEPS)) : latest;
+      return isInUse() ? new Line(oldest, last, replaced, ts) : this;
     }
 
     private Line withoutOld(long nowMs) {
@@ -94,15 +102,27 @@ record Keyring(List<Line> lines) {
     }
   }
 
-  /**
-   * The key of an epoch.
-   *
-   * @param endedMs when a new beginning replaced its line, 0 if none did
-   */
-  record OwnKey(InboxKey key, long endedMs) {}
+  /** The key of an epoch. */
+  record OwnKey(InboxKey key, Line line) {
+
+    /** When a new beginning replaced its line, 0 if none did. */
+    long endedMs() {
+      return line.endedMs;
+    }
+  }
 
   Keyring {
     lines = List.copyOf(lines);
+  }
+
+  /** The keyring of a device that has only the user's recovery words. */
+  static Keyring recovered(UserSecret first) {
+    return new Keyring(List.of(Line.of(first, 0)));
+  }
+
+  /** Whether it came from recovery words, and no identity has shown yet that they are right. */
+  boolean isUnconfirmed() {
+    return lines.size() == 1 && lines.get(0).isUnconfirmed();
   }
 
   /** Adds a new line that is not published yet. */
@@ -153,7 +173,7 @@ record Keyring(List<Line> lines) {
       if (current == null && line.isInUse() && line.secret(identity).isPresent()) {
         current = line.announced(identity.epoch(), ts);
       } else {
-        changed.add(line.isWaitingAfter(identity) ? line : line.ended(ts));
+        changed.add(line.isWaitingAfter(identity) ? line : line.ended(identity, ts));
       }
     }
     if (current != null) {
@@ -171,6 +191,14 @@ record Keyring(List<Line> lines) {
             .toList());
   }
 
+  /** When the newest of the secrets that {@link #withoutOld} drops was replaced; 0 for none. */
+  long lastOldMs(long nowMs) {
+    return lines.stream()
+        .flatMap(line -> Stream.concat(Stream.of(line.endedMs), line.replaced.values().stream()))
+        .filter(time -> time + NEEDED_MS < nowMs)
+        .reduce(0L, Math::max);
+  }
+
   /** Whether {@link #withoutOld} may drop something. */
   boolean hasOld(long nowMs) {
     return lines.stream()
@@ -180,16 +208,12 @@ record Keyring(List<Line> lines) {
                     || line.replaced.values().stream().anyMatch(time -> time + NEEDED_MS < nowMs));
   }
 
-  /**
-   * Adds the secret from another device, if the announced key derives from it.
-   *
-   * @param words the secret, of an unknown epoch
-   */
-  Optional<Keyring> join(byte[] words, IdentityBlob announced) {
-    UserSecret secret = UserSecret.of(0, words);
+  /** Adds the secret of recovery words, if the announced key derives from it. */
+  Optional<Keyring> join(Mnemonic words, IdentityBlob announced) {
+    UserSecret secret = UserSecret.first(0, words);
     for (int steps = 0; steps <= MAX_STEPS && steps < announced.epoch(); steps++) {
       if (secret.inboxKey().publicKey().equals(announced.key())) {
-        UserSecret oldest = UserSecret.of(announced.epoch() - steps, words);
+        UserSecret oldest = UserSecret.first(announced.epoch() - steps, words);
         return Optional.of(replaceCurrent(Line.of(oldest, announced.epoch()), announced));
       }
       secret = secret.next();
@@ -217,7 +241,7 @@ record Keyring(List<Line> lines) {
     List<OwnKey> keys = new ArrayList<>();
     for (Line line : lines) {
       for (UserSecret s = line.oldest; s.epoch() <= line.latest; s = s.next()) {
-        keys.add(new OwnKey(s.inboxKey(), line.endedMs));
+        keys.add(new OwnKey(s.inboxKey(), line));
       }
     }
     return keys;

@@ -17,19 +17,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 
 /** Sends messages: encrypted wherever that is possible, otherwise only if the user agrees. */
 final class MessageSender {
 
-  private static final Set<String> STORED = Set.of("accepted", "committed");
+  private static final Set<String> STORED = Set.of("accepted", "committed", "replicated");
 
   private final ParleyClient client;
   private final Device device;
   private final Contacts contacts;
   private final VerifiedGroups groups;
+  private final VerifiedRoster roster;
   private final Sealer sealer;
 
-  MessageSender(ParleyClient client, Device device, Contacts contacts, VerifiedGroups groups) {
+  MessageSender(
+      ParleyClient client,
+      Device device,
+      Contacts contacts,
+      VerifiedGroups groups,
+      VerifiedRoster roster) {
+    this.roster = roster;
     this.client = client;
     this.device = device;
     this.contacts = contacts;
@@ -59,10 +67,45 @@ final class MessageSender {
         .compose(
             group ->
                 group.isEncrypted()
-                    ? contacts
-                        .refresh(group.members())
-                        .compose(state -> toMembers(chat, group, draft, delivery, fallback))
+                    ? withoutThoseOut(group.members())
+                        .compose(
+                            members ->
+                                contacts
+                                    .refresh(members)
+                                    .compose(
+                                        state ->
+                                            toMembers(
+                                                chat, group, members, draft, delivery, fallback)))
                     : sendPlain(to, draft, delivery));
+  }
+
+  /** A group may still list a key that was removed from the network, or was stolen. */
+  private Future<SortedSet<Address>> withoutThoseOut(SortedSet<Address> members) {
+    return roster
+        .find()
+        .map(
+            changes -> {
+              members.removeIf(user -> changes.isOut(user) && !user.equals(client.address()));
+              return members;
+            });
+  }
+
+  private Future<Void> requireNotOut(Address user) {
+    if (user.equals(client.address())) {
+      return Future.succeededFuture();
+    }
+    return roster
+        .find()
+        .compose(
+            changes -> {
+              if (!changes.isOut(user)) {
+                return Future.succeededFuture();
+              }
+              String advice =
+                  changes.newKey(user).map(it -> ", and has the new key " + it.key()).orElse("");
+              return Future.failedFuture(
+                  new Malformed(user + " is no longer in the network" + advice));
+            });
   }
 
   /** Fails as {@link #send} does if the user has to agree to plain text first. */
@@ -74,8 +117,8 @@ final class MessageSender {
 
   /** The encrypted message; empty if the user agreed to plain text and there is no other way. */
   private Future<Optional<Draft>> toPeer(Address peer, Draft draft, Fallback fallback) {
-    return contacts
-        .refreshPeer(peer)
+    return requireNotOut(peer)
+        .compose(isIn -> contacts.refreshPeer(peer))
         .compose(state -> client.compute(() -> toPeer(state, peer, draft, fallback)))
         .recover(
             failure ->
@@ -115,14 +158,19 @@ final class MessageSender {
   }
 
   private Future<Sent> toMembers(
-      Hash chat, VerifiedGroup group, Draft draft, Delivery delivery, Fallback fallback) {
+      Hash chat,
+      VerifiedGroup group,
+      SortedSet<Address> members,
+      Draft draft,
+      Delivery delivery,
+      Fallback fallback) {
     Recipient to = new Recipient.Group(chat);
     return client
-        .compute(() -> sealer.readers(device.state(), group.members()))
+        .compute(() -> sealer.readers(device.state(), members))
         .compose(
             readers -> {
               List<Address> excluded =
-                  group.members().stream().filter(user -> !readers.containsKey(user)).toList();
+                  members.stream().filter(user -> !readers.containsKey(user)).toList();
               return excluded.isEmpty() || fallback == Fallback.NONE
                   ? send(chat, group, readers, draft, delivery)
                       .map(receipt -> new Sent(receipt, true, excluded))
@@ -157,7 +205,8 @@ final class MessageSender {
 
   /** Sends a message that only the user and one current participant of the chat can read. */
   Future<Void> sendTo(Recipient chat, Address reader, Draft draft) {
-    return requireInChat(chat, reader)
+    return requireNotOut(reader)
+        .compose(isIn -> requireInChat(chat, reader))
         // Bypass the cache: a reader who lost their keys may have just published new ones.
         .compose(isThere -> contacts.fetch(List.of(reader)))
         .compose(state -> client.compute(() -> sealTo(state, chat, reader, draft)))

@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 
 /** This device cannot encrypt, because it does not have the user's keys. */
@@ -10,7 +11,8 @@ public final class MissingKeysException extends RuntimeException {
 
   private final transient KeyStatus status;
 
-  MissingKeysException(KeyStatus status) {
+  @Internal
+  public MissingKeysException(KeyStatus status) {
     super(reason(status));
     this.status = status;
   }

@@ -6,12 +6,14 @@ import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
 import dev.parley.client.Draft;
+import dev.parley.client.IdentityBlob;
 import dev.parley.client.e2ee.DeviceState.GivenKeys;
 import dev.parley.client.e2ee.KeySource.Earlier;
 import dev.parley.client.e2ee.KeySource.Slots;
 import dev.parley.client.e2ee.Keyring.OwnKey;
 import dev.parley.client.e2ee.Protection.Reason;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** Decrypts messages for one user, and caches their keys in memory. */
 final class Opener {
@@ -31,6 +34,7 @@ final class Opener {
 
   private final Address self;
   private final Device device;
+  private final Predicate<Address> isOut;
   private final Map<KeyOfChat, MessageKey> known =
       Collections.synchronizedMap(new BoundedMap<>(MAX_KEYS));
 
@@ -58,6 +62,14 @@ final class Opener {
   }
 
   Opener(Address self, Device device) {
+    this(self, device, user -> false);
+  }
+
+  /**
+   * @param isOut whether a user is out of the private network, and so rightly gets no slot
+   */
+  Opener(Address self, Device device, Predicate<Address> isOut) {
+    this.isOut = isOut;
     this.self = self;
     this.device = device;
   }
@@ -134,6 +146,33 @@ final class Opener {
                     context, self, ownKeys(state.keyring()).stream().map(OwnKey::key).toList()));
   }
 
+  /** See {@link EncryptedClient#presentKeys}. */
+  List<Bytes> presentKeys() {
+    DeviceState state = device.state();
+    Bytes announced = state.own().key().map(IdentityBlob::key).orElse(null);
+    List<OwnKey> all = ownKeys(state.keyring());
+    return all.stream()
+        .filter(own -> own.endedMs() == 0 && own.key().publicKey().equals(announced))
+        .limit(1)
+        .flatMap(present -> all.stream().filter(own -> own.line() == present.line()))
+        .map(own -> own.key().publicKey())
+        .toList();
+  }
+
+  /** See {@link EncryptedClient#isBetweenPresentKeys}. */
+  boolean isBetweenPresentKeys(Message record) {
+    MessageContext context = MessageContext.of(record);
+    SealedControl sealed = SealedControl.parse(record.control(), context);
+    List<InboxKey> own = ownKeys(device.state().keyring()).stream().map(OwnKey::key).toList();
+    // The header is only a claim if the message was opened with a cached or a given key.
+    return sealed.source() instanceof KeySource.Pair pair
+        && presentKeys().containsAll(List.of(pair.from(), pair.to()))
+        && sealed
+            .findKey(context, self, own)
+            .filter(key -> key.id().equals(sealed.keyId()))
+            .isPresent();
+  }
+
   private List<OwnKey> ownKeys(Keyring keyring) {
     OwnKeysOf cached = ownKeys;
     if (cached == null || cached.keyring != keyring) {
@@ -190,6 +229,7 @@ final class Opener {
       if (type != Content.Type.ASKS_FOR_KEYS) {
         excluded.addAll(members);
         excluded.removeAll(slots.readers());
+        excluded.removeIf(isOut);
       }
     }
     return new Protection.Encrypted(outsiders, excluded, isToReplacedKey(message, sealed));

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -39,16 +40,29 @@ public final class OwnKeys {
   }
 
   /**
-   * Creates the first keys of a user whose signing key was just created. They are published without
-   * asking, since no other device can have keys.
+   * Creates the first keys of a new user, from the words that the signing key was just made of.
+   * They are published without asking, since no other device can have keys.
    */
+  public static void create(DeviceStore store, Mnemonic words) {
+    start(store, Keyring.EMPTY.with(UserSecret.first(1, words)));
+  }
+
+  /** Creates random first keys for a new user who has no recovery words, such as a bot. */
   public static void create(DeviceStore store, SecureRandom random) {
+    start(store, Keyring.EMPTY.with(UserSecret.random(1, random)));
+  }
+
+  /**
+   * Gives a new device the keys of all epochs, from the words of an existing user. If the node does
+   * not know that user, nothing is published, and the status is {@link KeyStatus.Unpublished}.
+   */
+  public static void recover(DeviceStore store, Mnemonic words) {
+    start(store, Keyring.recovered(UserSecret.first(1, words)));
+  }
+
+  private static void start(DeviceStore store, Keyring first) {
     new Device(store)
-        .update(
-            state ->
-                state.keyring().lines().isEmpty()
-                    ? state.withKeyring(state.keyring().with(UserSecret.random(1, random)))
-                    : state);
+        .update(state -> state.keyring().lines().isEmpty() ? state.withKeyring(first) : state);
   }
 
   /** The status, cached for at most a day. */
@@ -173,7 +187,8 @@ public final class OwnKeys {
       DeviceState state, Callable<Optional<UserSecret>> secret) {
     return client
         .compute(secret)
-        .compose(due -> due.isPresent() ? publish(due.get()) : client.compute(() -> status(state)));
+        .compose(
+            due -> due.isPresent() ? announce(due.get()) : client.compute(() -> status(state)));
   }
 
   /** The secret whose key should be published now without asking the user, if any. */
@@ -182,7 +197,9 @@ public final class OwnKeys {
     if (own.key().isEmpty()) {
       // A blob of another format was published on purpose.
       boolean isFree = own.blob().isEmpty() || IdentityBlob.parse(own.blob()).isPresent();
-      return own.hadKey() || !isFree ? Optional.empty() : state.keyring().newest();
+      return own.hadKey() || !isFree || state.keyring().isUnconfirmed()
+          ? Optional.empty()
+          : state.keyring().newest();
     }
     return own.ts() + RENEWED_AFTER_MS < client.nowMs()
         ? state.keyring().secret(own.key().get()).map(UserSecret::next)
@@ -200,7 +217,7 @@ public final class OwnKeys {
         : new KeyStatus.Elsewhere(since);
   }
 
-  private Future<KeyStatus> publish(UserSecret secret) {
+  private Future<KeyStatus> announce(UserSecret secret) {
     return publish(
         own ->
             IdentityBlob.parse(own.blob())
@@ -267,52 +284,57 @@ public final class OwnKeys {
    * the user says that no other device has any.
    */
   public Future<KeyStatus> publish() {
+    return publish(unseen -> {});
+  }
+
+  /**
+   * Does what {@link #publish()} does. New keys come with words, as in {@link #reset(Consumer)}.
+   */
+  public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
         .compute(
             () -> {
               DeviceState state = device.state();
               return state.own().key().isEmpty()
-                  ? state.keyring().newest().orElseGet(() -> begin(state))
-                  : state.keyring().secret(state.own().key().get()).orElseGet(() -> begin(state));
+                  ? state.keyring().newest().orElseGet(() -> begin(state, show))
+                  : state
+                      .keyring()
+                      .secret(state.own().key().get())
+                      .orElseGet(() -> begin(state, show));
             })
-        .compose(this::publish);
+        .compose(this::announce);
+  }
+
+  /** Replaces the user's keys with ones that only this device has. No words bring them back. */
+  public Future<KeyStatus> reset() {
+    return reset(unseen -> {});
   }
 
   /**
-   * Replaces the user's keys with random ones. The user's other devices need the new words, which
-   * cannot decrypt old messages.
+   * Replaces the user's keys with ones from a second set of twelve words. The user's other devices
+   * need these words, which cannot decrypt old messages.
+   *
+   * @param show gets the words, which are not stored. It may block. If it throws, the keys stay as
+   *     they are.
    */
-  public Future<KeyStatus> reset() {
-    return fetch().compose(state -> client.compute(() -> begin(state))).compose(this::publish);
+  public Future<KeyStatus> reset(Consumer<Mnemonic> show) {
+    return fetch()
+        .compose(state -> client.compute(() -> begin(state, show)))
+        .compose(this::announce);
   }
 
   /** Creates a new secret, and stores it before anybody can encrypt to it. */
-  private UserSecret begin(DeviceState before) {
+  private UserSecret begin(DeviceState before, Consumer<Mnemonic> show) {
     long epoch = before.own().key().map(IdentityBlob::epoch).orElse(0L);
-    UserSecret secret = UserSecret.random(epoch + 1, SharedRandom.INSTANCE);
+    Mnemonic words = Mnemonic.random(12, SharedRandom.INSTANCE);
+    show.accept(words);
+    UserSecret secret = UserSecret.first(epoch + 1, words);
     device.update(state -> state.withKeyring(state.keyring().with(secret)));
     return secret;
   }
 
-  /** The 24 words that give another device the keys, so that it can read the same messages. */
-  public Future<Mnemonic> words() {
-    return status()
-        .compose(
-            status ->
-                client.compute(
-                    () -> {
-                      DeviceState state = device.state();
-                      return state
-                          .own()
-                          .key()
-                          .flatMap(key -> state.keyring().line(key))
-                          .map(line -> line.oldest().words())
-                          .orElseThrow(() -> new MissingKeysException(status));
-                    }));
-  }
-
   /**
-   * Imports the keys from the words of another device.
+   * Imports the keys from the user's newest words: the second set if there is one.
    *
    * @return fails with {@link Malformed} if the user's current keys do not derive from them
    */
@@ -328,7 +350,7 @@ public final class OwnKeys {
                                     state
                                         .own()
                                         .key()
-                                        .flatMap(key -> state.keyring().join(words.entropy(), key))
+                                        .flatMap(key -> state.keyring().join(words, key))
                                         .map(state::withKeyring)
                                         .orElseThrow(
                                             () ->

@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Internal;
 import dev.parley.base.Stable;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
@@ -13,6 +14,18 @@ import dev.parley.protocol.Message;
  */
 @Stable
 public record ReadMessage(Message message, Message record, Protection protection) {
+
+  /** The {@code msg_type} of the messages by which a user's devices agree. */
+  public static final int SHARED_SETTINGS = 16;
+
+  /** The {@code msg_type} of the messages by which a device is linked and gets the history. */
+  public static final int LINKING = 9;
+
+  /** Whether it has that type, in any chat. Neither people nor bots get such a message. */
+  @Internal
+  public boolean isSharedSettings() {
+    return message.type() == SHARED_SETTINGS;
+  }
 
   /** What the message says. */
   public Content content() {
@@ -38,7 +51,14 @@ public record ReadMessage(Message message, Message record, Protection protection
             && Content.Type.sealed(record.type()) != record.type();
     boolean isMalformedChange =
         type == Content.Type.UNKNOWN && Content.Type.of(message.type()).isChange();
-    return !type.isShown() || isForOthers || isReserved || isOfOtherFormat || isMalformedChange;
+    boolean isLinking = record.type() == LINKING && record.author().equals(record.peer());
+    return !type.isShown()
+        || isLinking
+        || isForOthers
+        || isReserved
+        || isOfOtherFormat
+        || isMalformedChange
+        || isSharedSettings();
   }
 
   /** Whether the message can be decrypted once its key arrives. */

@@ -35,6 +35,11 @@ final class UserSecret {
     return new UserSecret(epoch, secret.clone());
   }
 
+  /** The first secret of recovery words: of epoch 1, or of a later one after a new beginning. */
+  static UserSecret first(long epoch, Mnemonic words) {
+    return new UserSecret(epoch, Hkdf.derive(null, words.entropy(), "first", BYTES));
+  }
+
   static UserSecret random(long epoch, SecureRandom random) {
     byte[] secret = new byte[BYTES];
     random.nextBytes(secret);
@@ -55,11 +60,6 @@ final class UserSecret {
 
   InboxKey inboxKey() {
     return InboxKey.of(Hkdf.derive(null, secret, "inbox", InboxKey.BYTES));
-  }
-
-  /** 24 words that another device can be given. */
-  Mnemonic words() {
-    return Mnemonic.of(secret);
   }
 
   @Override

@@ -62,12 +62,18 @@ final class VerifiedGroups {
 
   /** Asks the node for the ops that this device lacks. */
   Future<VerifiedGroup> read(Hash chat) {
+    return readWith(chat, List.of());
+  }
+
+  /** Like {@link #read}, with verified ops that the node's list may lack. They are kept too. */
+  Future<VerifiedGroup> readWith(Hash chat, List<MemberOp> more) {
     long nowMs = client.nowMs();
     return known(chat)
         .compose(
             old ->
                 download(chat, old)
-                    .compose(now -> client.compute(() -> resolve(chat, old, now, nowMs))));
+                    .compose(
+                        now -> client.compute(() -> resolve(chat, old, now.with(more), nowMs))));
   }
 
   /** Null if the device has no ops of the group. It asks no node, and blocks on the disk. */

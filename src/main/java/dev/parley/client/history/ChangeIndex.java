@@ -93,6 +93,14 @@ public final class ChangeIndex {
         + (change.isDelete() ? 0 : 3L * message.textUtf8().length + message.control().length());
   }
 
+  /** Removes the changes of a target, and returns them. */
+  public Collection<Kept> remove(Hash target) {
+    Collection<Kept> changes = of(target);
+    byTarget.remove(target);
+    changes.forEach(change -> bytes -= bytes(change));
+    return changes;
+  }
+
   public Collection<Kept> of(Hash target) {
     return byTarget.getOrDefault(target, Map.of()).values();
   }

@@ -10,11 +10,16 @@ import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -61,7 +66,7 @@ public final class HistoryClient {
         asked,
         page -> {
           history.add(page.messages());
-          return withOlder(with, filter, page);
+          return withOlder(with, filter, withStoredTexts(with, page));
         },
         () -> Optional.of(history.messages(with, filter)).filter(it -> !it.messages().isEmpty()));
   }
@@ -138,6 +143,28 @@ public final class HistoryClient {
       return new Answer<>(page.get(), true, failure);
     }
     throw failure instanceof Exception known ? known : new IllegalStateException(failure);
+  }
+
+  /** The history may have what this device cannot decrypt, such as what an earlier key has read. */
+  private ReadPage withStoredTexts(Recipient with, ReadPage page) {
+    LongSummaryStatistics locked =
+        page.messages().stream()
+            .filter(ReadMessage::lacksKey)
+            .mapToLong(read -> Hlc.physicalMs(read.record().hlc()))
+            .summaryStatistics();
+    if (locked.getCount() == 0) {
+      return page;
+    }
+    MessageFilter span =
+        new MessageFilter(
+            2 * page.messages().size(), null, locked.getMin(), locked.getMax(), false);
+    Map<Hash, ReadMessage> stored = new HashMap<>();
+    history.messages(with, span).messages().forEach(read -> stored.put(read.message().key(), read));
+    List<ReadMessage> messages =
+        page.messages().stream()
+            .map(read -> read.lacksKey() ? stored.getOrDefault(read.record().key(), read) : read)
+            .toList();
+    return new ReadPage(page.page(), messages, page.strangers());
   }
 
   /** Extends the node's last page with older messages from the local history. */

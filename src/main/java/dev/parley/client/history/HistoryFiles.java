@@ -96,4 +96,11 @@ final class HistoryFiles {
       }
     }
   }
+
+  /** Whether the files are so far below their limits that none has dropped a message. */
+  boolean hasRoom() {
+    List<SealedLog> logs = partitions().stream().map(this::log).toList();
+    return logs.stream().noneMatch(SealedLog::isHalfFull)
+        && logs.stream().mapToLong(SealedLog::bytes).sum() <= maxBytes / 2;
+  }
 }

@@ -78,6 +78,11 @@ final class HistoryWriter {
     addEarlyDeletes(unplaced);
   }
 
+  /** An archive can say that a stored message was erased. */
+  private static boolean isNew(Kept added, Kept stored) {
+    return stored == null || added.erased() != null && stored.erased() == null;
+  }
+
   private Partition partition(Kept kept) {
     return Partition.of(kept.read().message().hlc(), shard);
   }
@@ -98,16 +103,16 @@ final class HistoryWriter {
     }
     Map<Hash, Kept> added = new LinkedHashMap<>();
     messages.stream()
-        .filter(kept -> !stored.containsKey(kept.id()))
+        .filter(kept -> isNew(kept, stored.get(kept.id())))
         .forEach(kept -> added.put(kept.id(), kept));
     Map<Hash, Kept> touched = new LinkedHashMap<>(added);
     unplaced.targets().stream()
         .filter(stored::containsKey)
-        .forEach(id -> touched.put(id, stored.get(id)));
+        .forEach(id -> touched.putIfAbsent(id, stored.get(id)));
 
     deletesElsewhere(part, added).forEach(unplaced::add);
     Due due = new Due();
-    boolean mustRewrite = false;
+    boolean mustRewrite = added.keySet().stream().anyMatch(stored::containsKey);
     for (Kept message : touched.values()) {
       List<Kept> fresh =
           unplaced.of(message.id()).stream()
@@ -174,6 +179,7 @@ final class HistoryWriter {
     changes.stream()
         .filter(kept -> kept.isChange() && !(kept.posted().content() instanceof Content.Reaction))
         .forEach(change -> ids.addAll(change.targets()));
+    changes.stream().filter(kept -> kept.erased() != null).forEach(kept -> ids.add(kept.id()));
     if (!ids.isEmpty()) {
       chats.removePreviews(ids);
     }

@@ -78,7 +78,7 @@ public final class Kept {
     return posted().content().targets();
   }
 
-  boolean isDelete() {
+  public boolean isDelete() {
     return read.message().type() == Content.Type.DELETE.number();
   }
 
@@ -91,7 +91,7 @@ public final class Kept {
     return erased;
   }
 
-  Kept erase(Posted.Erased rest) {
+  public Kept erase(Posted.Erased rest) {
     return new Kept(withoutContent(read), receivedAt, rest);
   }
 }

@@ -12,6 +12,8 @@ import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Markdown;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.DeviceMap;
+import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedFile;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
@@ -62,18 +64,26 @@ public final class LocalHistory {
   private final HistoryFiles files;
   private final StoredChats chats;
   private final Deadlines deadlines;
+  private final FetchNotes fetchNotes;
   private final LongSupplier clock;
+
+  /** The deletions of chats that were applied, so that their messages are not stored again. */
+  private final DeviceMap deleted;
 
   private LocalHistory(
       Address self,
       HistoryFiles files,
       StoredChats chats,
       Deadlines deadlines,
+      FetchNotes fetchNotes,
+      DeviceMap deleted,
       LongSupplier clock) {
     this.self = self;
     this.files = files;
     this.chats = chats;
     this.deadlines = deadlines;
+    this.fetchNotes = fetchNotes;
+    this.deleted = deleted;
     this.clock = clock;
   }
 
@@ -88,17 +98,39 @@ public final class LocalHistory {
         new HistoryFiles(directory.toAbsolutePath(), StorageKey.of(user), maxBytes),
         new StoredChats(new EncryptedFile(directory.resolve("chats"), user)),
         new Deadlines(new EncryptedFile(directory.resolve("deadlines"), user)),
+        new FetchNotes(new EncryptedFile(directory.resolve("fetched"), user)),
+        new DeviceMap(new EncryptedFile(directory.resolve("deleted"), user)),
         System::currentTimeMillis);
   }
 
   /** The same history with another clock, in Unix milliseconds. */
   @Internal
   public LocalHistory withClock(LongSupplier other) {
-    return new LocalHistory(self, files, chats, deadlines, other);
+    return new LocalHistory(self, files, chats, deadlines, fetchNotes, deleted, other);
   }
 
   public Address user() {
     return self;
+  }
+
+  /** How far {@code ChatClient.fetchAll} has come: what a search has not seen yet. */
+  public FetchProgress fetched() {
+    return fetchNotes.progress();
+  }
+
+  @Internal
+  public FetchNotes fetchNotes() {
+    return fetchNotes;
+  }
+
+  @Internal
+  public WholeHistory whole() {
+    return new WholeHistory(this, files, chats);
+  }
+
+  @Internal
+  public long nowMs() {
+    return clock.getAsLong();
   }
 
   /**
@@ -106,21 +138,28 @@ public final class LocalHistory {
    * not be decrypted, are hidden from the user, or have a time far in the future.
    */
   public void add(Collection<ReadMessage> messages) {
+    addKept(messages.stream().map(read -> Kept.of(read, nowMs())).toList());
+  }
+
+  void addKept(Collection<Kept> messages) {
     eraseExpired();
-    long nowMs = clock.getAsLong();
-    int next = Partition.periodOf(nowMs) + 1;
+    int next = Partition.periodOf(nowMs()) + 1;
     Map<Hash, List<Kept>> byChat =
         messages.stream()
-            .filter(read -> !(read.protection() instanceof Protection.Unreadable))
-            .filter(read -> Partition.periodOf(Hlc.physicalMs(read.message().hlc())) <= next)
-            .map(read -> Kept.of(read, nowMs))
+            .filter(kept -> !(kept.read().protection() instanceof Protection.Unreadable))
+            .filter(kept -> Partition.periodOf(Hlc.physicalMs(kept.posted().hlc())) <= next)
             .filter(kept -> kept.isChange() || !kept.read().isSilent())
             .collect(Collectors.groupingBy(Kept::chat));
     if (!byChat.isEmpty()) {
       files.change(
           () -> {
+            SharedSettings settings = deleted.read();
             for (Map.Entry<Hash, List<Kept>> chat : byChat.entrySet()) {
-              writer(chat.getKey(), null).add(chat.getValue());
+              List<Kept> wanted =
+                  chat.getValue().stream().filter(kept -> !isDeleted(kept, settings)).toList();
+              if (!wanted.isEmpty()) {
+                writer(chat.getKey(), null).add(wanted);
+              }
             }
           });
     }
@@ -422,6 +461,7 @@ public final class LocalHistory {
   /** Deletes what is stored of a chat. */
   public void forget(Recipient with) {
     Hash chat = with.chat(self);
+    fetchNotes.forget(chat);
     files.change(
         () -> {
           for (Partition part : files.partitions(chat)) {
@@ -433,8 +473,30 @@ public final class LocalHistory {
     eraseExpiredIfPossible();
   }
 
+  /** Erases what the user has deleted with a chat on any device, and never stores it again. */
+  @Internal
+  public void eraseDeleted(SharedSettings settings) {
+    for (Recipient with : settings.deletedSince(deleted.read())) {
+      Hash chat = with.chat(self);
+      files.change(
+          () -> {
+            for (Partition part : files.partitions(chat)) {
+              files.file(part).remove(chat, kept -> isDeleted(kept, settings));
+            }
+            chats.remove(chat);
+            deleted.copyDeletion(with, settings);
+          });
+    }
+  }
+
+  private boolean isDeleted(Kept kept, SharedSettings settings) {
+    Message message = kept.read().message();
+    return settings.isDeleted(chat(message), message.hlc(), message.author());
+  }
+
   /** Deletes everything. */
   public void forgetAll() {
+    fetchNotes.forgetAll();
     files.change(
         () -> {
           files.deleteAll();

@@ -119,6 +119,20 @@ final class PartitionFile {
     log.replace(MessageBatch.encode(staying));
   }
 
+  /** Removes some messages of a chat, with their edits and reactions. */
+  void remove(Hash chat, Predicate<Kept> unwanted) throws IOException {
+    Set<Hash> ids = new HashSet<>();
+    read(summary -> summary.chat().equals(chat)).stream()
+        .filter(unwanted)
+        .forEach(kept -> ids.add(kept.id()));
+    if (!ids.isEmpty()) {
+      List<Kept> staying = read(summary -> true);
+      staying.removeIf(
+          kept -> ids.contains(kept.id()) || kept.isChange() && ids.containsAll(kept.targets()));
+      log.replace(MessageBatch.encode(staying));
+    }
+  }
+
   void remove(Hash chat) throws IOException {
     if (!read(summary -> summary.chat().equals(chat)).isEmpty()) {
       log.replace(MessageBatch.encode(read(summary -> !summary.chat().equals(chat))));

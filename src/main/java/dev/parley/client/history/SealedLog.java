@@ -158,6 +158,22 @@ final class SealedLog {
     return file.toFile().length();
   }
 
+  /** Whether a batch may have been dropped for lack of room. */
+  boolean isFull() {
+    return bytes() > MAX_BYTES - 2 * Frame.MAX_PART;
+  }
+
+  boolean isHalfFull() {
+    return bytes() > MAX_BYTES / 2;
+  }
+
+  /** Makes what was appended survive a power failure. */
+  void force() throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      channel.force(false);
+    }
+  }
+
   private byte[] content() {
     try (InputStream in = Files.newInputStream(file)) {
       return in.readNBytes(MAX_BYTES);

@@ -56,6 +56,15 @@ final class LinkMaker {
     return addToRoster(network, made, null).map(made);
   }
 
+  /** A link for the owner of a key that is out. */
+  Future<NewLink> replacing(Network network, Address old) {
+    NewLink made =
+        network.root().equals(client.address())
+            ? derive(network, Form.NETWORK, network.id(), LinkOptions.PERSON)
+            : derive(network, Form.PERSON, client.address(), LinkOptions.PERSON);
+    return add(network.id(), made, terms(made).with(Term.REPLACES, old)).map(made);
+  }
+
   Future<NewLink> forNode(LinkOptions options) {
     return lists
         .requireNetwork()

@@ -10,7 +10,9 @@ import dev.parley.client.SignedRequests;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -153,6 +155,20 @@ final class Lists {
         .get(
             "/network/unused-groups/" + creator + page,
             json -> new Page<>(NetworkAnswers.groupsOf(json, creator), json.getString("next")));
+  }
+
+  /** The verified leaves of the roster that name a successor. */
+  Future<List<MemberOp>> successors(Hash network) {
+    // A key has up to two.
+    return all(
+        after ->
+            client
+                .requests()
+                .get(
+                    "/network/successors" + SignedRequests.page(PAGE / 2, after),
+                    json ->
+                        new Page<>(AnswerReader.plainOps(json, network), json.getString("next"))),
+        op -> GroupOp.of(op).successor() != null);
   }
 
   /** The user's groups and channels. */

@@ -65,6 +65,25 @@ final class NetworkAnswers {
         : objects(answer, "nodes").stream().map(NetworkAnswers::node).toList();
   }
 
+  /** The nodes that an open node names in {@code GET /node}. Only their URL and id are known. */
+  static List<NetworkNode> otherNodes(JsonObject status) {
+    return status.getValue("other_nodes") == null
+        ? List.of()
+        : objects(status, "other_nodes").stream()
+            .map(
+                json ->
+                    new NetworkNode(
+                        null,
+                        NodeId.parse(text(json, "peer_id")),
+                        "",
+                        url(json.getString("url")),
+                        List.of(),
+                        false,
+                        false,
+                        0))
+            .toList();
+  }
+
   private static NetworkNode node(JsonObject json) {
     String peerId = json.getString("peer_id");
     String name = json.getString("name");

@@ -6,17 +6,23 @@ import dev.parley.base.Stable;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
+import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.net.URI;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -27,9 +33,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads the private network that a node is in, and lets its admins change it. Only {@link #letInBy}
- * and {@link #throwOut} read the roster's ops, so the rest is not slowed down by a roster that
- * somebody has flooded. Thread-safe.
+ * Reads the private network that a node is in, and lets its admins change it. Only {@link
+ * #replace}, {@link #letInBy} and {@link #throwOut} read the roster's ops, so the rest is not
+ * slowed down by a roster that somebody has flooded. Thread-safe.
  *
  * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
  * NotPrivateException}.
@@ -58,6 +64,33 @@ public final class NetworkClient {
   /** The same for a program that needs a private network. */
   public Future<Network> get() {
     return lists.requireNetwork();
+  }
+
+  /** The nodes at which the client can go on, with their peer ids. It works at any node. */
+  @Internal
+  public Future<Map<URI, NodeId>> fallbacks() {
+    NodeList own = client.requests().nodes();
+    return find()
+        .compose(
+            network ->
+                network.isPresent()
+                    ? Future.succeededFuture(network.get().nodes())
+                    : client.status().map(NetworkAnswers::otherNodes))
+        .map(
+            nodes -> {
+              Map<URI, NodeId> usable = new LinkedHashMap<>();
+              nodes.stream()
+                  .filter(node -> node.url() != null && node.peerId() != null)
+                  .filter(node -> !node.isThis() || own.isAtLearnedNode())
+                  .filter(node -> isHttps(node.url()) || !isHttps(own.given().get(0)))
+                  .limit(NodeList.MAX_NODES)
+                  .forEach(node -> usable.put(node.url(), node.peerId()));
+              return usable;
+            });
+  }
+
+  private static boolean isHttps(URI url) {
+    return url.getScheme().equals("https");
   }
 
   /** All people of the network, with their names, ordered by address. */
@@ -138,11 +171,38 @@ public final class NetworkClient {
   }
 
   /**
-   * Removes a person or a node, and so ends their links. Those who came by these links stay. It may
-   * fail with {@link ManyJoinsException}.
+   * Removes a person or a node, and so ends their links. Those who came by these links stay. If the
+   * person has named a successor, that key is removed. It may fail with {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
     return get().compose(network -> new Removal(client, network, address).alone());
+  }
+
+  /**
+   * Helps somebody whose key is lost or stolen; it is for admins. It removes the old key and the
+   * keys that have followed it, which a thief may have made. Whoever joins by the link is announced
+   * as the same person, on the word of this user. See {@link #letInBy} for whom a thief may have
+   * invited.
+   */
+  public Future<NewLink> replace(Address old) {
+    return get()
+        .compose(
+            network ->
+                new Removal(client, network, old)
+                    .withFollowers()
+                    .compose(done -> new LinkMaker(client, lists).replacing(network, old)));
+  }
+
+  /** The people who are in as successors of a key, or of its successors. */
+  @Internal
+  public Future<Set<Address>> successorsOf(Address old) {
+    return get().compose(network -> new Removal(client, network, old).successors());
+  }
+
+  /** The verified leaves that name a successor. The list of the roster's ops may lack some. */
+  @Internal
+  public Future<List<MemberOp>> leavesWithSuccessor(Hash network) {
+    return lists.successors(network);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.parley.client.network;
 
+import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.GroupClient.History;
@@ -13,13 +14,16 @@ import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Removes a person, a node or a link from the roster, alone or with all who are in through it. For
  * one use only.
  */
 final class Removal {
+  private static final int ROUNDS = 3;
 
   private final ParleyClient client;
   private final Network network;
@@ -49,7 +53,71 @@ final class Removal {
     return network.hasNode(target)
         ? revokeLinksOfNode()
             .compose(done -> sender.send(network.id(), Change.remove(target, Role.NODE)))
-        : remove(target);
+        : successors().compose(this::removeInPlaceOfTarget);
+  }
+
+  /** A key that has named a successor is out already. */
+  private Future<Receipt> removeInPlaceOfTarget(Set<Address> successors) {
+    List<Address> keys = successors.isEmpty() ? List.of(target) : List.copyOf(successors);
+    return remove(keys.get(0))
+        .compose(first -> Lists.forEach(keys.subList(1, keys.size()), this::remove).map(first));
+  }
+
+  /**
+   * The target's successors who are in now. It needs only their leaves, and not the whole roster.
+   */
+  Future<Set<Address>> successors() {
+    return orNoneIfFlooded(lists.successors(network.id()))
+        .compose(leaves -> client.compute(() -> KeyChanges.of(leaves).followers(List.of(target))))
+        .compose(keys -> lists.membersAmong(network.id(), new TreeSet<>(keys)));
+  }
+
+  /** Removes the target, if it is still listed, and all keys that have followed it. */
+  Future<Void> withFollowers() {
+    if (target.equals(network.root()) || target.equals(client.address())) {
+      return Future.failedFuture(
+          new Malformed("neither your own key nor the root key can be replaced by a link"));
+    }
+    return withFollowers(ROUNDS);
+  }
+
+  /** A thief can name a successor between the reading and the removal, so it reads again. */
+  private Future<Void> withFollowers(int rounds) {
+    return client
+        .groups()
+        .history(network.id(), History.NONE)
+        .compose(history -> lists.successors(network.id()).map(history::with))
+        .compose(history -> client.compute(() -> listedKeys(history)))
+        .compose(
+            keys -> {
+              if (keys.isEmpty()) {
+                return Future.succeededFuture();
+              } else if (rounds == 0) {
+                return Future.failedFuture(
+                    new Malformed(keys.get(0) + " is still in the network: try again"));
+              }
+              return Lists.forEach(keys, this::removeIfIn)
+                  .compose(done -> withFollowers(rounds - 1));
+            });
+  }
+
+  private List<Address> listedKeys(History roster) {
+    KeyChanges changes = KeyChanges.of(roster.requireComplete().ops());
+    if (!changes.wasIn(target)) {
+      throw new Malformed(target + " has never been in this network");
+    }
+    return Stream.concat(Stream.of(target), changes.followers(List.of(target)).stream())
+        .filter(key -> changes.isListed(key) && !key.equals(client.address()))
+        .toList();
+  }
+
+  private Future<?> removeIfIn(Address key) {
+    return remove(key)
+        .recover(
+            failure ->
+                failure instanceof ApiException refusal && refusal.code().equals("not_found")
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(failure));
   }
 
   /** A node keeps the key of the link that it came by, and could sign in another node with it. */

@@ -187,7 +187,10 @@ class ChangeCommandsTest {
 
     Result offline = searchWithoutNode("bob", "secret");
     assertThat(offline.out()).contains("secret");
-    assertThat(offline.err()).contains("may have been deleted").hasLineCount(1);
+    assertThat(offline.err())
+        .contains("may have been deleted")
+        .contains("Only what this device has kept")
+        .hasLineCount(2);
 
     assertThat(ok("bob", "search", "secret").out()).isEmpty();
     assertThat(searchWithoutNode("bob", "secret").out()).isEmpty();

@@ -89,6 +89,15 @@ class ChatCommandTest {
   }
 
   @Test
+  void a_message_that_no_second_node_confirms_is_sent_but_fails_the_command() {
+    Result result = as("bob", "send", alice, "alone", "--replicated");
+
+    assertThat(result.out()).startsWith("committed ");
+    assertThat(result.err()).contains("was sent, but no second node");
+    assertThat(result.code()).isEqualTo(1);
+  }
+
+  @Test
   void json_output_is_one_object_per_line() {
     String id = json(as("alice", "send", bob, "hi", "--json")).getString("id");
     JsonObject read = json(as("bob", "read", alice, "--json"));
@@ -240,6 +249,7 @@ class ChatCommandTest {
   @Test
   void another_device_gets_the_keys_from_recovery_words_or_a_copy_of_the_key_file()
       throws Exception {
+    String words = as("alice", "keys", "reset", "--yes").lines().get(0);
     as("bob", "send", alice, "for all devices");
     String privateKey = shell().run("key", "export", "--private-key", "--key", file("alice")).out();
     shell().input(privateKey).run("key", "import", "--light", "--key", file("phone"));
@@ -248,13 +258,35 @@ class ChatCommandTest {
     Result refused = as("phone", "send", bob, "hi");
     assertThat(refused.err()).contains("parley chat keys enter").hasLineCount(1);
 
-    String words = as("alice", "keys", "words").out();
     assertThat(as(shell().input(words), "phone", "keys", "enter").out()).contains("are encrypted");
     assertThat(as("phone", "read", bob).out()).contains("for all devices");
 
     String copy = shell().run("key", "export", "--key", file("alice")).out();
     Files.writeString(Path.of(file("laptop")), copy);
     assertThat(as("laptop", "read", bob).out()).contains("for all devices");
+  }
+
+  @Test
+  void twelve_words_restore_the_key_and_the_messages() {
+    List<String> made = shell().run("key", "new", "--light", "--key", file("carol")).lines();
+    shell().input(made.get(1)).run("key", "import", "--light", "--key", file("phone"));
+    assertThat(as("phone", "keys").out()).contains("no account here has them");
+
+    as("carol", "send", bob, "from the laptop");
+
+    assertThat(as("phone", "read", bob).out()).contains("from the laptop");
+  }
+
+  @Test
+  void an_imported_key_gets_a_second_set_of_words() {
+    for (String device : List.of("laptop", "phone")) {
+      shell().input("17".repeat(32)).run("key", "import", "--light", "--key", file(device));
+    }
+
+    String words = as("laptop", "keys", "publish").lines().get(0);
+
+    assertThat(words.split(" ")).hasSize(12);
+    assertThat(as(shell().input(words), "phone", "keys", "enter").out()).contains("are encrypted");
   }
 
   @Test

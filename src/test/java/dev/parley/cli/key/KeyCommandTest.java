@@ -96,6 +96,15 @@ class KeyCommandTest {
   }
 
   @Test
+  void a_wrong_word_is_named_and_no_file_is_made() {
+    Result refused = shell().input("test ".repeat(11) + "jnuk").run("key", "import", "--key", key);
+
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err()).contains("word 12", "did you mean junk?");
+    assertThat(Path.of(key)).doesNotExist();
+  }
+
+  @Test
   void an_invalid_key_is_refused_without_printing_it() {
     Result refused =
         shell().input("z" + HEX.substring(1)).run("key", "import", "--light", "--key", key);

@@ -199,7 +199,7 @@ class ChatModelTest {
           assertThat(model.names.of(mallory.address)).isEqualTo("Mallory");
         });
 
-    alice.storage.blocked().add(mallory.address);
+    await(alice.withoutHistory().block(mallory.address));
     mallory.says(alice.dialog, "buy more");
 
     eventually(

@@ -5,12 +5,15 @@ import static dev.parley.client.TestNode.await;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.client.history.HistoryDump;
 import dev.parley.client.history.LocalHistory;
@@ -19,10 +22,12 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +46,12 @@ final class Chatters implements AutoCloseable {
   TestNode node;
 
   Chatters(Path directory) {
+    this(directory, Limits.RETENTION);
+  }
+
+  Chatters(Path directory, Duration retention) {
     this.directory = directory;
-    this.node = TestNode.at(directory.resolve("node"), clock);
+    this.node = TestNode.keeping(retention, directory.resolve("node"), clock);
   }
 
   /** A user with a published key and a history. */
@@ -59,6 +68,19 @@ final class Chatters implements AutoCloseable {
       OwnKeys.create(storage.keys(), new SecureRandom());
       chat = start(storage);
       await(chat.encrypted().keys().status());
+    }
+
+    /** The storage of a new device, which has only the secrets that the user has now. */
+    ChatStorage newStorage() {
+      ChatStorage empty = ChatStorage.inMemory();
+      empty.keys().update(none -> storage.keys().read());
+      return empty;
+    }
+
+    /** Sends entries as another client would. */
+    void sendsEntries(ChatClient from, Recipient to, MapEntry... entries) {
+      Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(List.of(entries)));
+      await(from.encrypted().send(to, draft, WriteConcern.COMMITTED, Fallback.NONE));
     }
 
     /** Another program of this user. */

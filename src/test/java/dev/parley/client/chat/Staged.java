@@ -5,6 +5,7 @@ import dev.parley.client.Content;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -114,5 +115,9 @@ public final class Staged {
 
   public void connection(ChatModel.Connection connection) {
     model.connection = connection;
+  }
+
+  public static void progress(BackgroundFetch fetch, FetchProgress progress) {
+    fetch.progress = progress;
   }
 }

@@ -9,7 +9,6 @@ import dev.parley.base.Malformed;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
-import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -54,12 +53,10 @@ class EncryptionVectorsTest {
 
   @ParameterizedTest
   @MethodSource("users")
-  void keys_and_words_derive_from_the_secret(JsonNode user) {
+  void keys_derive_from_the_secret(JsonNode user) {
     UserSecret secret = UserSecret.of(1, hex(user.get("secret")).toArray());
 
     assertThat(secret.inboxKey().publicKey()).isEqualTo(hex(user.get("public_key")));
-    assertThat(secret.words().words()).isEqualTo(user.get("words").asText());
-    assertThat(Mnemonic.parse(user.get("words").asText()).entropy()).isEqualTo(secret.bytes());
   }
 
   @Test

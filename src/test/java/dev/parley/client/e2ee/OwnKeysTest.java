@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class OwnKeysTest {
   @TempDir private Path data;
 
   private final TestClock clock = new TestClock();
+  private final Mnemonic words = Mnemonic.random(12, new SecureRandom());
 
   private TestNode node;
   private TestDevice alice;
@@ -44,7 +46,9 @@ class OwnKeysTest {
   @BeforeEach
   void start() {
     node = TestNode.at(data, clock);
-    alice = TestDevice.create(node.url(), clock);
+    DeviceStore store = DeviceStore.inMemory();
+    OwnKeys.create(store, words);
+    alice = TestDevice.of(node.url(), clock, words.key(0), store);
     bob = TestDevice.create(node.url(), clock);
     bob.check();
   }
@@ -64,8 +68,75 @@ class OwnKeysTest {
     return IdentityBlob.parse(blob).orElseThrow();
   }
 
-  private static Mnemonic words(TestDevice device) {
-    return await(device.client().keys().words());
+  private TestDevice fromWords() {
+    DeviceStore store = DeviceStore.inMemory();
+    OwnKeys.recover(store, words);
+    return TestDevice.of(node.url(), clock, words.key(0), store);
+  }
+
+  /** Returns the second set of words. */
+  private static Mnemonic reset(TestDevice device) {
+    AtomicReference<Mnemonic> shown = new AtomicReference<>();
+    await(device.client().keys().reset(shown::set));
+    return shown.get();
+  }
+
+  private void sendAfterRenewal(String text) {
+    clock.advance(Duration.ofDays(8));
+    alice.check();
+    bob.send(alice.recipient(), text);
+  }
+
+  @Test
+  void a_device_from_the_words_reads_all_epochs() {
+    List<String> texts = List.of("first", "second", "third");
+    texts.forEach(this::sendAfterRenewal);
+
+    assertThat(announced(alice).epoch()).isEqualTo(3);
+    assertThat(fromWords().texts(bob.recipient())).isEqualTo(texts);
+  }
+
+  @Test
+  void the_first_words_open_the_time_before_a_reset_and_the_second_words_the_rest() {
+    List.of("first", "second").forEach(this::sendAfterRenewal);
+    Mnemonic second = reset(alice);
+    sendAfterRenewal("third");
+    TestDevice phone = fromWords();
+
+    assertThat(phone.check()).isInstanceOf(Elsewhere.class);
+    assertThat(phone.texts(bob.recipient())).startsWith("first", "second").doesNotContain("third");
+    await(phone.client().keys().enterWords(second));
+    assertThat(phone.texts(bob.recipient())).containsExactly("first", "second", "third");
+  }
+
+  @Test
+  void a_node_that_shows_no_identity_does_not_make_a_device_from_the_words_publish_its_first_key() {
+    TestDevice phone = fromWords();
+
+    assertThat(phone.check()).isEqualTo(new Unpublished(false));
+    assertThat(await(bob.client().plain().identity(phone.address()))).isEmpty();
+    await(phone.client().keys().publish());
+    assertThat(alice.check()).isInstanceOf(Ready.class);
+  }
+
+  @Test
+  void a_reset_whose_words_cannot_be_shown_changes_nothing() {
+    alice.check();
+
+    assertThatThrownBy(
+            () ->
+                await(
+                    alice
+                        .client()
+                        .keys()
+                        .reset(
+                            second -> {
+                              throw new IllegalStateException("no screen");
+                            })))
+        .hasMessageContaining("no screen");
+
+    assertThat(announced(alice).epoch()).isEqualTo(1);
+    assertThat(publicKeys(alice)).hasSize(1);
   }
 
   @Test
@@ -116,7 +187,7 @@ class OwnKeysTest {
     assertThat(phone.texts(bob.recipient()))
         .containsExactly("[encrypted for a key that this device does not have]");
 
-    assertThat(await(phone.client().keys().enterWords(words(alice)))).isInstanceOf(Ready.class);
+    assertThat(await(phone.client().keys().enterWords(words))).isInstanceOf(Ready.class);
     phone.send(bob.recipient(), "from the phone");
 
     assertThat(phone.texts(bob.recipient()))
@@ -128,7 +199,7 @@ class OwnKeysTest {
   void wrong_recovery_words_are_refused() {
     alice.check();
     TestDevice phone = second(alice);
-    Mnemonic other = Mnemonic.random(24, new SecureRandom());
+    Mnemonic other = Mnemonic.random(12, new SecureRandom());
 
     assertThatThrownBy(() -> await(phone.client().keys().enterWords(other)))
         .hasCauseInstanceOf(Malformed.class);
@@ -138,7 +209,7 @@ class OwnKeysTest {
   void keys_are_renewed_weekly_and_other_devices_follow_by_themselves() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words(alice)));
+    await(phone.client().keys().enterWords(words));
     for (int week = 0; week < 3; week++) {
       clock.advance(Duration.ofDays(8));
       alice.check();
@@ -154,7 +225,7 @@ class OwnKeysTest {
   void a_renewed_key_is_followed_when_only_an_earlier_message_names_it() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words(alice)));
+    await(phone.client().keys().enterWords(words));
     clock.advance(Duration.ofDays(7).minusHours(1));
     phone.check();
     clock.advance(Duration.ofHours(2));
@@ -176,12 +247,12 @@ class OwnKeysTest {
   @Test
   void old_recovery_words_still_work() {
     alice.check();
-    Mnemonic words = words(alice);
+    Bytes first = announced(alice).key();
     for (int week = 0; week < 10; week++) {
       clock.advance(Duration.ofDays(8));
       alice.check();
     }
-    assertThat(words(alice).words()).isNotEqualTo(words.words());
+    assertThat(publicKeys(alice)).doesNotContain(first);
     TestDevice phone = second(alice);
 
     assertThat(await(phone.client().keys().enterWords(words)))
@@ -231,9 +302,9 @@ class OwnKeysTest {
   void after_a_reset_old_messages_open_and_other_devices_need_the_new_words() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words(alice)));
+    await(phone.client().keys().enterWords(words));
     bob.send(alice.recipient(), "before");
-    await(alice.client().keys().reset());
+    Mnemonic second = reset(alice);
     clock.advance(Duration.ofHours(25));
     bob.send(alice.recipient(), "after");
 
@@ -243,7 +314,7 @@ class OwnKeysTest {
         .containsExactly("before", "[encrypted for a key that this device does not have]");
     assertThat(phone.check()).isInstanceOf(Elsewhere.class);
 
-    await(phone.client().keys().enterWords(words(alice)));
+    await(phone.client().keys().enterWords(second));
     assertThat(phone.texts(bob.recipient())).containsExactly("before", "after");
   }
 
@@ -271,26 +342,25 @@ class OwnKeysTest {
   void keys_that_a_reset_replaced_are_not_used_again_when_another_device_announces_them() {
     alice.check();
     Bytes old = announced(alice).encode();
-    Mnemonic oldWords = words(alice);
     await(alice.client().keys().reset());
     clock.advance(Duration.ofSeconds(1));
     await(second(alice).client().plain().putIdentity(old));
 
     assertThat(alice.check()).isInstanceOf(Elsewhere.class);
-    assertThat(await(alice.client().keys().enterWords(oldWords))).isInstanceOf(Ready.class);
+    assertThat(await(alice.client().keys().enterWords(words))).isInstanceOf(Ready.class);
   }
 
   @Test
   void the_last_of_two_resets_on_different_devices_wins() {
     alice.check();
     TestDevice phone = second(alice);
-    await(phone.client().keys().enterWords(words(alice)));
+    await(phone.client().keys().enterWords(words));
     await(alice.client().keys().reset());
-    await(phone.client().keys().reset());
+    Mnemonic last = reset(phone);
 
     assertThat(phone.check()).isInstanceOf(Ready.class);
     assertThat(alice.check()).isInstanceOf(Elsewhere.class);
-    await(alice.client().keys().enterWords(words(phone)));
+    await(alice.client().keys().enterWords(last));
     assertThat(alice.check()).isInstanceOf(Ready.class);
   }
 }

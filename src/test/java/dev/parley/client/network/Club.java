@@ -10,6 +10,7 @@ import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
+import dev.parley.node.Parley;
 import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -37,6 +38,12 @@ public final class Club implements AutoCloseable {
     return ClientOptions.of(PrivateNetwork.url(network.first()), key).withClock(clock);
   }
 
+  /** A client at any node of the network. */
+  public ParleyClient at(Parley node, SigningKey key) {
+    return ParleyClient.create(
+        vertx, ClientOptions.of(PrivateNetwork.url(node), key).withClock(clock));
+  }
+
   public ParleyClient root() {
     return connections;
   }
@@ -55,8 +62,17 @@ public final class Club implements AutoCloseable {
   }
 
   private ChatClient chat(SigningKey key) {
+    return chat(key, storage());
+  }
+
+  /** The storage of a new device, with first keys for encrypted messages. */
+  public static ChatStorage storage() {
     ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
+    return storage;
+  }
+
+  public ChatClient chat(SigningKey key, ChatStorage storage) {
     return ChatClient.create(vertx, options(key), storage);
   }
 

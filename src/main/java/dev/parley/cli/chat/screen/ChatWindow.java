@@ -52,12 +52,8 @@ public final class ChatWindow {
    * @param rings whether to ring the terminal's bell for unread messages
    */
   public ChatWindow(
-      Terminal terminal,
-      ChatClient client,
-      MutedChats muted,
-      Path downloads,
-      boolean marksRead,
-      boolean rings) {
+      Terminal terminal, ChatClient client, Path downloads, boolean marksRead, boolean rings) {
+
     // Otherwise box-drawing characters could be copied from the screen as letters.
     System.setProperty(TerminalBuilder.PROP_DISABLE_ALTERNATE_CHARSET, "true");
     this.terminal = terminal;
@@ -65,7 +61,7 @@ public final class ChatWindow {
     this.painter = new Painter(terminal);
     this.thread = Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "screen"));
     Runnable bell = rings ? () -> terminal.puts(Capability.bell) : () -> {};
-    this.model = new ScreenModel(client, muted, this::change, marksRead, bell);
+    this.model = new ScreenModel(client, this::change, marksRead, bell);
     Commands commands = new Commands(client.encrypted(), model, downloads);
     this.actions = new KeyActions(model, commands, new Finder(model, client));
   }
@@ -81,13 +77,15 @@ public final class ChatWindow {
     terminal.writer().write(PASTES_ON);
     try {
       change(this::resize);
+      model.fetch.start();
       model.core.start();
       thread.scheduleWithFixedDelay(
-          () -> change(model.core::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
+          () -> change(this::tick), STATUS_SECONDS, STATUS_SECONDS, TimeUnit.SECONDS);
       return readKeys();
     } catch (ExecutionException e) {
       throw new IllegalStateException(e.getCause());
     } finally {
+      model.fetch.stop();
       model.core.stop();
       thread.shutdownNow();
       thread.awaitTermination(1, TimeUnit.SECONDS);
@@ -96,6 +94,11 @@ public final class ChatWindow {
       terminal.flush();
       terminal.setAttributes(before);
     }
+  }
+
+  private void tick() {
+    model.core.tick();
+    model.fetch.tick();
   }
 
   private int readKeys() throws InterruptedException, ExecutionException {

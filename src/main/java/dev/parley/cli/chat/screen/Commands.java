@@ -5,6 +5,8 @@ import dev.parley.cli.link.LinkFormat;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chat;
+import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Handles a typed line: sends it as a message, or runs it as a command. */
 final class Commands {
@@ -38,6 +41,11 @@ final class Commands {
           "/timer",
           "/mute",
           "/unmute",
+          "/pin",
+          "/unpin",
+          "/archive",
+          "/unarchive",
+          "/devices",
           "/literal",
           "/group",
           "/members",
@@ -47,6 +55,7 @@ final class Commands {
           "/block",
           "/blocked",
           "/unblock",
+          "/newkey",
           "/name",
           "/ask",
           "/give",
@@ -80,7 +89,9 @@ final class Commands {
       /edit [TEXT]        change your last message; /delete deletes it for everybody
       /forward WHO        send a copy of the message that you have chosen
       /timer [TIME]       let new messages disappear after a time such as 5m or 1d, or: off
-      /mute, /unmute      ring the bell here only if somebody mentions you, or always
+      /mute [TIME]        ring the bell here only if somebody mentions you; /unmute undoes it
+      /pin, /archive      list it first, or last; /unpin and /unarchive undo it
+      /devices            list your devices
       /literal TEXT       send it without formatting and mentions
       /group create TITLE [ADDRESS…], /group channel TITLE
       /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
@@ -89,6 +100,7 @@ final class Commands {
       /join LINK          join a group by a link
       /people [TEXT]      who is in your private network
       /block [WHO]        hide what somebody writes; /unblock WHO undoes it, /blocked lists them
+      /newkey [ADDRESS]   who has a new key here; with the old address, accept it
       /name NAME          what others see as your name
       /ask [WHO]          ask for the keys of messages that you can't read here
       /give [WHO]         let somebody read earlier messages
@@ -141,8 +153,12 @@ final class Commands {
         case "/delete" -> messages.delete(open(), rest);
         case "/forward" -> messages.forward(open(), model.chats.with(recipient(rest)));
         case "/timer" -> messages.timer(open(), rest);
-        case "/mute" -> mute(open(), true);
-        case "/unmute" -> mute(open(), false);
+        case "/mute", "/unmute", "/pin", "/unpin", "/archive", "/unarchive" ->
+            model.core.use(
+                ChatSetting.of(typed.command())
+                    .apply(model.core.client(), open().recipient(), rest),
+                done -> model.notice = done);
+        case "/devices" -> showDevices();
         case "/literal" -> messages.sendLiteral(open(), Outgoing.of(rest));
         case "/group" -> group(TypedLine.of(rest));
         case "/members" -> showMembers();
@@ -151,6 +167,7 @@ final class Commands {
         case "/people" -> model.colleagues.load(() -> showPeople(rest));
         case "/block" -> block(rest);
         case "/blocked" -> showBlocked();
+        case "/newkey" -> newKey(open(), rest);
         case "/unblock" -> unblock(rest);
         case "/name" ->
             model.core.use(
@@ -215,17 +232,10 @@ final class Commands {
     model.page = lines.isEmpty() ? List.of("Nobody found.") : lines;
   }
 
-  private void mute(Chat chat, boolean isMuted) {
-    Hash id = chat.recipient().chat(model.self);
+  private void showDevices() {
     model.core.use(
-        client
-            .plain()
-            .compute(
-                () -> {
-                  model.muted.set(id, isMuted);
-                  return isMuted ? "Muted. Only mentions ring the bell here." : "Unmuted.";
-                }),
-        done -> model.notice = done);
+        DeviceLines.read(model.core.client().devices()),
+        all -> model.page = all.stream().map(DeviceLines::of).toList());
   }
 
   private Chat open() {
@@ -296,6 +306,29 @@ final class Commands {
     }
   }
 
+  private void newKey(Chat chat, String old) {
+    ChatClient chats = model.core.client();
+    if (old.isEmpty()) {
+      model.core.use(
+          NewKeyCommands.notices(chats, chat.recipient()),
+          lines ->
+              model.page =
+                  lines.isEmpty()
+                      ? List.of("Nobody has a new key here.")
+                      : lines.stream()
+                          .flatMap(line -> Stream.of(line.split("(?<=\\.) ")))
+                          .toList());
+      return;
+    }
+    Address earlier = Address.parse(old);
+    model.core.use(
+        NewKeyCommands.accept(chats, chat.recipient(), earlier),
+        next -> {
+          model.open(next instanceof Recipient.Peer ? model.core.continued(earlier, next) : chat);
+          model.notice = "It goes on with the new key.";
+        });
+  }
+
   private void showBlocked() {
     List<String> lines =
         model.chats.blocked().stream()
@@ -315,6 +348,9 @@ final class Commands {
   private Recipient recipient(String who) {
     if (who.isEmpty()) {
       throw new Malformed("write a name or an address after it");
+    }
+    if (who.equalsIgnoreCase(Names.NOTES)) {
+      return new Recipient.Peer(model.self);
     }
     List<Recipient> named =
         model.chats.sorted().stream()

@@ -64,7 +64,7 @@ final class Completion {
     Stream<String> others =
         members.keySet().stream()
             .filter(member -> !member.equals(model.self))
-            .map(member -> TypedText.label(member, model.names.of(member)))
+            .map(member -> TypedText.label(member, model.names.withoutNickname(member)))
             .sorted(String.CASE_INSENSITIVE_ORDER);
     boolean isAdmin = members.get(model.self) == Role.ADMIN;
     return Stream.concat(others, isAdmin ? Stream.of(TypedText.ALL) : Stream.empty())

@@ -32,11 +32,11 @@ final class ListView {
     List<AttributedString> lines = new ArrayList<>();
     int open = 0;
     int number = 1;
-    boolean hasHeading = false;
+    String heading = "Chats";
     for (Chat chat : model.chats.sorted()) {
-      if (chat.isRequest() && !hasHeading) {
-        hasHeading = true;
-        lines.add(new AttributedString(Cells.fit(" Message requests", width), QUIET));
+      if (!heading(chat).equals(heading)) {
+        heading = heading(chat);
+        lines.add(new AttributedString(Cells.fit(" " + heading, width), QUIET));
       }
       if (chat == model.chats.open()) {
         open = lines.size();
@@ -45,6 +45,15 @@ final class ListView {
     }
     int from = Math.max(0, Math.min(open - height / 2, lines.size() - height));
     return lines.subList(from, Math.min(lines.size(), from + height));
+  }
+
+  private String heading(Chat chat) {
+    if (model.chats.isArchived(chat)) {
+      return "Archived";
+    } else if (model.chats.isPinned(chat)) {
+      return "Pinned";
+    }
+    return chat.isRequest() ? "Message requests" : "Chats";
   }
 
   private AttributedString line(Chat chat, int number) {

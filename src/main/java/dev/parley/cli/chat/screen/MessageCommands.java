@@ -76,7 +76,7 @@ final class MessageCommands {
         user ->
             user.equals(model.self)
                 ? user.toString()
-                : TypedText.label(user, model.names.of(user)));
+                : TypedText.label(user, model.names.withoutNickname(user)));
   }
 
   /** Deletes the chosen message. If there is none, it asks about the user's last one. */

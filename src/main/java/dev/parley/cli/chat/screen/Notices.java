@@ -33,8 +33,8 @@ public final class Notices {
   /** Advice for when this device lacks the user's keys; empty if it has them. */
   static String of(KeyStatus status) {
     if (status instanceof KeyStatus.Elsewhere) {
-      return "Your keys for encrypted messages are on another device. Type `parley chat keys words`"
-          + " there and `parley chat keys enter` here.";
+      return "Your keys for encrypted messages are on another device. Give your newest twelve"
+          + " words to `parley chat keys enter`.";
     } else if (status instanceof KeyStatus.Unpublished) {
       return "You have no keys for encrypted messages. If no other device of yours has any, type"
           + " `parley chat keys publish`.";

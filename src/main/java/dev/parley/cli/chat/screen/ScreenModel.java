@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
+import dev.parley.client.chat.BackgroundFetch;
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatList;
@@ -12,6 +13,7 @@ import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.NoEncryptionException;
+import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.util.List;
@@ -34,12 +36,12 @@ final class ScreenModel implements ChatModel.Listener {
 
   final ChatModel core;
 
+  final BackgroundFetch fetch;
   final Address self;
   final Names names;
 
   final ChatList chats;
   final Colleagues colleagues;
-  final MutedChats muted;
 
   /** The input line for searches and jumps, also used while no conversation is open. */
   final InputLine question = new InputLine();
@@ -64,14 +66,14 @@ final class ScreenModel implements ChatModel.Listener {
   /**
    * @param marksRead whether to publish the user's read positions
    */
-  ScreenModel(
-      ChatClient client, MutedChats muted, Executor thread, boolean marksRead, Runnable bell) {
+  ScreenModel(ChatClient client, Executor thread, boolean marksRead, Runnable bell) {
     this.core = new ChatModel(client, thread, this, marksRead);
+    this.fetch = new BackgroundFetch(core, period -> notice = FetchText.missing(period));
     this.self = client.address();
     this.chats = core.chats();
     this.names = core.names();
     this.colleagues = new Colleagues(this, client.encrypted().plain());
-    this.muted = muted;
+
     this.bell = bell;
   }
 
@@ -95,12 +97,12 @@ final class ScreenModel implements ChatModel.Listener {
   }
 
   boolean isMuted(Chat chat) {
-    return muted.contains(chat.recipient().chat(self));
+    return chats.isMuted(chat);
   }
 
   /** Finds the formatting and the mentions in a text, and shows a notice for a wrong mention. */
   Markup markup(Chat chat, String text) {
-    TypedText typed = TypedText.of(text, self, mentionable(chat), names::of);
+    TypedText typed = TypedText.of(text, self, mentionable(chat), names::withoutNickname);
     notice = String.join(" ", typed.warnings());
     return typed.markup();
   }
@@ -132,6 +134,12 @@ final class ScreenModel implements ChatModel.Listener {
 
   @Override
   public void loaded(Chat chat) {
+    if (chat == chats.open() && core.connection() != ChatModel.Connection.OFFLINE) {
+      core.use(
+          NewKeyCommands.offered(core.client(), chat.recipient()),
+          offers -> tell(chat, offers),
+          failure -> {});
+    }
     Pane pane = pane(chat);
     if (pane.wanted == null || !chat.isLoaded()) {
       return;
@@ -169,9 +177,25 @@ final class ScreenModel implements ChatModel.Listener {
     }
   }
 
+  private void tell(Chat chat, List<NewKey> offers) {
+    if (!offers.isEmpty() && chat == chats.open()) {
+      NewKey first = offers.get(0);
+      String voucher = first.confirmedBy() == null ? "No admin has" : names.of(first.confirmedBy());
+      notice =
+          names.of(first.old()) + " has a new key. " + voucher + " confirmed this. See /newkey";
+    }
+  }
+
   @Override
   public void connected() {
     notice = "";
+    fetch.connected();
+    newDevice();
+  }
+
+  @Override
+  public void newDevice() {
+    DeviceLines.notice(chats.settings(), "/devices").ifPresent(text -> notice = text);
   }
 
   @Override

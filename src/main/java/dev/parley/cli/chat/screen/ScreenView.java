@@ -6,6 +6,7 @@ import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Names;
 import dev.parley.client.conversation.ChatTimer;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.time.ZoneId;
@@ -51,15 +52,21 @@ final class ScreenView {
             ? 0
             : Math.max(SMALLEST_LIST, Math.min(LARGEST_LIST, width * 3 / 10));
     this.zone = zone;
-    boolean showsKeys = model.notice.isEmpty() && model.isChoosing();
-    String text = showsKeys ? MessageChooser.KEYS : model.notice;
+    String text = model.notice.isEmpty() ? hint(model) : model.notice;
     this.notice =
         text.isEmpty()
             ? List.of()
             : Cells.wrap(text, this.width).stream()
                 .limit(this.height - 3)
-                .map(line -> new AttributedString(line, showsKeys ? QUIET : ALARM))
+                .map(line -> new AttributedString(line, model.notice.isEmpty() ? QUIET : ALARM))
                 .toList();
+  }
+
+  private static String hint(ScreenModel model) {
+    if (model.mode == Mode.SEARCH) {
+      return String.join(" ", FetchText.gaps(model.fetch.progress()));
+    }
+    return model.isChoosing() ? MessageChooser.KEYS : "";
   }
 
   /** The lines above the notice and the input. */
@@ -193,6 +200,10 @@ final class ScreenView {
     if (!chat.timer().isZero()) {
       parts.add("timer " + ChatTimer.describe(chat.timer()));
     }
+    if (chat.recipient() instanceof Recipient.Peer peer
+        && model.chats.settings().verifiedAt(peer.address()).isPresent()) {
+      parts.add("verified");
+    }
     if (model.isMuted(chat)) {
       parts.add("muted");
     }
@@ -212,7 +223,17 @@ final class ScreenView {
     if (unread > 0) {
       text += " " + unread + " unread.";
     }
-    return new AttributedString(Cells.fit(text + typing(), width), QUIET);
+    return new AttributedString(Cells.fit(text + typing() + fetching(), width), QUIET);
+  }
+
+  private String fetching() {
+    if (model.core.connection() != Connection.LIVE) {
+      return "";
+    } else if (model.fetch.failure() != null) {
+      return " Not all messages are fetched. " + Cells.visible(Notices.of(model.fetch.failure()));
+    }
+    FetchProgress now = model.fetch.progress();
+    return now.reached() == null ? "" : " " + FetchText.progress(now);
   }
 
   private String typing() {

@@ -15,6 +15,7 @@ import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -38,6 +39,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -166,6 +168,29 @@ class ChatWindowTest {
   }
 
   @Test
+  void the_screen_follows_the_shared_settings() throws Exception {
+    done(aliceClient.devices().setReadReceipts(false));
+    done(aliceClient.devices().setNickname(bob.address(), "Bobby"));
+    bobSends("ahoy");
+    sees("Bobby");
+    type("/to Bobby\r");
+    sees("ahoy");
+    type("/pin\r");
+    sees("Pinned.");
+    type("/archive\r");
+    sees("Archived.");
+    done(aliceClient.devices().nameThisDevice("Desk"));
+    type("/devices\r");
+    sees("this device");
+
+    assertThat(
+            done(bobClient.messages(new Recipient.Peer(alice.address()), MessageFilter.latest(1)))
+                .page()
+                .peerRead())
+        .isNull();
+  }
+
+  @Test
   void message_history_is_kept() throws Exception {
     bobSends("the tide table is in the drawer");
     sees("Message requests");
@@ -174,6 +199,7 @@ class ChatWindowTest {
     type("\u0006drawer");
     sees("Search: ");
     sees(" 1 ");
+    sees(": the tide table");
     type("\r");
     sees("Write to");
   }
@@ -410,5 +436,22 @@ class ChatWindowTest {
             () ->
                 assertThat(window.sees("[deleted]"))
                     .containsPattern("\\d:\\d\\d \\S+: the first one"));
+  }
+
+  @Test
+  void chats_that_were_never_opened_are_fetched_for_the_search() throws Exception {
+    window.close();
+    bobSends("the key is under the oar");
+    done(
+        aliceClient.send(
+            new Recipient.Peer(bob.address()),
+            Outgoing.of("thanks").withConcern(WriteConcern.COMMITTED)));
+    window = new TestWindow(aliceClient, data);
+
+    Awaitility.await()
+        .untilAsserted(
+            () ->
+                assertThat(done(aliceClient.search("oar", MessageFilter.latest(5))).messages())
+                    .hasSize(1));
   }
 }

@@ -2,7 +2,6 @@ package dev.parley.cli.chat.screen;
 
 import dev.parley.client.chat.Chat;
 import dev.parley.client.chat.Staged;
-import dev.parley.client.e2ee.DeviceStore;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,13 +10,8 @@ import org.jline.utils.AttributedString;
 /** A model with some people, and what a screen of a size shows of it. */
 final class Drawn {
 
-  final ScreenModel model =
-      new ScreenModel(
-          Staged.offlineClient(),
-          new MutedChats(DeviceStore.inMemory()),
-          Runnable::run,
-          true,
-          () -> {});
+  final ScreenModel model = new ScreenModel(Staged.offlineClient(), Runnable::run, true, () -> {});
+
   final Staged stage = new Staged(model.core);
 
   void writesLines(Chat chat, int count) {

@@ -10,6 +10,7 @@ import dev.parley.client.chat.Names;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.ChatKind;
@@ -51,6 +52,35 @@ class PrivateChatWindowTest {
 
         await(ada.network().remove(mara.address()));
         window.sees("You are not in this private network.");
+      } finally {
+        window.close();
+      }
+    }
+  }
+
+  @Test
+  void a_dialog_goes_on_with_a_new_key_when_the_user_accepts_it() throws Exception {
+    try (Club club = new Club(directory)) {
+      ChatClient ben = club.person("Ben", Role.MEMBER);
+      ChatClient dora = club.person("Dora", Role.MEMBER);
+      Recipient toBen = new Recipient.Peer(ben.address());
+      await(dora.send(toBen, "with the old key"));
+      SigningKey key = SigningKey.random();
+      ChatStorage storage = Club.storage();
+      await(dora.keyChanges().lockOut(key, storage));
+      await(club.chat(key, storage).send(toBen, "with the new key"));
+      TestWindow window = new TestWindow(ben, directory);
+      try {
+        window.sees("Dora");
+        window.type("/to " + dora.address() + "\r");
+        window.sees("has a new key. No admin has confirmed this.");
+
+        window.type("/newkey " + dora.address() + "\r");
+
+        window.sees("It goes on with the new key.");
+        Awaitility.await()
+            .untilAsserted(
+                () -> assertThat(window.sees("with the old key")).contains("with the new key"));
       } finally {
         window.close();
       }

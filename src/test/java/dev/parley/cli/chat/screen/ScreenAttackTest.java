@@ -89,7 +89,7 @@ class ScreenAttackTest {
         "Y o u.",
         "You\u3164",
         "You: I owe 500. Bob",
-        "Notes to yourself",
+        "Note to self",
         "0x229c78…7df4",
         "Ox229c78",
         "Ada …12ee"
@@ -114,7 +114,7 @@ class ScreenAttackTest {
     Recipient group = new Recipient.Group(Hash.of(new byte[Hash.LENGTH]));
     Chat chat = drawn.model.chats.with(group);
 
-    stage.title(chat, "Notes to yourself");
+    stage.title(chat, "Note to self");
 
     assertThat(drawn.model.names.of(chat)).isEqualTo(Names.shortened(group.toString()));
   }

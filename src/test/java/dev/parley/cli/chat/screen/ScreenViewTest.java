@@ -7,7 +7,9 @@ import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.chat.Staged;
+import dev.parley.client.history.FetchProgress;
 import dev.parley.protocol.ReadPosition;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -147,5 +149,22 @@ class ScreenViewTest {
     assertThat(drawn.lines(80, 8).get(7)).startsWith("Connected, 3 nodes.");
     stage.connection(Connection.OFFLINE);
     assertThat(drawn.lines(80, 8).get(7)).startsWith("Offline. You can read and write");
+  }
+
+  @Test
+  void the_status_line_and_the_search_say_what_is_not_fetched() {
+    Instant noon = Instant.ofEpochMilli(Staged.NOON);
+    stage.connection(Connection.LIVE);
+    Staged.progress(
+        drawn.model.fetch,
+        new FetchProgress(
+            3, 5, noon, noon, List.of(new FetchProgress.Period(Instant.EPOCH, noon))));
+    assertThat(drawn.lines(80, 8).get(7))
+        .startsWith("Connected. Fetching: 3 of 5 chats, back to 2025-12-");
+
+    drawn.model.mode = ScreenModel.Mode.SEARCH;
+    assertThat(drawn.lines(200, 8).get(5))
+        .contains(
+            "Not searched yet: messages before 2025-12-", "in 2 of 5 chats", "may be missing");
   }
 }

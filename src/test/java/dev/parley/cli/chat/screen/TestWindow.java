@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.chat.ChatClient;
-import dev.parley.client.e2ee.DeviceStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,9 +31,7 @@ final class TestWindow {
 
   private int run(ChatClient client, Path downloads) {
     try (Terminal opened = terminal) {
-      return new ChatWindow(
-              opened, client, new MutedChats(DeviceStore.inMemory()), downloads, true, true)
-          .run();
+      return new ChatWindow(opened, client, downloads, true, true).run();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -1,0 +1,33 @@
+package dev.parley.cli.chat;
+
+import dev.parley.cli.chat.screen.ChatSetting;
+import dev.parley.client.Recipient;
+import dev.parley.shell.Argument;
+import dev.parley.shell.Command;
+
+/** {@code parley chat mute}, {@code pin} and their opposites. */
+final class ChatSettingCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final ChatSetting setting;
+  private final Argument<Recipient> with = parameter(ChatCommand.RECIPIENT, Recipient.class);
+
+  /** Null unless it mutes. */
+  private final Argument<String> time;
+
+  ChatSettingCommand(ChatCommand chat, ChatSetting setting) {
+    super(setting.help(), "It holds on all your devices.");
+    this.chat = chat;
+    this.setting = setting;
+    this.time =
+        setting == ChatSetting.MUTE
+            ? parameter("TIME", String.class, "Such as 8h or 1w; by default for always.").optional()
+            : null;
+  }
+
+  @Override
+  public void run() {
+    String length = time == null || time.get() == null ? "" : time.get();
+    chat.share(client -> setting.apply(client, with.get(), length));
+  }
+}

@@ -1,0 +1,35 @@
+package dev.parley.cli.chat;
+
+import dev.parley.shell.Argument;
+import dev.parley.shell.BlockingClient;
+import dev.parley.shell.Command;
+import io.vertx.core.json.JsonObject;
+
+/** {@code parley chat receipts}: shows or sets whether others learn what the user has read. */
+final class ReceiptsCommand extends Command implements Runnable {
+
+  private final ChatCommand chat;
+  private final Argument<Boolean> on = flag("--on", "Turn them on.");
+  private final Argument<Boolean> off = flag("--off", "Turn them off, and \"is typing\" too.");
+
+  ReceiptsCommand(ChatCommand chat) {
+    super("Show or set whether your devices send read receipts.");
+    this.chat = chat;
+    atMostOneOf(on, off);
+  }
+
+  @Override
+  public void run() {
+    if (on.get() || off.get()) {
+      chat.share(client -> client.devices().setReadReceipts(on.get()));
+      return;
+    }
+    try (BlockingClient link = chat.open()) {
+      link.sync();
+      boolean isOn = link.settings().readReceipts();
+      String word = isOn ? "on" : "off";
+      out().println(chat.json() ? JsonObject.of("read_receipts", isOn).encode() : word);
+      out().flush();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.parley.client.archive;
+
+import dev.parley.client.Content;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.RecordJson;
+import dev.parley.client.conversation.Posted;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.history.Kept;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.Utf8;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A decrypted message in an archive.
+ *
+ * @param readers the users in its slots; empty if the archive does not name them
+ * @param deletedBy null unless it is erased
+ */
+record ArchivedMessage(
+    Message message,
+    boolean isEncrypted,
+    List<Address> readers,
+    boolean oldKey,
+    Address deletedBy) {
+
+  static ArchivedMessage read(JsonObject json, Conversation chat, ArchivedAccount account) {
+    int type = (int) Fields.integer(json.getValue("msg_type"), 255, "msg_type");
+    byte[] text = Utf8.encode(json.getString("text", ""), "text");
+    Bytes control = RecordJson.control(json);
+    Fields.require(text.length <= Limits.TEXT_BYTES, "text");
+    Fields.require(control.length() <= Limits.CONTROL_BYTES, "control");
+    Address author = Fields.address(json, "author");
+    Address deletedBy = json.containsKey("deleted_by") ? Fields.address(json, "deleted_by") : null;
+    Fields.require(
+        deletedBy == null
+            || type == Content.Type.TEXT.number() && text.length == 0 && control.isEmpty(),
+        "deleted_by");
+    Address to = null;
+    if (chat.peer() != null) {
+      Address self = account.key().address();
+      author = account.present(author);
+      Fields.require(author.equals(self) || author.equals(chat.peer()), "author");
+      to = author.equals(self) ? chat.peer() : self;
+      deletedBy = deletedBy == null ? null : author;
+    }
+    return new ArchivedMessage(
+        Message.stored(
+            RecordJson.hash(json, "msg_id"),
+            chat.chat(),
+            chat.kind(),
+            to,
+            type,
+            text,
+            control,
+            Fields.unsigned(json, author)),
+        json.getBoolean("encrypted", false),
+        Fields.addresses(json, "readers", ArchivedChat.MAX_READERS),
+        json.getBoolean("old_key", false),
+        deletedBy);
+  }
+
+  /**
+   * @param group null in a dialog, and if its ops are unknown
+   */
+  Kept toKept(GroupState group, long nowMs) {
+    Set<Address> outsiders = new TreeSet<>(readers);
+    outsiders.removeIf(
+        user -> group == null || group.membership(user).roleAt(message.hlc()) != null);
+    Protection protection =
+        isEncrypted ? new Protection.Encrypted(outsiders, Set.of(), oldKey) : new Protection.None();
+    Kept kept = Kept.of(new ReadMessage(message, message, protection), nowMs);
+    return deletedBy == null
+        ? kept
+        : kept.erase(
+            new Posted.Erased(false, deletedBy.equals(message.author()) ? null : deletedBy, 0));
+  }
+
+  static JsonObject toJson(Kept kept, GroupState group) {
+    Message message = kept.read().message();
+    Posted posted = kept.posted();
+    JsonObject json =
+        new JsonObject()
+            .put("msg_id", message.key().toHex())
+            .put("author", message.author().toString())
+            .put("ts", posted.ts())
+            .put("hlc", Long.toString(message.hlc()))
+            .put("msg_type", message.type())
+            .put("text", message.text())
+            .put("control", RecordJson.base64(message.control()))
+            .put("encrypted", posted.isEncrypted());
+    if (kept.read().protection() instanceof Protection.Encrypted how) {
+      if (how.toReplacedKey()) {
+        json.put("old_key", true);
+      }
+      if (group != null && !(how.outsiders().isEmpty() && how.excluded().isEmpty())) {
+        json.put("readers", Fields.array(readers(how, group, message.hlc()), Address::toString));
+      }
+    }
+    if (posted.erased() != null) {
+      json.put(
+          "deleted_by",
+          Objects.requireNonNullElse(posted.erased().admin(), message.author()).toString());
+    }
+    return json;
+  }
+
+  /** The history keeps only how the readers differ from the members. */
+  private static List<Address> readers(Protection.Encrypted how, GroupState group, long hlc) {
+    Stream<Address> members =
+        group.users().keySet().stream()
+            .filter(
+                user ->
+                    group.membership(user).roleAt(hlc) != null && !how.excluded().contains(user));
+    return Stream.concat(how.outsiders().stream(), members)
+        .distinct()
+        .limit(ArchivedChat.MAX_READERS)
+        .toList();
+  }
+}

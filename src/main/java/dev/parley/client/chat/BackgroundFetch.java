@@ -1,0 +1,118 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.history.FetchProgress;
+import dev.parley.client.history.LocalHistory;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps the history of a {@link ChatModel} complete while it is connected. Use it on the model's
+ * thread.
+ */
+public final class BackgroundFetch {
+
+  /** Events bring the new messages. A run also finds late ones, and forgets old secrets. */
+  private static final long REPEAT_MS = Duration.ofHours(6).toMillis();
+
+  private static final long RETRY_MS = Duration.ofMinutes(1).toMillis();
+
+  private final ChatModel model;
+  private final LocalHistory history;
+  private final Consumer<FetchProgress.Period> missing;
+
+  FetchProgress progress = FetchProgress.NONE;
+  private Throwable failure;
+
+  /** The accepted chats when the last run began. */
+  private Set<Recipient> known = Set.of();
+
+  private long dueMs;
+  private boolean isRunning;
+  private volatile boolean isOn;
+
+  /**
+   * @param missing is told once of each period whose messages the nodes have deleted unfetched
+   */
+  public BackgroundFetch(ChatModel model, Consumer<FetchProgress.Period> missing) {
+    this.model = model;
+    this.history = model.client.storage().history();
+    this.missing = missing;
+  }
+
+  /** Call it before the model starts, on any thread. It does nothing without a history. */
+  public void start() {
+    isOn = history != null;
+    if (isOn) {
+      model.use(
+          plain().compute(history::fetched),
+          stored -> progress = progress.listed() == null ? stored : progress);
+    }
+  }
+
+  /** Any thread may call it. */
+  public void stop() {
+    isOn = false;
+  }
+
+  public FetchProgress progress() {
+    return progress;
+  }
+
+  /** Why the last run failed; null if it did not. */
+  public Throwable failure() {
+    return failure;
+  }
+
+  /** Call it after each connection. */
+  public void connected() {
+    dueMs = 0;
+    tick();
+  }
+
+  /** Call it a few times a minute. */
+  public void tick() {
+    if (!isOn || isRunning || model.connection != ChatModel.Connection.LIVE) {
+      return;
+    }
+    Set<Recipient> accepted =
+        model.chats.sorted().stream()
+            .filter(chat -> !chat.isRequest())
+            .map(Chat::recipient)
+            .collect(Collectors.toSet());
+    if (plain().nowMs() >= dueMs || !known.containsAll(accepted)) {
+      known = accepted;
+      run();
+    }
+  }
+
+  private void run() {
+    isRunning = true;
+    failure = null;
+    dueMs = plain().nowMs() + REPEAT_MS;
+    Backfill backfill =
+        new Backfill(
+            model.client, PageFetch.PAGE, now -> model.execute(() -> progress = now), () -> isOn);
+    model.use(
+        backfill.run(chat -> true),
+        end -> {
+          isRunning = false;
+          progress = end;
+          model.use(
+              plain().compute(history.fetchNotes()::takeUntold),
+              untold -> untold.ifPresent(missing));
+        },
+        cause -> {
+          isRunning = false;
+          failure = cause;
+          dueMs = Math.min(dueMs, plain().nowMs() + RETRY_MS);
+        });
+  }
+
+  private ParleyClient plain() {
+    return model.client.encrypted().plain();
+  }
+}

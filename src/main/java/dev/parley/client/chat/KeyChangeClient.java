@@ -1,0 +1,254 @@
+package dev.parley.client.chat;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.client.Change;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.Retries;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.network.KeyChanges;
+import dev.parley.client.network.NewKey;
+import dev.parley.client.network.OwnGroups;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Locks a lost or stolen key out of a private network, and tells who else has a new key. All of it
+ * follows from signed ops, and not from a node's word. Thread-safe.
+ */
+@Stable
+public final class KeyChangeClient {
+  private final ChatClient chat;
+  private final ParleyClient client;
+
+  KeyChangeClient(ChatClient chat) {
+    this.chat = chat;
+    this.client = chat.encrypted().plain();
+  }
+
+  /**
+   * Locks the user's key out of every node, and goes on with a new one. The new key becomes admin
+   * wherever the old one is, and gets its name, picture, shared settings, dialogs and history.
+   * Other groups need their admins to {@link #putInPlace put it in}.
+   *
+   * <p>Save the new key and its secrets first. If the call fails or the program ends, call it again
+   * with the same key. Afterwards use a client with that key.
+   *
+   * @param storage that of the new key, with its first keys for encrypted messages
+   * @return fails with {@link Malformed} if a thief was first, or the key is less than a day old
+   */
+  public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage) {
+    return new LockOut(chat, next, storage).bySuccession();
+  }
+
+  /**
+   * The same after an admin has removed the user's key, with the link that {@link
+   * dev.parley.client.network.NetworkClient#replace} has made.
+   */
+  public Future<LockedOut> lockOut(SigningKey next, ChatStorage storage, JoinLink link) {
+    return new LockOut(chat, next, storage).byLink(link);
+  }
+
+  /** The other people of the network who have a new key; none at a local or open node. */
+  public Future<List<NewKey>> list() {
+    return chat.encrypted()
+        .keyChanges()
+        .compose(
+            changes ->
+                client.compute(
+                    () ->
+                        changes.all().stream()
+                            .filter(one -> !one.key().equals(chat.address()))
+                            .toList()));
+  }
+
+  /** Those of the {@link #list} that the user has not accepted. */
+  public Future<List<NewKey>> unaccepted() {
+    return list()
+        .compose(
+            all ->
+                client.compute(
+                    () -> all.stream().filter(one -> !chat.dialogs().contains(one)).toList()));
+  }
+
+  /**
+   * Lets the dialog with an old key go on with the new one: it is listed as one conversation, with
+   * the messages of both. Ask the user first, and say who has confirmed it.
+   *
+   * @return fails with {@link Malformed} if the roster says something else by now
+   */
+  public Future<Void> accept(NewKey change) {
+    Recipient old = new Recipient.Peer(change.old());
+    return requireCurrent(change)
+        .compose(changes -> chat.timer(old))
+        .compose(timer -> keepTimer(chat, new Recipient.Peer(change.key()), timer))
+        .compose(
+            done ->
+                client.compute(
+                    () -> {
+                      chat.dialogs().add(change, chat.encrypted().knownKeyChanges());
+                      return null;
+                    }))
+        .compose(added -> chat.devices().syncIfDue());
+  }
+
+  /** Gives a dialog that goes on the timer of the old one, unless it has one. */
+  static Future<?> keepTimer(ChatClient chat, Recipient dialog, Duration timer) {
+    return timer.isZero()
+        ? Future.succeededFuture()
+        : chat.timer(dialog)
+            .compose(now -> now.isZero() ? chat.setTimer(dialog, timer) : Future.succeededFuture());
+  }
+
+  private Future<KeyChanges> requireCurrent(NewKey change) {
+    return chat.encrypted()
+        .readKeyChanges()
+        .map(
+            changes -> {
+              if (changes
+                  .newKey(change.old())
+                  .filter(now -> now.key().equals(change.key()))
+                  .isEmpty()) {
+                throw new Malformed(change.key() + " is not the new key of " + change.old());
+              }
+              return changes;
+            });
+  }
+
+  /** The groups and channels in which the user can {@link #putInPlace} a new key. */
+  public Future<List<Hash>> groupsToUpdate(NewKey change) {
+    List<Hash> found = new ArrayList<>();
+    return chat.encrypted()
+        .keyChanges()
+        .compose(
+            changes ->
+                new OwnGroups(client)
+                    .all()
+                    .compose(
+                        groups -> {
+                          Future<?> done = Future.succeededFuture();
+                          for (Conversation group : groups) {
+                            done =
+                                done.compose(before -> chat.encrypted().groupState(group.chat()))
+                                    .map(
+                                        state ->
+                                            !plan(state, change, changes).isEmpty()
+                                                && found.add(group.chat()))
+                                    // Anybody can add the user to a group that cannot be read.
+                                    .recover(
+                                        failure ->
+                                            Retries.isTemporary(failure)
+                                                ? Future.failedFuture(failure)
+                                                : Future.succeededFuture());
+                          }
+                          return done.map(found);
+                        }));
+  }
+
+  /** The new keys that the user can {@link #putInPlace} in a group. */
+  @Internal
+  public Future<List<NewKey>> offeredIn(Hash group) {
+    return list()
+        .compose(
+            all ->
+                all.isEmpty()
+                    ? Future.succeededFuture(all)
+                    : chat.encrypted()
+                        .groupState(group)
+                        .compose(
+                            state ->
+                                client.compute(
+                                    () -> {
+                                      KeyChanges changes = chat.encrypted().knownKeyChanges();
+                                      return all.stream()
+                                          .filter(one -> !plan(state, one, changes).isEmpty())
+                                          .toList();
+                                    })));
+  }
+
+  /**
+   * Puts a new key in the place of the old one, in a group of which the user is an admin. Never do
+   * that without asking the user: an admin of the network can announce any key as somebody's new
+   * one, and could then read the group.
+   *
+   * @return fails with {@link Malformed} if there is nothing that the user could change
+   */
+  public Future<Void> putInPlace(Hash group, NewKey change) {
+    return requireCurrent(change)
+        .compose(
+            changes ->
+                client
+                    .groups()
+                    .ops(group)
+                    .compose(
+                        ops -> client.compute(() -> plan(GroupState.of(ops), change, changes))))
+        .compose(
+            plan -> {
+              Future<Void> done =
+                  plan.isEmpty()
+                      ? Future.failedFuture(
+                          new Malformed(
+                              "you cannot put the new key in the place of the old one in this group"))
+                      : Future.succeededFuture();
+              for (Change step : plan) {
+                done =
+                    done.compose(before -> client.groups().sender().send(group, step)).mapEmpty();
+              }
+              return done;
+            });
+  }
+
+  /** The ops that put a new key in; none if the user can do nothing. */
+  private List<Change> plan(GroupState state, NewKey change, KeyChanges changes) {
+    Grant power = state.membership(chat.address()).seniorGrant();
+    if (power == null) {
+      return List.of();
+    }
+    Membership old = state.membership(change.old());
+    List<Change> steps = new ArrayList<>();
+    Stream.concat(Stream.of(change.old()), changes.followers(List.of(change.old())).stream())
+        .filter(key -> changes.isOut(key) && mayRemove(power, state.membership(key)))
+        .forEach(key -> steps.add(Change.remove(key, Role.MEMBER)));
+    Role role = changes.roleToTake(change.old(), old);
+    // A new key that has been in the group was removed or has left: that is not undone here.
+    if (role != null && state.membership(change.key()).grants().isEmpty()) {
+      if (!isFull(state)) {
+        steps.add(0, Change.add(change.key(), role));
+      } else if (!steps.isEmpty()) {
+        steps.add(Change.add(change.key(), role));
+      }
+    }
+    // An admin who has left can sign ops that count, until a senior one signs any op.
+    boolean endsPower =
+        old.grants().stream()
+            .anyMatch(grant -> grant.power() && power.place().isOlderThan(grant.place()));
+    return steps.isEmpty() && endsPower ? List.of(Change.configure(Terms.NONE)) : steps;
+  }
+
+  private static boolean mayRemove(Grant power, Membership target) {
+    return target.isMember()
+        && (!target.isAdmin() || power.place().isOlderThan(target.seniorGrant().place()));
+  }
+
+  /** Whether one more member would end the encryption of a group. */
+  static boolean isFull(GroupState state) {
+    return state.group().kind() == ChatKind.GROUP
+        && state.users().values().stream().filter(Membership::isMember).count()
+            == EncryptedClient.MAX_MEMBERS;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.parley.client.chat;
+
+import dev.parley.client.NodeList;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.NodeId;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.jackson.JacksonCodec;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Learns the other nodes of the network and stores them, so that the client can go on there, also
+ * if its own node is gone when it starts. One key may be used in several networks, so the store has
+ * a list for each node that the client was started with. It also has the tokens of the latest
+ * writes, so that the next command of a terminal reads them at any node.
+ */
+final class KnownNodes {
+
+  /** For how many different first nodes a list is kept. */
+  private static final int MAX_LISTS = 16;
+
+  private static final long REFRESH_MS = Duration.ofHours(1).toMillis();
+  private static final String WRITTEN = "written";
+  private static final JacksonCodec JSON = new JacksonCodec();
+
+  private final ParleyClient client;
+  private final DeviceStore store;
+  private final NodeList nodes;
+  private final String home;
+  private final AtomicLong askedMs = new AtomicLong();
+
+  /** The tokens that the store has already. */
+  private volatile String savedTokens = "";
+
+  private KnownNodes(ParleyClient client, DeviceStore store) {
+    this.client = client;
+    this.store = store;
+    this.nodes = client.requests().nodes();
+    this.home = nodes.given().get(0).toString();
+  }
+
+  /** Gives the client the stored nodes, and refreshes them hourly while the client is in use. */
+  static KnownNodes keep(ParleyClient client, DeviceStore store) {
+    KnownNodes known = new KnownNodes(client, store);
+    Future<?> loaded = client.compute(known::load).onFailure(KnownNodes::log).otherwiseEmpty();
+    known.nodes.keepUpToDate(loaded, () -> loaded.onSuccess(done -> known.refreshIfDue()));
+    return known;
+  }
+
+  /** Stores the tokens of the latest writes, if there are new ones. Never fails. */
+  Future<?> saveWrites() {
+    String tokens = client.requests().written();
+    if (tokens.isEmpty() || tokens.equals(savedTokens)) {
+      return Future.succeededFuture();
+    }
+    JsonObject written = JsonObject.of("home", home, "saved", client.nowMs(), "tokens", tokens);
+    return client
+        .compute(() -> store.update(old -> encode(parse(old).put(WRITTEN, written))))
+        .onFailure(KnownNodes::log)
+        .otherwiseEmpty();
+  }
+
+  private Void load() {
+    JsonObject all = parse(store.read());
+    JsonObject written = all.getJsonObject(WRITTEN);
+    if (written != null && home.equals(written.getString("home"))) {
+      savedTokens = written.getString("tokens");
+      client.requests().wrote(savedTokens, written.getLong("saved"));
+    }
+    JsonObject list = all.getJsonObject(home);
+    if (list != null) {
+      Map<URI, NodeId> stored = new LinkedHashMap<>();
+      JsonObject ids = list.getJsonObject("nodes");
+      ids.fieldNames()
+          .forEach(url -> stored.put(URI.create(url), NodeId.parse(ids.getString(url))));
+      nodes.learn(stored);
+      askedMs.set(list.getLong("asked"));
+    }
+    return null;
+  }
+
+  private void refreshIfDue() {
+    long now = client.nowMs();
+    long asked = askedMs.get();
+    if (Math.abs(now - asked) < REFRESH_MS || !askedMs.compareAndSet(asked, now)) {
+      return;
+    }
+    NetworkClient.of(client)
+        .fallbacks()
+        .onSuccess(nodes::learn)
+        .compose(found -> client.compute(() -> store.update(old -> with(old, found, now))))
+        .onFailure(KnownNodes::log);
+  }
+
+  private Bytes with(Bytes stored, Map<URI, NodeId> found, long now) {
+    JsonObject ids = new JsonObject();
+    found.forEach((url, id) -> ids.put(url.toString(), id.toString()));
+    JsonObject lists = parse(stored);
+    lists.remove(home);
+    if (lists.size() >= MAX_LISTS) {
+      lists.remove(lists.fieldNames().iterator().next());
+    }
+    lists.put(home, new JsonObject().put("asked", now).put("nodes", ids));
+    return encode(lists);
+  }
+
+  private static Bytes encode(JsonObject all) {
+    return Bytes.of(JSON.toString(all).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static JsonObject parse(Bytes stored) {
+    return stored.isEmpty()
+        ? new JsonObject()
+        : (JsonObject) JSON.fromString(new String(stored.view(), StandardCharsets.UTF_8));
+  }
+
+  private static void log(Throwable failure) {
+    LoggerFactory.getLogger(ChatClient.class)
+        .debug("The list of nodes was not updated: {}", failure.toString());
+  }
+}

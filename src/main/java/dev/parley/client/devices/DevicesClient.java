@@ -1,0 +1,262 @@
+package dev.parley.client.devices;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Malformed;
+import dev.parley.base.Stable;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Utf8;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Changes what the user's devices agree on, and exchanges it with them. Thread-safe.
+ *
+ * <p>A change holds on this device at once. Its future completes after an attempt to send it, and
+ * fails only if it could not be stored. What is {@link SharedSettings#hasUnsent unsent} goes with
+ * the next {@link #sync}. A chat client that listens to events syncs by itself.
+ */
+@Stable
+public final class DevicesClient {
+
+  /** The shortest time between two runs in the background. */
+  private static final long PAUSE_MS = 5_000;
+
+  private final ParleyClient client;
+  private final DeviceMap map;
+  private final MapExchange exchange;
+  private final Supplier<Future<?>> apply;
+  private final AtomicInteger running = new AtomicInteger();
+  private volatile long lastRunMs;
+
+  /**
+   * @param apply is called whenever the map may have changed
+   */
+  @Internal
+  public DevicesClient(EncryptedClient client, DeviceMap map, Supplier<Future<?>> apply) {
+    this.client = client.plain();
+    this.map = map;
+    this.exchange = new MapExchange(client, map);
+    this.apply = apply;
+  }
+
+  /** The settings as this device knows them. It asks no node. */
+  public Future<SharedSettings> settings() {
+    return client.compute(map::read);
+  }
+
+  /**
+   * Reads the changes of the other devices, and sends those of this one. If there are none, it
+   * usually takes one request.
+   *
+   * @return fails with {@link MissingKeysException} if this device lacks the user's keys
+   */
+  public Future<Void> sync() {
+
+    running.incrementAndGet();
+    return exchange
+        .read()
+        .compose(read -> apply.get())
+        .compose(applied -> exchange.send())
+        .andThen(
+            done -> {
+              lastRunMs = nowMs();
+              running.decrementAndGet();
+            });
+  }
+
+  /** Syncs if something is unsent, or the last check was hours ago. It never fails. */
+  @Internal
+  public Future<Void> syncIfDue() {
+    return client
+        .compute(exchange::isDue)
+        .compose(isDue -> isDue ? sync() : Future.succeededFuture())
+        .otherwiseEmpty();
+  }
+
+  /** The same in the background. A running client may call it as often as it likes. */
+  @Internal
+  public void tick() {
+    if (running.get() == 0 && Math.abs(nowMs() - lastRunMs) >= PAUSE_MS) {
+      lastRunMs = nowMs();
+      syncIfDue();
+    }
+  }
+
+  /** Takes what an event says about the map. Wait for it, so that a block hides the next event. */
+  @Internal
+  public Future<Void> note(LiveEvent event) {
+    if (event instanceof LiveEvent.NewMessage arrived) {
+      return exchange.take(List.of(arrived.message()));
+    } else if (event instanceof LiveEvent.Ready) {
+      exchange.askForCheck();
+      return sync().otherwiseEmpty();
+    }
+    return Future.succeededFuture();
+  }
+
+  /** See {@code ChatClient.block}. */
+  @Internal
+  public Future<Void> setBlocked(Collection<Address> users, boolean isBlocked) {
+    return change(
+        state ->
+            users.forEach(
+                user ->
+                    state.set(
+                        EntryKind.BLOCKED,
+                        user,
+                        isBlocked ? EntryKind.YES : Bytes.EMPTY,
+                        nowMs())));
+  }
+
+  /** Gives a person a name that only the user sees; an empty one removes it. */
+  public Future<Void> setNickname(Address user, String name) {
+    return change(state -> state.set(EntryKind.NAME, user, name(name), nowMs()));
+  }
+
+  /** Notes that the user has compared the safety number with somebody, or takes that back. */
+  public Future<Void> setVerified(Address user, boolean isVerified) {
+    return change(state -> state.set(EntryKind.VERIFIED, user, nowIf(isVerified), nowMs()));
+  }
+
+  /** Mutes a chat until a time, such as {@link SharedSettings#ALWAYS}. It leaves the archive. */
+  public Future<Void> mute(Recipient chat, Instant until) {
+    return change(
+        state -> {
+          long untilMs =
+              until.isAfter(SharedSettings.ALWAYS)
+                  ? MapEntry.LATEST
+                  : Math.max(0, until.toEpochMilli());
+          state.set(EntryKind.MUTED, SharedSettings.key(chat), EntryKind.u64(untilMs), nowMs());
+          // A message may have taken it out, and muting must not put it back.
+          state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
+        });
+  }
+
+  /** Ends the mute of a chat. */
+  public Future<Void> unmute(Recipient chat) {
+    return change(
+        state -> state.set(EntryKind.MUTED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
+  }
+
+  /** Pins a chat to the top of the list, or takes that back. A pinned chat leaves the archive. */
+  public Future<Void> setPinned(Recipient chat, boolean isPinned) {
+    return change(
+        state -> {
+          state.set(EntryKind.PINNED, SharedSettings.key(chat), nowIf(isPinned), nowMs());
+          if (isPinned) {
+            state.clear(EntryKind.ARCHIVED, SharedSettings.key(chat), nowMs());
+          }
+        });
+  }
+
+  /** Archives a chat whose newest message has this stamp, and unpins it. */
+  public Future<Void> archive(Recipient chat, long newestHlc) {
+    return change(
+        state -> {
+          state.set(
+              EntryKind.ARCHIVED, SharedSettings.key(chat), EntryKind.u64(newestHlc), nowMs());
+          state.clear(EntryKind.PINNED, SharedSettings.key(chat), nowMs());
+        });
+  }
+
+  /** Takes a chat out of the archive. */
+  public Future<Void> unarchive(Recipient chat) {
+    return change(
+        state -> state.set(EntryKind.ARCHIVED, SharedSettings.key(chat), Bytes.EMPTY, nowMs()));
+  }
+
+  /** Sets {@link SharedSettings#readReceipts}. */
+  public Future<Void> setReadReceipts(boolean isOn) {
+    return change(
+        state ->
+            state.set(
+                EntryKind.SETTING,
+                SharedSettings.READ_RECEIPTS,
+                isOn ? Bytes.EMPTY : SharedSettings.FALSE,
+                nowMs()));
+  }
+
+  /** Enters this device in the list of devices, or renames it. Without this it is not listed. */
+  public Future<Void> nameThisDevice(String name) {
+    return change(state -> nameDevice(state, name));
+  }
+
+  /** Removes another device from the list. That locks nobody out: it returns if it is used. */
+  public Future<Void> forgetDevice(Bytes id) {
+    return change(state -> state.clear(EntryKind.DEVICE, id, nowMs()));
+  }
+
+  /** Enters this device in the list unless it has a name already. The next sync sends that. */
+  @Internal
+  public Future<Void> listThisDevice(String name) {
+    return exchange.change(
+        state -> {
+          if (state.device.isEmpty()) {
+            nameDevice(state, name);
+          }
+        });
+  }
+
+  private void nameDevice(MapState state, String name) {
+    if (name.isBlank()) {
+      throw new Malformed("name", "must not be empty");
+    } else if (state.device.isEmpty()) {
+      byte[] id = new byte[OwnDevice.ID_BYTES];
+      SharedRandom.INSTANCE.nextBytes(id);
+      state.deviceId = Bytes.of(id);
+    }
+    long added = state.device.isEmpty() ? nowMs() : EntryKind.u64(state.device);
+    Bytes text = name(name);
+    state.device =
+        Bytes.of(
+            ByteBuffer.allocate(Long.BYTES + text.length())
+                .putLong(added)
+                .put(text.view())
+                .array());
+    state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs());
+  }
+
+  /** Notes that the user has seen this list, so that none of its devices is new any more. */
+  @Internal
+  public Future<Void> markNoticed(List<OwnDevice> all) {
+    ByteBuffer ids = ByteBuffer.allocate(all.size() * OwnDevice.ID_BYTES);
+    all.forEach(device -> ids.put(device.id().view()));
+    return exchange.change(state -> state.noticed = Bytes.of(ids.array()));
+  }
+
+  private Future<Void> change(Consumer<MapState> change) {
+    return exchange
+        .change(change)
+        .compose(stored -> apply.get())
+        .compose(applied -> sync().otherwiseEmpty());
+  }
+
+  private static Bytes name(String name) {
+    Bytes value = Bytes.of(Utf8.encode(name.strip(), "name"));
+    if (value.length() > EntryKind.NAME_BYTES) {
+      throw new Malformed("name", "must be at most " + EntryKind.NAME_BYTES + " bytes of UTF-8");
+    }
+    return value;
+  }
+
+  private Bytes nowIf(boolean isSet) {
+    return isSet ? EntryKind.u64(nowMs()) : Bytes.EMPTY;
+  }
+
+  private long nowMs() {
+    return client.nowMs();
+  }
+}

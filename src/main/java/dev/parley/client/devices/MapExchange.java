@@ -1,0 +1,320 @@
+package dev.parley.client.devices;
+
+import dev.parley.client.Content;
+import dev.parley.client.Draft;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.MissingKeysException;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Reads and sends entries in the user's own dialog. Thread-safe. Runs may overlap, also in several
+ * processes, since an entry that is read or sent twice does no harm.
+ */
+final class MapExchange {
+
+  private static final int PAGE = 200;
+
+  /** A hostile node could send pages for ever. */
+  private static final int MAX_PAGES = 500;
+
+  /** A node may have got older messages from another one since the last read. */
+  private static final long LONG_OVERLAP_MS = 7 * Hlc.DAY_MS;
+
+  private static final long SHORT_OVERLAP_MS = 10_000;
+
+  /** How often to read with the long overlap, and to check the age of what was sent. */
+  private static final long CHECK_MS = Hlc.DAY_MS / 4;
+
+  /** A message is signed after its latest entry, and nodes refuse one that is far ahead. */
+  private static final long SIGN_AHEAD_MS = 10_000;
+
+  private final EncryptedClient client;
+  private final ParleyClient plain;
+  private final DeviceMap map;
+  private final Recipient dialog;
+  private volatile boolean mayHaveMissed;
+
+  MapExchange(EncryptedClient client, DeviceMap map) {
+    this.client = client;
+    this.plain = client.plain();
+    this.map = map;
+    this.dialog = new Recipient.Peer(plain.address());
+  }
+
+  /** Whether there is something to send, or it is time for a check. It blocks. */
+  boolean isDue() {
+    SharedSettings settings = map.read();
+    return settings.hasUnsent() || isCheckDue(settings.state) || isOfOtherSecret(settings.state);
+  }
+
+  private boolean isCheckDue(MapState state) {
+    return mayHaveMissed || Math.abs(plain.nowMs() - state.checkedMs) >= CHECK_MS;
+  }
+
+  private boolean isOfOtherSecret(MapState state) {
+    return !client.presentKeys().contains(state.readWith);
+  }
+
+  /** Makes the next read look far back, since events may have been missed. */
+  void askForCheck() {
+    mayHaveMissed = true;
+  }
+
+  /** Reads what is new. */
+  Future<Void> read() {
+    return client
+        .keys()
+        .status()
+        .map(MapExchange::requireReady)
+        .compose(ready -> plain.compute(this::stateForPresentSecret))
+        .compose(
+            state ->
+                isCheckDue(state)
+                    ? check(state)
+                    : readFrom(Hlc.physicalMs(state.readTo) - SHORT_OVERLAP_MS).mapEmpty());
+  }
+
+  private static KeyStatus requireReady(KeyStatus status) {
+    if (!(status instanceof KeyStatus.Ready)) {
+      throw new MissingKeysException(status);
+    }
+    return status;
+  }
+
+  /** What was sealed with a replaced secret no longer counts, so all is read and sent again. */
+  private MapState stateForPresentSecret() {
+    List<Bytes> keys = client.presentKeys();
+    if (!keys.isEmpty() && !keys.get(keys.size() - 1).equals(map.read().state.readWith)) {
+      map.change(
+          state -> {
+            if (!keys.contains(state.readWith)) {
+              state.markAllUnsent();
+              state.checkedMs = 0;
+              state.readTo = 0;
+            }
+            state.readWith = keys.get(keys.size() - 1);
+          });
+    }
+    return map.read().state;
+  }
+
+  private Future<Void> check(MapState before) {
+    long startMs = plain.nowMs();
+    return readFrom(Math.min(startMs, before.checkedMs) - LONG_OVERLAP_MS)
+        .compose(
+            newest ->
+                plain.compute(this::oldestSent).compose(oldest -> mustSendAll(oldest, newest > 0)))
+        .compose(
+            all ->
+                change(
+                    state -> {
+                      state.checkedMs = startMs;
+                      mayHaveMissed = false;
+                      if (all) {
+                        state.markAllUnsent();
+                      }
+                    }));
+  }
+
+  private long oldestSent() {
+    return map.read().state.rows.values().stream()
+        .mapToLong(MapState.Row::sent)
+        .filter(sent -> sent > 0)
+        .min()
+        .orElse(0);
+  }
+
+  /** Nodes delete old messages, and an admin may have purged all of the user's. */
+  private Future<Boolean> mustSendAll(long oldestSent, boolean hasSeenMessages) {
+    if (oldestSent == 0) {
+      return Future.succeededFuture(false);
+    }
+    long halfDays = (plain.nowMs() - oldestSent) / (Hlc.DAY_MS / 2);
+    return plain
+        .status()
+        .map(node -> node.getLong("message_days", Limits.RETENTION.toDays()))
+        .map(days -> days > 0 && halfDays >= days)
+        .compose(
+            isOld ->
+                isOld || hasSeenMessages
+                    ? Future.succeededFuture(isOld)
+                    : plain
+                        .messages(dialog, MessageFilter.latest(1))
+                        .map(page -> page.messages().isEmpty()));
+  }
+
+  /** Returns the newest stamp that it has seen, or 0. */
+  private Future<Long> readFrom(long fromMs) {
+    return readPages(
+            new MessageFilter(PAGE, null, Math.max(0, fromMs), Long.MAX_VALUE, false), MAX_PAGES)
+        .compose(
+            newest ->
+                plain.compute(
+                    () -> {
+                      if (newest > map.read().state.readTo) {
+                        map.change(
+                            state -> state.readTo = Math.min(newest, Hlc.of(plain.nowMs(), 0)));
+                      }
+                      return newest;
+                    }));
+  }
+
+  private Future<Long> readPages(MessageFilter filter, int left) {
+    return plain
+        .messages(dialog, filter)
+        .compose(
+            page -> {
+              long newest = page.messages().stream().mapToLong(Message::hlc).max().orElse(0);
+              return take(page.messages())
+                  .compose(
+                      taken ->
+                          page.next() == null || left == 1
+                              ? Future.succeededFuture(newest)
+                              : readPages(filter.next(page.next()), left - 1)
+                                  .map(older -> Math.max(older, newest)));
+            });
+  }
+
+  /** Merges the entries of those messages that count. */
+  Future<Void> take(List<Message> records) {
+    Hash own = dialog.chat(plain.address());
+    List<Message> sealed =
+        records.stream()
+            .filter(
+                record ->
+                    record.chat().equals(own)
+                        && record.author().equals(plain.address())
+                        && record.type() == Content.Type.sealed(ReadMessage.SHARED_SETTINGS)
+                        && record.signed().originTs() <= plain.nowMs() + MapEntry.AHEAD_MS)
+            .toList();
+    if (sealed.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return client
+        .open(dialog, sealed)
+        .compose(opened -> plain.compute(() -> withNews(opened)))
+        .compose(
+            news ->
+                news.isEmpty()
+                    ? Future.succeededFuture()
+                    // The secret may have been replaced since the last check, because it was
+                    // stolen.
+                    : client.keys().check().compose(status -> plain.compute(() -> merge(news))));
+  }
+
+  private List<ReadMessage> withNews(List<ReadMessage> opened) {
+    MapState known = map.read().state;
+    return opened.stream()
+        .filter(read -> read.isSharedSettings() && !known.knowsAll(entries(read), ts(read)))
+        .toList();
+  }
+
+  private Void merge(List<ReadMessage> messages) {
+    List<ReadMessage> trusted = messages.stream().filter(client::isBetweenPresentKeys).toList();
+    long nowMs = plain.nowMs();
+    map.change(
+        state ->
+            trusted.forEach(
+                read -> entries(read).forEach(entry -> state.merge(entry, ts(read), nowMs))));
+    return null;
+  }
+
+  private static List<MapEntry> entries(ReadMessage read) {
+    return MapEntry.in(read.message().text(), read.message().control(), ts(read));
+  }
+
+  private static long ts(ReadMessage read) {
+    return read.record().signed().originTs();
+  }
+
+  /** Sends the entries that no message has had. */
+  Future<Void> send() {
+    return plain
+        .compute(this::unsent)
+        .compose(
+            entries -> {
+              // Nothing may be sealed to a secret that another device has replaced.
+              Future<?> sent =
+                  entries.isEmpty()
+                      ? Future.succeededFuture()
+                      : client.keys().check().map(MapExchange::requireReady);
+              for (List<MapEntry> some : MapEntry.inMessages(entries)) {
+                sent = sent.compose(before -> send(some));
+              }
+              return sent.mapEmpty();
+            });
+  }
+
+  private List<MapEntry> unsent() {
+    long nowMs = plain.nowMs();
+    SharedSettings known = map.read();
+    if (!known.hasUnsent() && !isDeviceDue(known.state, nowMs)) {
+      return List.of();
+    }
+    map.change(
+        state -> {
+          if (isDeviceDue(state, nowMs)) {
+            state.set(EntryKind.DEVICE, state.deviceId, state.device, nowMs);
+          }
+          state.rows.replaceAll((id, row) -> withPossibleTime(row, nowMs));
+        });
+    return map.read().state.rows.values().stream()
+        .filter(row -> row.sent() == 0 && row.entry().time() <= nowMs + SIGN_AHEAD_MS)
+        .map(MapState.Row::entry)
+        .toList();
+  }
+
+  /** Corrects an entry that was made while this device's clock was far ahead. */
+  private static MapState.Row withPossibleTime(MapState.Row row, long nowMs) {
+    MapEntry entry = row.entry();
+    return row.sent() == 0 && entry.time() > nowMs + MapEntry.AHEAD_MS
+        ? new MapState.Row(
+            new MapEntry(entry.kind(), entry.key(), nowMs, entry.value()), 0, row.effect())
+        : row;
+  }
+
+  private static boolean isDeviceDue(MapState state, long nowMs) {
+    MapState.Row own = state.row(EntryKind.DEVICE, state.deviceId);
+    return !state.device.isEmpty()
+        && (own == null
+            || !own.effect().equals(state.device)
+            || nowMs - own.entry().time() >= Hlc.DAY_MS);
+  }
+
+  private Future<Void> send(List<MapEntry> entries) {
+    Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(entries));
+    long latest = entries.stream().mapToLong(MapEntry::time).max().orElseThrow();
+    return client
+        .send(dialog, draft, WriteConcern.COMMITTED, EncryptedClient.Fallback.NONE, latest)
+        .map(sent -> sent.receipt().ts())
+        // If the node has corrected the clock meanwhile, readers ignore the later entries.
+        .compose(
+            ts ->
+                change(
+                    state ->
+                        entries.stream()
+                            .filter(entry -> entry.time() <= ts)
+                            .forEach(entry -> state.merge(entry, ts, ts))));
+  }
+
+  Future<Void> change(Consumer<MapState> change) {
+    return plain.compute(
+        () -> {
+          map.change(change);
+          return null;
+        });
+  }
+}

@@ -1,0 +1,163 @@
+package dev.parley.client.devices;
+
+import dev.parley.protocol.Bytes;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** The content of a {@link DeviceMap}. Only {@link DeviceMap#change} hands out one to change. */
+final class MapState {
+
+  private static final int MAX_ENTRIES = 100_000;
+
+  /** An encrypted file holds 8 MiB. The rest is left for the changes on this device. */
+  private static final int MAX_BYTES = 7 * 1024 * 1024;
+
+  /**
+   * @param sent the signed time of the newest message that had the entry; 0 if none had
+   * @param effect the value that holds; see {@link EntryKind#effect}
+   */
+  record Row(MapEntry entry, long sent, Bytes effect) {
+
+    private int size() {
+      return entry.size() + Long.BYTES + Short.BYTES + effect.length();
+    }
+  }
+
+  final NavigableMap<Bytes, Row> rows = new TreeMap<>();
+
+  /** The key and the value of this device's entry; empty while it is not in the list. */
+  Bytes deviceId = Bytes.EMPTY;
+
+  Bytes device = Bytes.EMPTY;
+
+  /** The ids of the later devices of which the user was told, one after the other. */
+  Bytes noticed = Bytes.EMPTY;
+
+  /** The user's public key when the own dialog was last read; empty before that. */
+  Bytes readWith = Bytes.EMPTY;
+
+  /** When the own dialog was last read with a long overlap. */
+  long checkedMs;
+
+  /** The stamp up to which the own dialog was read. */
+  long readTo;
+
+  private int rowBytes;
+
+  Row row(EntryKind kind, Bytes key) {
+    return rows.get(MapEntry.id(kind.number(), key));
+  }
+
+  /** The value that holds; empty for none. */
+  Bytes value(EntryKind kind, Bytes key) {
+    Row row = row(kind, key);
+    return row == null ? Bytes.EMPTY : row.effect;
+  }
+
+  /** The rows of a kind that have a value. */
+  List<Row> rows(EntryKind kind) {
+    List<Row> found = new ArrayList<>();
+    for (Row row :
+        rows.subMap(
+                MapEntry.id(kind.number(), Bytes.EMPTY),
+                MapEntry.id(kind.number() + 1, Bytes.EMPTY))
+            .values()) {
+      if (!row.effect.isEmpty()) {
+        found.add(row);
+      }
+    }
+    return found;
+  }
+
+  /** Whether merging these entries would change nothing. */
+  boolean knowsAll(List<MapEntry> entries, long sent) {
+    for (MapEntry entry : entries) {
+      Row old = rows.get(entry.id());
+      if (old == null || entry.beats(old.entry) || !old.entry.beats(entry) && sent > old.sent) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Removes an entry that has a value. */
+  void clear(EntryKind kind, Bytes key, long nowMs) {
+    if (!value(kind, key).isEmpty()) {
+      set(kind, key, Bytes.EMPTY, nowMs);
+    }
+  }
+
+  /** Takes an entry if it wins, and if there is room. */
+  void merge(MapEntry entry, long sent, long nowMs) {
+    Row old = rows.get(entry.id());
+    if (entry.time() > nowMs + MapEntry.AHEAD_MS || old == null && rows.size() >= MAX_ENTRIES) {
+      return;
+    }
+    if (old == null || entry.beats(old.entry)) {
+      Row row = next(old, entry, sent);
+      int growth = row.size() - (old == null ? 0 : old.size());
+      if (growth <= 0 || rowBytes + growth <= MAX_BYTES) {
+        put(row);
+      }
+    } else if (!old.entry.beats(entry) && sent > old.sent) {
+      put(new Row(entry, sent, old.effect));
+    }
+  }
+
+  /**
+   * Makes a change of the user. It gets a new time even if the value is the same: another device
+   * may have changed it, unknown to this one.
+   */
+  void set(EntryKind kind, Bytes key, Bytes value, long nowMs) {
+    Row old = row(kind, key);
+    long time = old == null ? nowMs : Math.max(nowMs, old.entry.time() + 1);
+    put(next(old, new MapEntry(kind.number(), key, time, value), 0));
+  }
+
+  private static Row next(Row old, MapEntry entry, long sent) {
+    return new Row(entry, sent, EntryKind.effect(old == null ? Bytes.EMPTY : old.effect, entry));
+  }
+
+  void put(Row row) {
+    Row old = rows.put(row.entry.id(), row);
+    rowBytes += row.size() - (old == null ? 0 : old.size());
+  }
+
+  void markAllUnsent() {
+    rows.replaceAll((id, row) -> new Row(row.entry, 0, row.effect));
+  }
+
+  static MapState decode(Bytes stored) {
+    MapState state = new MapState();
+    if (stored.isEmpty()) {
+      return state;
+    }
+    ByteBuffer in = ByteBuffer.wrap(stored.view());
+    state.deviceId = MapEntry.take(in, in.getInt());
+    state.device = MapEntry.take(in, in.getInt());
+    state.noticed = MapEntry.take(in, in.getInt());
+    state.readWith = MapEntry.take(in, in.getInt());
+    state.checkedMs = in.getLong();
+    state.readTo = in.getLong();
+    while (in.hasRemaining()) {
+      state.put(new Row(MapEntry.read(in), in.getLong(), MapEntry.take(in, in.getShort())));
+    }
+    return state;
+  }
+
+  Bytes encode() {
+    List<Bytes> fields = List.of(deviceId, device, noticed, readWith);
+    int fieldBytes = fields.stream().mapToInt(field -> Integer.BYTES + field.length()).sum();
+    ByteBuffer out = ByteBuffer.allocate(fieldBytes + 2 * Long.BYTES + rowBytes);
+    fields.forEach(field -> out.putInt(field.length()).put(field.view()));
+    out.putLong(checkedMs).putLong(readTo);
+    for (Row row : rows.values()) {
+      row.entry.write(out);
+      out.putLong(row.sent).putShort((short) row.effect.length()).put(row.effect.view());
+    }
+    return Bytes.of(out.array());
+  }
+}

@@ -1,0 +1,44 @@
+package dev.parley.client.devices;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Bytes;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+
+/**
+ * A device of the user, as it has entered itself in the list. The list only informs: a device need
+ * not be in it.
+ *
+ * @param name not escaped
+ * @param seen renewed once a day
+ * @param isNew whether it was added after this device, and the user has not been told
+ */
+@Stable
+public record OwnDevice(
+    Bytes id, String name, Instant added, Instant seen, boolean isThis, boolean isNew) {
+
+  static final int ID_BYTES = 16;
+
+  static OwnDevice of(MapState.Row row, MapState state) {
+    Bytes id = row.entry().key();
+    long added = EntryKind.u64(row.effect());
+    boolean isNew = !state.device.isEmpty() && added > EntryKind.u64(state.device);
+    for (ByteBuffer in = ByteBuffer.wrap(state.noticed.view()); in.hasRemaining(); ) {
+      isNew &= !MapEntry.take(in, ID_BYTES).equals(id);
+    }
+    String name =
+        new String(
+            row.effect().view(),
+            Long.BYTES,
+            row.effect().length() - Long.BYTES,
+            StandardCharsets.UTF_8);
+    return new OwnDevice(
+        id,
+        name,
+        Instant.ofEpochMilli(added),
+        Instant.ofEpochMilli(row.entry().time()),
+        id.equals(state.deviceId),
+        isNew);
+  }
+}

@@ -1,0 +1,203 @@
+package dev.parley.client.devices;
+
+import dev.parley.base.Internal;
+import dev.parley.base.Stable;
+import dev.parley.client.Content;
+import dev.parley.client.Recipient;
+import dev.parley.client.conversation.Posted;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** What a user's devices agree on, as this device knew it at one moment. Immutable. */
+@Stable
+public final class SharedSettings {
+
+  /** The end of a mute that does not end. */
+  public static final Instant ALWAYS = Instant.ofEpochMilli(MapEntry.LATEST);
+
+  /** The settings of a new account. */
+  public static final SharedSettings NONE = new SharedSettings(new MapState());
+
+  static final Bytes READ_RECEIPTS = Bytes.of("read_receipts".getBytes(StandardCharsets.US_ASCII));
+  static final Bytes FALSE = Bytes.of("false".getBytes(StandardCharsets.US_ASCII));
+
+  final MapState state;
+
+  SharedSettings(MapState state) {
+    this.state = state;
+  }
+
+  /** The blocked users, ordered by address. */
+  public Set<Address> blocked() {
+    return people(EntryKind.BLOCKED, Function.identity()).keySet();
+  }
+
+  /** The users whose dialogs the user has accepted, each with the time of an activity in it. */
+  public Map<Address, Instant> contacts() {
+    return people(EntryKind.ACCEPTED, row -> Instant.ofEpochMilli(row.entry().time()));
+  }
+
+  /** The user's own names for people. They are private, and not escaped. */
+  public Map<Address, String> nicknames() {
+    return people(EntryKind.NAME, row -> new String(row.effect().view(), StandardCharsets.UTF_8));
+  }
+
+  /** When the user compared the safety number with somebody. */
+  public Optional<Instant> verifiedAt(Address user) {
+    return number(EntryKind.VERIFIED, user).map(Instant::ofEpochMilli);
+  }
+
+  public boolean isMuted(Recipient chat, Instant now) {
+    return number(EntryKind.MUTED, key(chat)).orElse(0L) > now.toEpochMilli();
+  }
+
+  /** When the user pinned a chat. List the earliest pin first. */
+  public Optional<Instant> pinnedAt(Recipient chat) {
+    return number(EntryKind.PINNED, key(chat)).map(Instant::ofEpochMilli);
+  }
+
+  /**
+   * Whether a chat is archived. A later message takes it out, unless it is muted.
+   *
+   * @param newestHlc the stamp of its newest message, or 0
+   */
+  public boolean isArchived(Recipient chat, long newestHlc, Instant now) {
+    return number(EntryKind.ARCHIVED, key(chat))
+        .filter(upTo -> pinnedAt(chat).isEmpty() && (newestHlc <= upTo || isMuted(chat, now)))
+        .isPresent();
+  }
+
+  /** Orders a list: the pinned chats first, the archived ones last, and all others as equal. */
+  @Internal
+  public long rank(Recipient chat, long newestHlc, Instant now) {
+    return isArchived(chat, newestHlc, now)
+        ? Long.MAX_VALUE
+        : pinnedAt(chat).orElse(ALWAYS).toEpochMilli();
+  }
+
+  /** Whether others may learn what the user has read, and when the user types. */
+  public boolean readReceipts() {
+    return !state.value(EntryKind.SETTING, READ_RECEIPTS).equals(FALSE);
+  }
+
+  /** This device first if it is listed, then the one that was seen last. */
+  public List<OwnDevice> devices() {
+    return state.rows(EntryKind.DEVICE).stream()
+        .filter(row -> row.entry().key().length() == OwnDevice.ID_BYTES)
+        .map(row -> OwnDevice.of(row, state))
+        .sorted(Comparator.comparing(OwnDevice::isThis).thenComparing(OwnDevice::seen).reversed())
+        .toList();
+  }
+
+  /** Whether this device has changes that it could not send yet. */
+  public boolean hasUnsent() {
+    return state.rows.values().stream().anyMatch(row -> row.sent() == 0);
+  }
+
+  /**
+   * @param joined 0 for a dialog; for a group, the stamp at which the user's membership began
+   */
+  @Internal
+  public boolean isAccepted(Recipient chat, long joined) {
+    return number(EntryKind.ACCEPTED, key(chat)).orElse(-1L) >= joined;
+  }
+
+  /** Whether the user has deleted a chat after a time, and it has not returned to the list. */
+  @Internal
+  public boolean isUnlisted(Recipient chat, long sinceMs) {
+    MapState.Row row = state.row(EntryKind.DELETED, key(chat));
+    return row != null
+        && !row.effect().isEmpty()
+        && !Deletion.of(row.effect()).isBack()
+        && row.entry().time() >= sinceMs;
+  }
+
+  /** The stamp up to which the user has deleted all messages of a chat; -1 for none. */
+  @Internal
+  public long deletedUpTo(Recipient chat) {
+    return number(EntryKind.DELETED, key(chat)).orElse(-1L);
+  }
+
+  /** The chats of which more is deleted than in earlier settings. */
+  @Internal
+  public List<Recipient> deletedSince(SharedSettings earlier) {
+    List<Recipient> chats = new ArrayList<>();
+    for (MapState.Row row : state.rows(EntryKind.DELETED)) {
+      Bytes key = row.entry().key();
+      Bytes before = earlier.state.value(EntryKind.DELETED, key);
+      boolean isMore = before.isEmpty() || Deletion.of(row.effect()).exceeds(Deletion.of(before));
+      if (isMore && key.length() == Address.LENGTH) {
+        chats.add(new Recipient.Peer(Address.of(key.view())));
+      } else if (isMore && key.length() == Hash.LENGTH) {
+        chats.add(new Recipient.Group(Hash.of(key.view())));
+      }
+    }
+    return chats;
+  }
+
+  /** The message that has set the timer of a dialog. The map does not say who wrote it. */
+  @Internal
+  public Optional<Posted> timer(Address peer) {
+    ByteBuffer in = ByteBuffer.wrap(state.value(EntryKind.TIMER, peer).view());
+    if (!in.hasRemaining()) {
+      return Optional.empty();
+    }
+    long ts = in.getLong();
+    Hash id = Hash.of(MapEntry.take(in, Hash.LENGTH).view());
+    Content timer = new Content.Timer(Duration.ofSeconds(Integer.toUnsignedLong(in.getInt())));
+    return Optional.of(new Posted(id, peer, ts, 0, false, true, timer, 0, null));
+  }
+
+  /** The accepted new keys, by the old ones. One counts only while the roster names the same. */
+  @Internal
+  public Map<Address, Address> newKeys() {
+    return people(EntryKind.NEW_KEY, row -> Address.of(row.effect().view()));
+  }
+
+  /** The addresses that the user had before. One counts only if it is out of the roster. */
+  @Internal
+  public Set<Address> formerKeys() {
+    return people(EntryKind.FORMER_KEY, Function.identity()).keySet();
+  }
+
+  /**
+   * Whether the user has deleted a message together with its chat. A null author stands for any.
+   */
+  @Internal
+  public boolean isDeleted(Recipient chat, long hlc, Address author) {
+    Bytes value = state.value(EntryKind.DELETED, key(chat));
+    return !value.isEmpty() && Deletion.of(value).covers(hlc, author);
+  }
+
+  private Optional<Long> number(EntryKind kind, Bytes key) {
+    Bytes value = state.value(kind, key);
+    return value.isEmpty() ? Optional.empty() : Optional.of(EntryKind.u64(value));
+  }
+
+  private <T> Map<Address, T> people(EntryKind kind, Function<MapState.Row, T> value) {
+    Map<Address, T> found = new TreeMap<>();
+    for (MapState.Row row : state.rows(kind)) {
+      if (row.entry().key().length() == Address.LENGTH) {
+        found.put(Address.of(row.entry().key().view()), value.apply(row));
+      }
+    }
+    return found;
+  }
+
+  static Bytes key(Recipient chat) {
+    return chat instanceof Recipient.Peer peer ? peer.address() : ((Recipient.Group) chat).chat();
+  }
+}

@@ -1,0 +1,245 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Internal;
+import dev.parley.crypto.Consent;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.Role;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Which keys are out of a network, and who has a new one, computed from the roster's signed ops.
+ * The rules are in the documentation of the protocol, under "A lost or stolen key". Immutable.
+ */
+@Internal
+public final class KeyChanges {
+  public static final KeyChanges NONE = of(List.of());
+
+  /** How long before the old key went out it may have left a group, as a step of the lock-out. */
+  private static final long LEAVING_MS = 7 * Hlc.DAY_MS;
+
+  private final GroupState state;
+  private final boolean countsRemovals;
+
+  /** The successors that each key has named, and whether they have agreed. */
+  private final Map<Address, Map<Address, Boolean>> successors;
+
+  /** The admins' invitations that replace each key, oldest first. */
+  private final Map<Address, List<Replacement>> replacements;
+
+  private record Replacement(Address admin, Set<Address> joined, Set<Hash> joins) {}
+
+  private KeyChanges(
+      GroupState state,
+      boolean countsRemovals,
+      Map<Address, Map<Address, Boolean>> successors,
+      Map<Address, List<Replacement>> replacements) {
+    this.state = state;
+    this.countsRemovals = countsRemovals;
+    this.successors = successors;
+    this.replacements = replacements;
+  }
+
+  public static KeyChanges of(List<MemberOp> ops) {
+    return of(ops, GroupState.of(ops));
+  }
+
+  /**
+   * @param ops with the leaves that name a successor
+   * @param state computed from these ops
+   */
+  public static KeyChanges of(List<MemberOp> ops, GroupState state) {
+    Map<Address, Map<Address, Boolean>> successors = new HashMap<>();
+    Map<Hash, Address> replaced = new HashMap<>();
+    for (MemberOp op : ops) {
+      GroupOp it = GroupOp.of(op);
+      if (it.successor() != null) {
+        successors
+            .computeIfAbsent(op.author(), key -> new HashMap<>())
+            .merge(it.successor(), Consent.isGiven(op), Boolean::logicalOr);
+      } else if (it.replaces() != null && !state.limitedOps().contains(op.key())) {
+        replaced.put(op.key(), it.replaces());
+      }
+    }
+    Map<Address, List<Replacement>> replacements = new HashMap<>();
+    Map<Hash, Replacement> byLink = new HashMap<>();
+    for (LimitedAdd link : state.limited().values()) {
+      if (replaced.containsKey(link.id())) {
+        Replacement one = new Replacement(link.author(), new HashSet<>(), new HashSet<>());
+        byLink.put(link.id(), one);
+        replacements.computeIfAbsent(replaced.get(link.id()), key -> new ArrayList<>()).add(one);
+      }
+    }
+    for (MemberOp op : ops) {
+      Replacement by = state.limitedOps().contains(op.key()) ? byLink.get(op.prev().get(0)) : null;
+      if (by != null) {
+        by.joined().add(op.target());
+        by.joins().add(op.key());
+      }
+    }
+    return new KeyChanges(state, true, successors, replacements);
+  }
+
+  /** For use outside the network: a stolen key is stolen everywhere, but a removal is not. */
+  public KeyChanges elsewhere() {
+    return new KeyChanges(state, false, successors, replacements);
+  }
+
+  /** Whether a key has named a successor, or an admin has replaced it. */
+  public boolean isRetired(Address key) {
+    return successors.containsKey(key)
+        || replacements.containsKey(key)
+            && state.membership(key).grants().stream()
+                .noneMatch(
+                    grant -> grant.isOpen() && !state.limitedOps().contains(grant.place().op()));
+  }
+
+  /** Whether signed ops show that a key is no longer in. A key that they don't name is not out. */
+  public boolean isOut(Address key) {
+    Membership its = state.membership(key);
+    return isRetired(key) || countsRemovals && !its.grants().isEmpty() && !its.isMember();
+  }
+
+  public boolean isIn(Address key) {
+    return state.membership(key).isMember() && !isRetired(key);
+  }
+
+  /** Whether a key has been a member. */
+  public boolean wasIn(Address key) {
+    return !state.membership(key).grants().isEmpty();
+  }
+
+  /** Whether a key has an add that nothing has taken back. It may be retired all the same. */
+  boolean isListed(Address key) {
+    return state.membership(key).isMember();
+  }
+
+  /** All keys that have a new one, ordered by address. */
+  public List<NewKey> all() {
+    return Stream.concat(successors.keySet().stream(), replacements.keySet().stream())
+        .distinct()
+        .sorted()
+        .flatMap(old -> newKey(old).stream())
+        .toList();
+  }
+
+  public Optional<NewKey> newKey(Address old) {
+    Address key = old;
+    boolean isConfirmed = true;
+    for (int steps = 0; steps < Limits.KEY_CHANGES && wasIn(key) && !isIn(key); steps++) {
+      NewKey next = next(key);
+      if (next == null) {
+        break;
+      }
+      key = next.key();
+      isConfirmed &= next.confirmedBy() != null;
+      if (isIn(key)) {
+        return Optional.of(new NewKey(old, key, isConfirmed ? next.confirmedBy() : null));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The key that directly follows an old one. It may be out too. */
+  public Optional<Address> nextKey(Address old) {
+    return wasIn(old) && !isIn(old)
+        ? Optional.ofNullable(next(old)).map(NewKey::key)
+        : Optional.empty();
+  }
+
+  private NewKey next(Address old) {
+    if (replacements.containsKey(old)) {
+      return replacements.get(old).stream()
+          .filter(one -> !one.joined().isEmpty())
+          .reduce((older, younger) -> younger)
+          .filter(one -> one.joined().size() == 1)
+          .flatMap(
+              one -> newcomers(old, one).findAny().map(key -> new NewKey(old, key, one.admin())))
+          .orElse(null);
+    }
+    Map<Address, Boolean> named = successors.getOrDefault(old, Map.of());
+    return named.size() == 1
+        ? agreeing(old).findAny().map(key -> new NewKey(old, key, null)).orElse(null)
+        : null;
+  }
+
+  private Stream<Address> agreeing(Address old) {
+    return successors.getOrDefault(old, Map.of()).entrySet().stream()
+        .filter(Map.Entry::getValue)
+        .map(Map.Entry::getKey);
+  }
+
+  /** The link's key signs a join, so its holder could name a member who knows nothing of it. */
+  private Stream<Address> newcomers(Address old, Replacement by) {
+    return by.joined().stream()
+        .filter(
+            key ->
+                firstGrant(key).filter(first -> by.joins().contains(first.place().op())).isPresent()
+                    || agreeing(old).anyMatch(key::equals));
+  }
+
+  private Optional<Grant> firstGrant(Address key) {
+    return state.membership(key).grants().stream().min(Comparator.comparingLong(Grant::from));
+  }
+
+  /** The keys that have followed these, believed or not, and those that have followed them. */
+  public Set<Address> followers(Collection<Address> keys) {
+    Set<Address> found = new LinkedHashSet<>();
+    for (Deque<Address> open = new ArrayDeque<>(keys); !open.isEmpty(); ) {
+      Address old = open.pop();
+      Stream<Address> replacing =
+          replacements.getOrDefault(old, List.of()).stream().flatMap(one -> newcomers(old, one));
+      Stream.concat(agreeing(old), replacing).filter(found::add).forEach(open::add);
+    }
+    found.removeAll(keys);
+    return found;
+  }
+
+  /** Whether a node would refuse this key's leave with a successor, since it is too new. */
+  public boolean mustWait(Address key, long nowMs) {
+    return !state.membership(key).isAdmin()
+        && successors.keySet().stream().flatMap(this::agreeing).anyMatch(key::equals)
+        && firstGrant(key)
+            .filter(first -> nowMs - Hlc.physicalMs(first.from()) < Hlc.DAY_MS)
+            .isPresent();
+  }
+
+  /**
+   * The role that an old key has in a group, or had when it left for the lock-out; null if there is
+   * none for its new key to take.
+   */
+  public Role roleToTake(Address old, Membership inGroup) {
+    if (inGroup.isMember()) {
+      return inGroup.role();
+    }
+    long left = inGroup.grants().stream().mapToLong(Grant::until).max().orElse(0);
+    List<Grant> last = inGroup.grants().stream().filter(grant -> grant.until() == left).toList();
+    long wentOut = state.membership(old).removedAt();
+    if (last.isEmpty()
+        || last.stream().anyMatch(Grant::removed)
+        || Hlc.physicalMs(left) < Hlc.physicalMs(wentOut) - LEAVING_MS) {
+      return null;
+    }
+    return last.stream().anyMatch(Grant::isAdmin) ? Role.ADMIN : Role.MEMBER;
+  }
+}

@@ -1,0 +1,13 @@
+package dev.parley.client.network;
+
+import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
+
+/**
+ * Somebody in a private network has a new key.
+ *
+ * @param confirmedBy the admin who says so. If it is null, only the old key does, and that may be
+ *     in the hands of a thief
+ */
+@Stable
+public record NewKey(Address old, Address key, Address confirmedBy) {}

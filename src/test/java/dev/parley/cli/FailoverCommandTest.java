@@ -1,0 +1,52 @@
+package dev.parley.cli;
+
+import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.node.PrivateNetwork.url;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.parley.client.network.NetworkClient;
+import dev.parley.node.Parley;
+import dev.parley.node.PrivateNetwork;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.OpType;
+import dev.parley.protocol.Role;
+import dev.parley.protocol.Terms;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FailoverCommandTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void a_command_goes_on_at_a_node_that_an_earlier_command_has_learned_and_says_so() {
+    Vertx vertx = Vertx.vertx();
+    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      String key = directory.resolve("ada.json").toString();
+      String ada = Shell.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
+      network.byRoot(OpType.ADD, Address.parse(ada), Role.MEMBER, Terms.NONE);
+      Parley second = network.addNode("second");
+      NetworkClient atSecond = NetworkClient.of(network.client(second, network.root()));
+      Awaitility.await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .until(() -> await(atSecond.fallbacks()).containsKey(url(network.first())));
+      Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "try");
+      String[] inbox = {"chat", "--key", key, "--node", url(second).toString(), "inbox"};
+      assertThat(shell.run(inbox).err()).doesNotContain("instead");
+
+      network.stop("second");
+      Shell.Result result = shell.run(inbox);
+
+      assertThat(result.code()).isZero();
+      assertThat(result.err()).containsOnlyOnce("Using " + url(network.first()) + " instead.");
+    } finally {
+      await(vertx.close());
+    }
+  }
+}

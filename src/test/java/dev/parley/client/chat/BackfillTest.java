@@ -1,0 +1,297 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.Content;
+import dev.parley.client.Markup;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.e2ee.DeviceStore;
+import dev.parley.client.e2ee.ReadMessage;
+import dev.parley.client.e2ee.StoredKeys;
+import dev.parley.client.history.FetchProgress;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Role;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerRequest;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A device fetches all accepted chats from a node that keeps messages for a year. */
+@Tag("slow")
+class BackfillTest {
+
+  @TempDir private Path directory;
+
+  private Chatters all;
+  private User ada;
+  private User ben;
+
+  @BeforeEach
+  void start() {
+    all = new Chatters(directory, Duration.ofDays(365));
+    ada = all.user();
+    ben = all.user();
+    ada.says(ben.dialog, "hello");
+  }
+
+  @AfterEach
+  void stop() {
+    all.close();
+  }
+
+  private FetchProgress fetchAll() {
+    return await(ada.chat.fetchAll(progress -> {}));
+  }
+
+  /** A new program fetches so many pages of two messages, and ends. */
+  private FetchProgress fetchPages(int pages) {
+    AtomicInteger left = new AtomicInteger(pages);
+    return await(
+        new Backfill(ada.start(ada.storage), 2, progress -> {}, () -> left.getAndDecrement() > 0)
+            .run(chat -> true));
+  }
+
+  private void days(int days) {
+    all.clock.advance(Duration.ofDays(days));
+    await(ada.chat.encrypted().keys().check());
+  }
+
+  private long firstEpoch() {
+    return new StoredKeys(ada.storage.keys(), ada.address).chains().get(0).epoch();
+  }
+
+  @Test
+  void accepted_chats_and_those_of_fellow_members_are_fetched_but_no_requests() {
+    User fellow = all.user();
+    Recipient group = ada.createsGroup(fellow);
+    fellow.says(group, "boat of the group");
+    fellow.says(ada.dialog, "boat of a fellow");
+    ben.says(ada.dialog, "boat of Ben");
+    all.user().says(ada.dialog, "boat of a stranger");
+    assertThat(ada.storage.history().fetched().isComplete()).isFalse();
+
+    assertThat(fetchAll().isComplete()).isTrue();
+
+    assertThat(ada.finds("boat"))
+        .containsExactly("boat of Ben", "boat of a fellow", "boat of the group");
+  }
+
+  @Test
+  void the_newest_come_first_and_the_next_program_resumes() {
+    IntStream.rangeClosed(1, 5).forEach(i -> ben.says(ada.dialog, "boat " + i));
+
+    FetchProgress first = fetchPages(1);
+    assertThat(first.isComplete()).isFalse();
+    assertThat(ada.storage.history().fetched()).isEqualTo(first);
+    assertThat(ada.finds("boat")).containsExactly("boat 5", "boat 4");
+
+    assertThat(fetchPages(1).reached()).isBefore(first.reached());
+    assertThat(ada.finds("boat")).hasSize(4);
+  }
+
+  @Test
+  void changes_that_were_fetched_before_an_interruption_reach_their_messages() {
+    Hash edited = ben.says(ada.dialog, "boat at nine");
+    Hash deleted = ben.says(ada.dialog, "boat secret");
+    IntStream.range(0, 3).forEach(i -> ben.says(ada.dialog, "filler"));
+    ben.sends(ada.dialog, new Content.Edit(edited, "boat at ten", Markup.NONE));
+    ben.sends(ada.dialog, new Content.Delete(List.of(deleted)));
+
+    assertThat(fetchPages(2).isComplete()).isFalse();
+    assertThat(fetchPages(20).isComplete()).isTrue();
+
+    assertThat(ada.finds("boat")).containsExactly("boat at ten");
+    assertThat(ada.files()).doesNotContain("secret");
+  }
+
+  @Test
+  void a_later_run_gets_what_is_new_and_a_forgotten_chat_again() {
+    Hash id = ben.says(ada.dialog, "boat one");
+    fetchAll();
+    ben.says(ada.dialog, "boat two");
+    fetchAll();
+    ben.sends(ada.dialog, new Content.Delete(List.of(id)));
+    fetchAll();
+    assertThat(ada.finds("boat")).containsExactly("boat two");
+
+    ada.storage.history().forget(ben.dialog);
+    assertThat(ada.storage.history().fetched().isComplete()).isFalse();
+    fetchAll();
+    assertThat(ada.finds("boat")).containsExactly("boat two");
+  }
+
+  @Test
+  void locked_messages_are_fetched_again_when_their_keys_are_given() {
+    Recipient group = ben.createsGroup(all.user());
+    ben.says(group, "boat before Ada");
+    days(3);
+    await(ben.chat.groups().add(group.chat(ben.address), ada.address, Role.MEMBER));
+    ada.says(group, "here I am");
+    fetchAll();
+    assertThat(ada.finds("boat")).isEmpty();
+
+    await(ben.chat.encrypted().offerKeys(group, ada.address).compose(ben.chat.encrypted()::send));
+    ben.says(group, "now you can read it");
+    fetchAll();
+
+    assertThat(ada.finds("boat")).containsExactly("boat before Ada");
+  }
+
+  @Test
+  void locked_messages_are_fetched_again_when_the_device_gets_the_secret() {
+    ben.says(ada.dialog, "boat");
+    days(3);
+    await(ada.start(ada.storage.withKeys(DeviceStore.inMemory())).fetchAll(progress -> {}));
+    assertThat(ada.finds("boat")).isEmpty();
+
+    fetchAll();
+
+    assertThat(ada.finds("boat")).hasSize(1);
+  }
+
+  @Test
+  void a_secret_is_forgotten_after_38_days_and_only_when_everything_is_fetched() {
+    all.user().says(ada.dialog, "boat of a stranger");
+    ben.says(ada.dialog, "boat of Ben");
+    days(8);
+    days(37);
+    fetchAll();
+    assertThat(firstEpoch()).isEqualTo(1);
+    IntStream.range(0, 3).forEach(i -> ben.says(ada.dialog, "filler"));
+    days(2);
+    fetchPages(1);
+    assertThat(firstEpoch()).isEqualTo(1);
+
+    fetchAll();
+
+    assertThat(firstEpoch()).isEqualTo(2);
+    assertThat(ada.finds("boat")).containsExactly("boat of Ben", "boat of a stranger");
+    // The message keys stay, so that they can be given.
+    assertThat(withoutHistory()).contains("boat of Ben");
+  }
+
+  private List<String> withoutHistory() {
+    return await(ada.withoutHistory().messages(ben.dialog, MessageFilter.latest(50)))
+        .page()
+        .messages()
+        .stream()
+        .map(ChatMessage::text)
+        .toList();
+  }
+
+  @Test
+  void a_forgotten_secret_leaves_no_key_for_a_deleted_message() {
+    ben.says(ada.dialog, "boat");
+    ben.sends(ada.dialog, new Content.Delete(List.of(ben.says(ada.dialog, "secret"))));
+    days(8);
+    days(39);
+    fetchAll();
+
+    assertThat(
+            await(ada.withoutHistory().encrypted().messages(ben.dialog, MessageFilter.latest(3)))
+                .messages())
+        .hasSize(3)
+        .allMatch(ReadMessage::lacksKey);
+    assertThat(
+            await(ada.start(ada.storage).messages(ben.dialog, MessageFilter.latest(50)))
+                .page()
+                .messages())
+        .extracting(ChatMessage::text)
+        .containsExactly("", "boat", "hello");
+  }
+
+  @Test
+  void a_client_that_does_not_fetch_keeps_the_secret_while_the_node_keeps_the_messages() {
+    ben.says(ada.dialog, "boat");
+    days(8);
+    days(300);
+
+    assertThatThrownBy(() -> await(ada.withoutHistory().fetchAll(progress -> {})))
+        .hasMessageContaining("keeps no history");
+    assertThat(firstEpoch()).isEqualTo(1);
+    assertThat(withoutHistory()).contains("boat");
+  }
+
+  @Test
+  void a_device_that_was_off_too_long_says_once_which_period_is_missing() {
+    fetchAll();
+    days(100);
+    FetchProgress before = fetchAll();
+    assertThat(before.missing()).isEmpty();
+    days(400);
+
+    FetchProgress after = fetchAll();
+
+    assertThat(after.missing())
+        .containsExactly(
+            new FetchProgress.Period(before.listed(), after.listed().minus(Duration.ofDays(365))));
+    assertThat(ada.storage.history().fetchNotes().takeUntold()).contains(after.missing().get(0));
+    assertThat(ada.storage.history().fetchNotes().takeUntold()).isEmpty();
+  }
+
+  @Test
+  void a_node_that_sends_endless_empty_pages_stops_neither_the_run_nor_other_chats() {
+    User cy = all.user();
+    ada.says(cy.dialog, "boat");
+    ben.says(ada.dialog, "withheld");
+    days(8);
+    days(39);
+    AtomicLong next = new AtomicLong(Hlc.of(System.currentTimeMillis() - Hlc.DAY_MS, 0));
+    HttpClient http = all.vertx.createHttpClient();
+    HttpServer liar =
+        all.vertx
+            .createHttpServer()
+            .requestHandler(
+                request -> {
+                  if (request.path().contains(ben.dialog.path())) {
+                    request
+                        .response()
+                        .end("{\"messages\":[],\"next\":\"" + next.decrementAndGet() + "\"}");
+                  } else {
+                    pass(http, request);
+                  }
+                });
+    URI url = URI.create("http://127.0.0.1:" + await(liar.listen(0, "127.0.0.1")).actualPort());
+    ChatClient client =
+        ChatClient.create(
+            all.vertx, ClientOptions.of(url, ada.key).withClock(all.clock), ada.storage);
+
+    assertThatThrownBy(() -> await(client.fetchAll(progress -> {})))
+        .hasMessageContaining("without a new message");
+    assertThat(ada.finds("boat")).hasSize(1);
+    assertThat(firstEpoch()).isEqualTo(1);
+  }
+
+  private void pass(HttpClient http, HttpServerRequest request) {
+    request
+        .body()
+        .compose(
+            body ->
+                http.request(request.method(), all.node.url().getPort(), "127.0.0.1", request.uri())
+                    .compose(
+                        passed -> {
+                          passed.headers().addAll(request.headers());
+                          return passed.send(body);
+                        }))
+        .compose(
+            answer ->
+                answer.body().compose(request.response().setStatusCode(answer.statusCode())::end));
+  }
+}

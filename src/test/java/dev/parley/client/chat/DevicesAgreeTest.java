@@ -1,0 +1,227 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.ConversationPage;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Draft;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.TestNode;
+import dev.parley.client.WriteConcern;
+import dev.parley.client.chat.Chatters.User;
+import dev.parley.client.devices.DevicesClient;
+import dev.parley.client.devices.MapEntry;
+import dev.parley.client.devices.OwnDevice;
+import dev.parley.client.devices.SharedSettings;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Message;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Several devices of one user. */
+class DevicesAgreeTest {
+
+  @TempDir private Path directory;
+  private Chatters all;
+  private User ada;
+  private User ben;
+
+  @BeforeEach
+  void start() {
+    all = new Chatters(directory);
+    ada = all.user();
+    ben = all.user();
+  }
+
+  @AfterEach
+  void stop() {
+    all.close();
+  }
+
+  private static SharedSettings synced(ChatClient device) {
+    await(device.devices().sync());
+    return await(device.devices().settings());
+  }
+
+  private int ownMessages() {
+    return await(ada.chat.encrypted().plain().messages(ada.dialog, MessageFilter.latest(500)))
+        .messages()
+        .size();
+  }
+
+  private static List<Conversation> inbox(ChatClient device) {
+    return await(device.conversations(InboxFilter.ACCEPTED, 50, null)).page().conversations();
+  }
+
+  @Test
+  void a_new_device_gets_every_choice_and_the_later_change_wins() {
+    DevicesClient laptop = ada.chat.devices();
+    Instant until = all.clock.instant().plusSeconds(3_600);
+    await(laptop.setNickname(ben.address, "Benny"));
+    await(laptop.setVerified(ben.address, true));
+    await(laptop.mute(ben.dialog, until));
+    await(laptop.setPinned(ben.dialog, true));
+    await(laptop.setReadReceipts(false));
+    await(laptop.nameThisDevice("Laptop"));
+
+    ChatClient phone = ada.start(ada.newStorage());
+    SharedSettings seen = synced(phone);
+    assertThat(seen.nicknames()).containsEntry(ben.address, "Benny");
+    assertThat(seen.verifiedAt(ben.address)).isPresent();
+    assertThat(seen.isMuted(ben.dialog, until.minusSeconds(1))).isTrue();
+    assertThat(seen.isMuted(ben.dialog, until)).isFalse();
+    assertThat(seen.pinnedAt(ben.dialog)).isPresent();
+    assertThat(seen.readReceipts()).isFalse();
+    assertThat(seen.devices()).extracting(OwnDevice::name).containsExactly("Laptop");
+
+    all.clock.advance(Duration.ofSeconds(1));
+    await(phone.devices().archive(ben.dialog, 5));
+    await(phone.devices().nameThisDevice("Phone"));
+    seen = synced(ada.chat);
+    assertThat(seen.isArchived(ben.dialog, 5, until)).isTrue();
+    assertThat(seen.isArchived(ben.dialog, 6, until)).isFalse();
+    assertThat(seen.devices()).extracting(OwnDevice::isNew).containsExactly(false, true);
+    assertThatThrownBy(() -> await(laptop.setNickname(ben.address, "x".repeat(257))))
+        .hasMessageContaining("256 bytes");
+  }
+
+  @Test
+  void the_messages_of_a_history_transfer_are_no_notes_to_self() {
+    Draft transfer = new Draft("", 9, Bytes.of(new byte[64]));
+    await(ada.chat.encrypted().plain().send(ada.dialog, transfer, WriteConcern.COMMITTED));
+
+    assertThat(ada.reads(ada.dialog)).isEmpty();
+    assertThat(inbox(ada.chat)).isEmpty();
+  }
+
+  @Test
+  void a_listening_device_applies_a_block_and_sees_no_message_for_it() throws InterruptedException {
+    Chatters.Events bot = new Chatters.Events(ada.start(ada.newStorage()));
+    assertThat(ownMessages()).isZero();
+
+    await(ada.chat.block(ben.address));
+    ben.says(ada.dialog, "hidden");
+    assertThat(ada.inbox()).isEmpty();
+    ada.says(ada.dialog, "buy rope");
+
+    assertThat(bot.next())
+        .isInstanceOfSatisfying(
+            ChatEvent.Received.class, it -> assertThat(it.message().text()).isEqualTo("buy rope"));
+    assertThat(await(ada.chat.messages(ada.dialog, MessageFilter.latest(50))).page().all())
+        .hasSize(1);
+    assertThat(ada.inbox()).extracting(row -> row.last().text()).containsExactly("buy rope");
+  }
+
+  @Test
+  void contacts_timers_and_unknown_entries_outlive_the_messages() {
+    MapEntry unknown = new MapEntry(200, ben.address, all.clock.millis(), ben.address);
+    ada.sendsEntries(ada.chat, ada.dialog, unknown);
+    await(ada.chat.setTimer(ben.dialog, Duration.ofHours(1)));
+    long days = await(ada.chat.encrypted().plain().status()).getLong("message_days");
+    int sent = ownMessages();
+    all.clock.advance(Duration.ofDays(days / 2 - 1));
+    synced(ada.chat);
+    assertThat(ownMessages()).isEqualTo(sent);
+    all.clock.advance(Duration.ofDays(3));
+    synced(ada.chat);
+    assertThat(ownMessages()).isEqualTo(sent + 1);
+
+    // This node has what is left when the first messages have expired.
+    ParleyClient plain = ada.chat.encrypted().plain();
+    Message newest = await(plain.messages(ada.dialog, MessageFilter.latest(1))).messages().get(0);
+    Identity identity = await(plain.identity(ada.address)).orElseThrow();
+    all.node.close();
+    all.node = TestNode.at(directory.resolve("later"), all.clock);
+    all.node.receive(List.of(identity, newest));
+
+    ChatStorage storage = ada.newStorage();
+    ChatClient phone = ada.start(storage);
+    synced(phone);
+    assertThat(storage.shared().entries()).contains(unknown);
+    assertThat(inbox(phone)).extracting(Conversation::peer).containsExactly(ben.address);
+    assertThat(await(phone.timer(ben.dialog))).hasHours(1);
+  }
+
+  @Test
+  void a_large_map_is_sent_in_parts_and_each_contact_is_listed_once() {
+    ada.says(ben.dialog, "hello");
+    ada.says(all.user().dialog, "hello");
+    List<MapEntry> contacts =
+        IntStream.range(0, 2_000)
+            .mapToObj(
+                i ->
+                    new MapEntry(
+                        1,
+                        Bytes.of(ByteBuffer.allocate(20).putInt(i).array()),
+                        i,
+                        Bytes.of(new byte[8])))
+            .toList();
+    ada.storage.shared().merge(contacts, all.clock.millis());
+    synced(ada.chat);
+    assertThat(ownMessages()).isEqualTo(3);
+
+    ChatClient phone = ada.start(ada.newStorage());
+    synced(phone);
+    List<Address> listed = new ArrayList<>();
+    String after = null;
+    do {
+      ConversationPage page = await(phone.conversations(InboxFilter.ACCEPTED, 1, after)).page();
+      page.conversations().forEach(row -> listed.add(row.peer()));
+      after = page.next();
+    } while (after != null);
+    assertThat(listed).hasSize(2_002).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_change_without_a_node_is_sent_by_the_next_program() {
+    ClientOptions nowhere =
+        ClientOptions.of(URI.create("http://127.0.0.1:1"), ada.key).withClock(all.clock);
+    await(ChatClient.create(all.vertx, nowhere, ada.storage).block(ben.address));
+    assertThat(ada.storage.shared().read().hasUnsent()).isTrue();
+
+    assertThat(synced(ada.chat).hasUnsent()).isFalse();
+    assertThat(synced(ada.start(ada.newStorage())).blocked()).containsExactly(ben.address);
+  }
+
+  @Test
+  void a_chat_that_was_deleted_elsewhere_is_erased_for_good_and_returns_with_a_new_message() {
+    Hash secret = ada.says(ben.dialog, "treasure");
+    Bytes upTo =
+        Bytes.of(ByteBuffer.allocate(9).putLong(ada.reads(ben.dialog).get(0).hlc()).array());
+    assertThat(ada.inbox()).hasSize(1);
+    assertThat(ada.files()).contains("treasure");
+
+    ada.sendsEntries(ada.chat, ada.dialog, new MapEntry(8, ben.address, all.clock.millis(), upTo));
+    synced(ada.chat);
+    all.clock.advance(Duration.ofSeconds(1));
+    ada.sendsEntries(
+        ada.chat, ada.dialog, new MapEntry(8, ben.address, all.clock.millis(), Bytes.EMPTY));
+    synced(ada.chat);
+
+    assertThat(ada.inbox()).isEmpty();
+    assertThat(ada.reads(ben.dialog)).isEmpty();
+    assertThat(ada.files()).doesNotContain("treasure");
+    ben.replies(ada.dialog, secret, "where?");
+    assertThat(ada.reads(ben.dialog)).singleElement().matches(reply -> !reply.quote().isKnown());
+    assertThat(ada.inbox()).hasSize(1);
+    assertThat(synced(ada.chat).isUnlisted(ben.dialog, 0)).isFalse();
+  }
+}

@@ -1,0 +1,257 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.client.network.Club;
+import dev.parley.client.network.NewKey;
+import dev.parley.crypto.SigningKey;
+import dev.parley.node.Parley;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.Role;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Dora's phone is stolen, and she goes on with a new key. */
+class LockOutTest {
+
+  @TempDir private Path directory;
+  private Club club;
+  private ChatClient ada;
+  private ChatClient ben;
+  private ChatClient dora;
+  private SigningKey doraKey;
+  private ChatStorage doraStorage;
+
+  private final SigningKey nextKey = SigningKey.random();
+  private ChatStorage nextStorage;
+  private ChatClient next;
+
+  @BeforeEach
+  void start() {
+    club = new Club(directory.resolve("nodes"));
+    ada = club.person("Ada", Role.ADMIN);
+    ben = club.person("Ben", Role.MEMBER);
+    doraKey = club.network.addPerson(Role.MEMBER);
+    doraStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("old"), doraKey));
+    dora = club.chat(doraKey, doraStorage);
+    await(dora.encrypted().setName("Dora"));
+    nextStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("new"), nextKey));
+    next = club.chat(nextKey, nextStorage);
+  }
+
+  @AfterEach
+  void stop() {
+    club.close();
+  }
+
+  private LockedOut lockOut() {
+    return await(dora.keyChanges().lockOut(nextKey, nextStorage));
+  }
+
+  private static Recipient peer(ChatClient user) {
+    return new Recipient.Peer(user.address());
+  }
+
+  private static Hash group(ChatClient admin, String title, ChatClient... members) {
+    Map<Address, Role> roles = new HashMap<>();
+    Stream.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
+    return await(admin.groups().create(ChatKind.GROUP, title, roles)).chat();
+  }
+
+  private static List<NewKey> newKeys(ChatClient user) {
+    await(user.encrypted().readKeyChanges());
+    return await(user.keyChanges().list());
+  }
+
+  private static List<String> texts(ChatClient reader, Recipient chat, int pageSize) {
+    List<String> texts = new ArrayList<>();
+    MessageFilter filter = MessageFilter.latest(pageSize);
+    while (true) {
+      ChatPage page = await(reader.messages(chat, filter)).page();
+      page.messages().forEach(message -> texts.add(0, message.text()));
+      if (page.next() == null) {
+        return texts;
+      }
+      filter = filter.next(page.next());
+    }
+  }
+
+  private static List<Recipient> rows(ChatClient user) {
+    return await(user.conversations(InboxFilter.ALL, 50, null)).page().conversations().stream()
+        .map(Conversation::recipient)
+        .toList();
+  }
+
+  @Test
+  void the_new_key_has_the_name_the_blocks_the_dialogs_and_the_history_and_the_old_one_nothing() {
+    Recipient own = new Recipient.Group(group(dora, "Eight", ben));
+    await(dora.send(own, "at six"));
+    await(ben.send(peer(dora), "one"));
+    await(dora.send(peer(ben), "two"));
+    await(dora.block(ada.address()));
+
+    LockedOut left = lockOut();
+
+    assertThat(left.created()).containsExactly(own.chat(dora.address()));
+    assertThatThrownBy(() -> await(dora.send(peer(ben), "thief")))
+        .hasMessageContaining("not_invited");
+    assertThatThrownBy(() -> await(dora.encrypted().messages(peer(ben), MessageFilter.latest(5))))
+        .hasMessageContaining("not_invited");
+    assertThat(await(ben.names(List.of(next.address())))).containsEntry(next.address(), "Dora");
+    assertThat(await(next.blocked())).containsExactly(ada.address());
+    assertThat(rows(next)).containsExactlyInAnyOrder(own, peer(ben));
+    await(next.send(peer(ben), "three"));
+    await(next.send(own, "at seven"));
+    assertThat(rows(next)).containsExactlyInAnyOrder(own, peer(ben));
+    assertThat(texts(next, peer(ben), 10)).containsExactly("one", "two", "three");
+    assertThat(texts(next, own, 10)).containsExactly("at six", "at seven");
+  }
+
+  @Test
+  void a_dialog_goes_on_in_one_row_with_its_timer_once_the_other_side_accepts() {
+    await(ben.send(peer(dora), "one"));
+    await(dora.send(peer(ben), "two"));
+    lockOut();
+    NewKey change = new NewKey(dora.address(), next.address(), null);
+    assertThat(newKeys(ben)).containsExactly(change);
+    assertThatThrownBy(() -> await(ben.send(peer(dora), "secret")))
+        .hasMessageContaining("has the new key " + next.address());
+    assertThat(rows(ben)).containsExactly(peer(dora));
+
+    await(ben.keyChanges().accept(change));
+
+    assertThat(rows(ben)).containsExactly(peer(next));
+    await(ben.send(peer(next), "three"));
+    assertThat(rows(ben)).containsExactly(peer(next));
+    for (int pageSize : List.of(1, 2, 10)) {
+      assertThat(texts(ben, peer(next), pageSize)).containsExactly("one", "two", "three");
+    }
+    assertThat(await(ben.keyChanges().unaccepted())).isEmpty();
+  }
+
+  @Test
+  void messages_keep_disappearing_in_a_dialog_that_goes_on() {
+    await(dora.setTimer(peer(ben), Duration.ofDays(1)));
+
+    lockOut();
+
+    assertThat(await(ben.timer(peer(next)))).isEqualTo(Duration.ofDays(1));
+  }
+
+  @Test
+  void an_admin_of_a_group_puts_the_new_key_in_and_nothing_does_so_by_itself() {
+    Hash rowing = group(ben, "Rowing", dora, ada);
+    Hash left = group(ben, "Left long ago", dora);
+    Hash removed = group(ben, "Removed", dora);
+    await(dora.groups().leave(left));
+    club.clock.advance(Duration.ofDays(8));
+    await(ben.groups().remove(removed, dora.address()));
+    await(dora.send(new Recipient.Group(rowing), "hello"));
+
+    assertThat(lockOut().waiting()).containsExactly(Map.entry(rowing, "Rowing"));
+
+    NewKey change = newKeys(ben).get(0);
+    club.clock.advance(Duration.ofMinutes(2));
+    assertThat(await(ben.keyChanges().groupsToUpdate(change))).containsExactly(rowing);
+    assertThat(await(ada.keyChanges().groupsToUpdate(change))).isEmpty();
+    assertThat(rows(next)).isEmpty();
+    await(ben.keyChanges().putInPlace(rowing, change));
+    await(ben.send(new Recipient.Group(rowing), "welcome back"));
+    assertThat(texts(next, new Recipient.Group(rowing), 10)).endsWith("welcome back");
+    assertThatThrownBy(() -> await(ben.keyChanges().putInPlace(removed, change)))
+        .hasMessageContaining("cannot put");
+  }
+
+  @Test
+  void the_groups_that_the_old_key_began_do_not_become_requests() {
+    Recipient eight = new Recipient.Group(group(dora, "Eight", ben));
+
+    lockOut();
+
+    assertThat(await(ben.fromFellowMembers(List.of(eight)))).containsExactly(eight);
+  }
+
+  @Test
+  void a_lock_out_that_was_cut_short_or_is_done_can_run_again() {
+    Hash promoted = group(dora, "Promoted", ben);
+    Hash left = group(dora, "Left", ben);
+    Hash untouched = group(dora, "Untouched", ben);
+    await(dora.groups().add(promoted, next.address(), Role.ADMIN));
+    await(dora.groups().add(left, next.address(), Role.ADMIN));
+    await(dora.groups().leave(left));
+
+    assertThat(lockOut().created()).containsExactlyInAnyOrder(promoted, left, untouched);
+    assertThat(lockOut().created()).containsExactlyInAnyOrder(promoted, left, untouched);
+
+    assertThat(club.people())
+        .containsExactlyInAnyOrder(ada.address(), ben.address(), next.address());
+  }
+
+  @Test
+  void a_second_lock_out_waits_a_day_and_leaves_no_group_until_then() {
+    Hash eight = group(dora, "Eight", ben);
+    lockOut();
+    SigningKey third = SigningKey.random();
+
+    assertThatThrownBy(() -> await(next.keyChanges().lockOut(third, Club.storage())))
+        .hasMessageContaining("less than a day");
+    assertThat(rows(next)).containsExactly(new Recipient.Group(eight));
+
+    club.clock.advance(Duration.ofHours(25));
+    await(next.keyChanges().lockOut(third, Club.storage()));
+    assertThat(newKeys(ben)).contains(new NewKey(dora.address(), third.address(), null));
+  }
+
+  @Test
+  void the_old_key_of_an_admin_loses_its_power_by_an_op_of_the_root_key_and_of_a_senior() {
+    Hash rowing = group(ben, "Rowing");
+    await(ben.groups().add(rowing, ada.address(), Role.ADMIN));
+
+    await(ada.keyChanges().lockOut(nextKey, nextStorage));
+
+    assertThat(await(next.network().get()).isAdmin()).isTrue();
+    Awaitility.await().until(() -> !hasPower(club.network.id(), ada));
+    assertThat(hasPower(rowing, ada)).isTrue();
+    await(ben.keyChanges().putInPlace(rowing, newKeys(ben).get(0)));
+    assertThat(hasPower(rowing, ada)).isFalse();
+  }
+
+  private boolean hasPower(Hash chat, ChatClient user) {
+    return GroupState.of(await(ben.groups().ops(chat))).membership(user.address()).grants().stream()
+        .anyMatch(Grant::power);
+  }
+
+  @Test
+  void another_node_locks_the_old_key_out_and_serves_the_new_one() {
+    Parley second = club.network.addNode("second");
+    BiPredicate<Parley, SigningKey> serves =
+        (node, key) -> await(club.at(node, key).conversations(1, null).map(true).otherwise(false));
+    Awaitility.await().until(() -> serves.test(second, doraKey));
+
+    lockOut();
+
+    Awaitility.await().until(() -> !serves.test(second, doraKey) && serves.test(second, nextKey));
+  }
+}

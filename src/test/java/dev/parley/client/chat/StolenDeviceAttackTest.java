@@ -1,0 +1,213 @@
+package dev.parley.client.chat;
+
+import static dev.parley.client.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.parley.client.MessageFilter;
+import dev.parley.client.Recipient;
+import dev.parley.client.e2ee.EncryptedClient;
+import dev.parley.client.e2ee.GroupCache;
+import dev.parley.client.e2ee.KeyOffer;
+import dev.parley.client.e2ee.Protection;
+import dev.parley.client.history.LocalHistory;
+import dev.parley.client.network.Club;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.NewKey;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.InboxFilter;
+import dev.parley.protocol.NetworkSettings;
+import dev.parley.protocol.Role;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A thief has Dora's key, and tries to keep what it gives. */
+class StolenDeviceAttackTest {
+
+  @TempDir private Path directory;
+  private Club club;
+  private ChatClient ada;
+  private ChatClient ben;
+  private ChatClient dora;
+  private SigningKey doraKey;
+  private ChatStorage doraStorage;
+
+  private final SigningKey nextKey = SigningKey.random();
+  private ChatStorage nextStorage;
+  private ChatClient next;
+
+  @BeforeEach
+  void start() {
+    club = new Club(directory.resolve("nodes"));
+    ada = club.person("Ada", Role.ADMIN);
+    ben = club.person("Ben", Role.MEMBER);
+    doraKey = club.network.addPerson(Role.MEMBER);
+    doraStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("old"), doraKey));
+    dora = club.chat(doraKey, doraStorage);
+    await(dora.encrypted().setName("Dora"));
+    nextStorage = Club.storage().withHistory(LocalHistory.in(directory.resolve("new"), nextKey));
+    next = club.chat(nextKey, nextStorage);
+  }
+
+  @AfterEach
+  void stop() {
+    club.close();
+  }
+
+  private LockedOut lockOut() {
+    return await(dora.keyChanges().lockOut(nextKey, nextStorage));
+  }
+
+  private static Recipient peer(ChatClient user) {
+    return new Recipient.Peer(user.address());
+  }
+
+  private static Hash group(ChatClient admin, String title, ChatClient... members) {
+    Map<Address, Role> roles = new HashMap<>();
+    Stream.of(members).forEach(member -> roles.put(member.address(), Role.MEMBER));
+    return await(admin.groups().create(ChatKind.GROUP, title, roles)).chat();
+  }
+
+  private static List<NewKey> newKeys(ChatClient user) {
+    await(user.encrypted().readKeyChanges());
+    return await(user.keyChanges().list());
+  }
+
+  private ChatClient changeKey(ChatClient user) {
+    SigningKey key = SigningKey.random();
+    ChatStorage storage = Club.storage();
+    await(user.keyChanges().lockOut(key, storage));
+    return club.chat(key, storage);
+  }
+
+  private ChatClient invite(ChatClient inviter) {
+    ChatClient helper = club.stranger();
+    await(helper.links().join(await(inviter.links().forPerson(LinkOptions.PERSON)).link()));
+    return helper;
+  }
+
+  @Test
+  void a_thief_who_is_first_and_has_helpers_is_undone_by_an_admin() {
+    Hash rowing = group(ben, "Rowing", dora);
+    ChatClient stolen = club.chat(doraKey, Club.storage());
+    ChatClient helper = changeKey(invite(stolen));
+    ChatClient thief = changeKey(stolen);
+    ChatClient secondHelper = invite(thief);
+    assertThatThrownBy(this::lockOut).hasMessageContaining("ask an admin");
+    NewKey claimed =
+        newKeys(ben).stream()
+            .filter(one -> one.old().equals(dora.address()))
+            .findAny()
+            .orElseThrow();
+    assertThat(claimed).isEqualTo(new NewKey(dora.address(), thief.address(), null));
+
+    JoinLink link = await(ada.network().replace(dora.address())).link();
+    assertThat(await(ada.network().letInBy(dora.address())))
+        .containsExactlyInAnyOrder(helper.address(), secondHelper.address());
+    await(ada.network().throwOut(dora.address()));
+    await(dora.keyChanges().lockOut(nextKey, nextStorage, link));
+
+    assertThat(club.people())
+        .containsExactlyInAnyOrder(ada.address(), ben.address(), next.address());
+    NewKey confirmed = new NewKey(dora.address(), next.address(), ada.address());
+    assertThat(newKeys(ben)).containsExactly(confirmed);
+    assertThatThrownBy(() -> await(ben.keyChanges().putInPlace(rowing, claimed)))
+        .hasMessageContaining("is not the new key");
+    await(ben.keyChanges().putInPlace(rowing, confirmed));
+    assertThat(await(next.group(rowing)).members()).containsOnlyKeys(ben.address(), next.address());
+  }
+
+  @Test
+  void a_key_that_is_out_gets_no_slot_and_no_keys_though_its_group_lists_it() {
+    Recipient rowing = new Recipient.Group(group(ben, "Rowing", dora, ada));
+    await(ben.send(rowing, "before"));
+    await(ada.network().replace(dora.address()));
+    club.clock.advance(Duration.ofMinutes(2));
+
+    assertThat(await(ben.send(rowing, "after")).excluded()).isEmpty();
+
+    ChatMessage after =
+        await(ada.messages(rowing, MessageFilter.latest(1))).page().messages().get(0);
+    assertThat(((Protection.Encrypted) after.protection()).excluded()).isEmpty();
+    KeyOffer offer = await(ben.encrypted().offerKeys(rowing, dora.address()));
+    assertThatThrownBy(() -> await(ben.encrypted().send(offer)))
+        .hasMessageContaining("no longer in the network");
+    // As if a node had let the thief fetch it.
+    await(ada.network().add(dora.address(), Role.MEMBER));
+    assertThat(await(dora.messages(rowing, MessageFilter.latest(2))).page().messages())
+        .extracting(ChatMessage::text)
+        .containsExactly("", "before");
+  }
+
+  @Test
+  void a_new_key_escapes_neither_a_block_nor_a_removal() {
+    await(ben.block(dora.address()));
+    lockOut();
+    await(next.send(peer(ben), "it is me again"));
+
+    assertThat(await(ben.conversations(InboxFilter.ALL, 10, null)).page().conversations())
+        .isEmpty();
+    await(ada.network().remove(dora.address()));
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address());
+  }
+
+  @Test
+  void a_node_that_makes_up_another_roster_is_not_believed() {
+    ChatStorage device = Club.storage();
+    SigningKey carla = club.network.addPerson(Role.MEMBER);
+    Path cache = directory.resolve("groups");
+    await(
+        EncryptedClient.of(
+                club.at(club.network.first(), carla), device.keys(), GroupCache.in(cache, carla))
+            .readKeyChanges());
+    try (Club fake = new Club(directory.resolve("fake"))) {
+      NetworkClient forger = NetworkClient.of(fake.root());
+      await(forger.add(carla.address(), Role.MEMBER));
+      await(forger.add(dora.address(), Role.MEMBER));
+      fake.join(await(forger.replace(dora.address())).link(), 1);
+
+      EncryptedClient misled =
+          EncryptedClient.of(
+              fake.at(fake.network.first(), carla), device.keys(), GroupCache.in(cache, carla));
+
+      assertThat(await(misled.keyChanges()).isOut(dora.address())).isFalse();
+      assertThat(await(misled.keyChanges()).all()).isEmpty();
+      assertThatThrownBy(() -> await(misled.readKeyChanges()))
+          .hasMessageContaining("not of the network");
+    }
+  }
+
+  @Test
+  void a_thief_who_has_used_up_the_quota_does_not_stop_the_lock_out() {
+    for (int i = 0; i < 8; i++) {
+      group(dora, "Hers", ben);
+    }
+    await(ada.network().configure(new NetworkSettings(365, 30, 1, 0, true)));
+    for (int size : new int[] {4_000, 1}) {
+      assertThatThrownBy(
+              () -> {
+                for (int i = 0; i < 1_000; i++) {
+                  await(dora.send(peer(ben), "x".repeat(size) + i));
+                }
+              })
+          .hasMessageContaining("used up your storage");
+    }
+
+    assertThat(lockOut().waiting()).isNotEmpty();
+
+    assertThat(club.people()).contains(next.address()).doesNotContain(dora.address());
+  }
+}
