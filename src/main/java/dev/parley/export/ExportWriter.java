@@ -41,10 +41,9 @@ public final class ExportWriter {
     line((network == null ? json : json.field("network", network)).end().toBytes());
   }
 
-  /** Writes a record, and returns how many were written. */
-  public long write(SignedRecord record) {
+  public void write(SignedRecord record) {
     line(RecordLine.encode(record));
-    return ++records;
+    records++;
   }
 
   /** Writes the end line. Without it the file counts as truncated. */

@@ -2,12 +2,13 @@ package dev.parley.cli.node;
 
 import dev.parley.base.SecretFile;
 import dev.parley.export.ExportWriter;
+import dev.parley.export.FeedWriter;
 import dev.parley.node.FailureText;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
-import dev.parley.shell.DataDirectory;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Progress;
 import dev.parley.store.RecordSnapshot;
@@ -23,25 +24,35 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** {@code parley export}: writes all records of a data directory as JSON lines. */
-public final class ExportCommand extends Command implements Runnable {
+public final class ExportCommand extends Command implements Callable<Integer> {
 
   private static final int BUFFER_BYTES = 1 << 16;
+  private static final Pattern CURSOR = Pattern.compile("[0-9]{1,18}-[0-9a-f]{8}");
 
-  private final Argument<Path> data =
-      option("--data", "DIR", Path.class, DataDirectory.HELP)
-          .byDefault(DataDirectory.byDefault().toString());
+  private final OperatorKeyFile operator = OperatorKeyFile.ofDataDirectory(this);
   private final Argument<Path> to =
       option(
           "--to",
           "FILE",
           Path.class,
           "The file to write; an old one is replaced at the end (default: standard output).");
+  private final Argument<Boolean> follow =
+      flag("--follow", "Go on with new records as they arrive, with cursors between them.");
+  private final Argument<String> after =
+      option(
+          "--after",
+          "CURSOR",
+          String.class,
+          "With --follow: write only what came after this cursor.");
   private final Argument<Boolean> json =
       flag("--json", "Print the summary as JSON; without --to, on standard error.");
 
+  private long written;
   private ExportWriter.End end;
 
   public ExportCommand() {
@@ -51,13 +62,46 @@ public final class ExportCommand extends Command implements Runnable {
   }
 
   @Override
-  public void run() {
+  public Integer call() throws InterruptedException {
+    if (follow.get()) {
+      follow();
+    } else {
+      export();
+    }
+    return 0;
+  }
+
+  private void follow() throws InterruptedException {
+    if (to.get() != null) {
+      throw wrongUsage("--follow writes to standard output: leave out --to");
+    }
+    if (after.get() != null && !CURSOR.matcher(after.get()).matches()) {
+      throw wrongUsage("--after needs a cursor that --follow has written");
+    }
+    // Fails now, and not after hours of old records.
+    operator.require();
+    FeedWriter feed = new FeedWriter(this::print);
+    String cursor = after.get();
+    if (cursor == null) {
+      try (RecordSnapshot records = open(ParleyOptions.storeIn(operator.directory()))) {
+        writeAll(records, feed::write);
+        cursor = records.cursor();
+      }
+      feed.cursor(cursor);
+      out().flush();
+    }
+    new Follower(operator, feed, out(), err()).follow(cursor);
+  }
+
+  private void export() {
+    if (after.get() != null) {
+      throw wrongUsage("--after needs --follow");
+    }
     if (to.get() == null && terminal().isAttended()) {
       throw wrongUsage("name a file with --to, or redirect the output");
     }
-    StoreOptions options = ParleyOptions.storeIn(data.get());
-    try (RecordSnapshot records = RecordSnapshot.open(options)) {
-      records.warnings().forEach(warning -> err().println("warning: " + warning.detail()));
+    StoreOptions options = ParleyOptions.storeIn(operator.directory());
+    try (RecordSnapshot records = open(options)) {
       if (to.get() == null) {
         write(records, options, this::print);
         out().flush();
@@ -73,17 +117,28 @@ public final class ExportCommand extends Command implements Runnable {
     summary.flush();
   }
 
+  private RecordSnapshot open(StoreOptions options) {
+    RecordSnapshot records = RecordSnapshot.open(options);
+    records.warnings().forEach(warning -> err().println("warning: " + warning.detail()));
+    return records;
+  }
+
   private void write(RecordSnapshot records, StoreOptions options, Consumer<byte[]> lines) {
-    Progress progress = new Progress(err());
-    long all = records.count();
     ExportWriter writer =
         new ExportWriter(lines, options.network(), Parley.version(), System.currentTimeMillis());
+    writeAll(records, writer::write);
+    end = writer.end();
+  }
+
+  private void writeAll(RecordSnapshot records, Consumer<SignedRecord> writer) {
+    Progress progress = new Progress(err());
+    long all = records.count();
     records.forEach(
         record -> {
-          long written = writer.write(record);
+          writer.accept(record);
+          written++;
           progress.show(() -> written + " of " + all + " records");
         });
-    end = writer.end();
   }
 
   private void print(byte[] line) {
@@ -98,7 +153,10 @@ public final class ExportCommand extends Command implements Runnable {
       throw new Failure(file + " is not a regular file: name one, or redirect the output");
     }
     try {
-      if (file.toAbsolutePath().getParent().toRealPath().startsWith(data.get().toRealPath())) {
+      if (file.toAbsolutePath()
+          .getParent()
+          .toRealPath()
+          .startsWith(operator.directory().toRealPath())) {
         throw new Failure(file + " is inside of the data directory: choose a file outside of it");
       }
       SecretFile.replaceConcurrently(

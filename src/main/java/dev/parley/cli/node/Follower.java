@@ -1,0 +1,88 @@
+package dev.parley.cli.node;
+
+import dev.parley.bus.Query;
+import dev.parley.client.ApiException;
+import dev.parley.client.Retries;
+import dev.parley.export.FeedWriter;
+import dev.parley.node.UrlFile;
+import dev.parley.shell.Failure;
+import java.io.PrintWriter;
+
+/** Asks the node of a data directory for its new records, for ever. It outlasts restarts. */
+final class Follower {
+
+  private static final long POLL_MS = 200;
+  private static final long RETRY_MS = 1_000;
+
+  private final OperatorKeyFile operator;
+  private final FeedWriter feed;
+  private final PrintWriter out;
+  private final PrintWriter err;
+  private String cursor;
+  private boolean isWaiting;
+
+  /**
+   * @param out where the feed writes; it is flushed after each cursor
+   */
+  Follower(OperatorKeyFile operator, FeedWriter feed, PrintWriter out, PrintWriter err) {
+    this.operator = operator;
+    this.feed = feed;
+    this.out = out;
+    this.err = err;
+  }
+
+  void follow(String after) throws InterruptedException {
+    cursor = after;
+    while (true) {
+      // After a restart, the node may have another port.
+      if (UrlFile.read(operator.directory()).isPresent()) {
+        readWhileItAnswers();
+      }
+      report(true);
+      Thread.sleep(RETRY_MS);
+    }
+  }
+
+  private void readWhileItAnswers() throws InterruptedException {
+    try (RunningNode node = new RunningNode(operator)) {
+      while (true) {
+        Query.Arrivals.Page page = node.arrivals(cursor);
+        report(false);
+        write(page);
+        if (!page.more()) {
+          Thread.sleep(POLL_MS);
+        }
+      }
+    } catch (Failure e) {
+      if (e.getCause() instanceof ApiException refusal && refusal.code().equals("validation")) {
+        throw new Failure(
+            "the cursor %s is too old, or is from another database: begin again without --after"
+                .formatted(cursor),
+            refusal);
+      }
+      if (e.getCause() == null || !Retries.isTemporary(e.getCause())) {
+        throw e;
+      }
+    }
+  }
+
+  private void write(Query.Arrivals.Page page) {
+    if (!page.cursor().equals(cursor)) {
+      cursor = page.cursor();
+      page.records().forEach(feed::write);
+      feed.cursor(cursor);
+      out.flush();
+    }
+  }
+
+  private void report(boolean waits) {
+    if (waits != isWaiting) {
+      isWaiting = waits;
+      err.println(
+          waits
+              ? "the node of " + operator.directory() + " does not answer; waiting for it"
+              : "the node answers again");
+      err.flush();
+    }
+  }
+}
