@@ -125,6 +125,7 @@ async function build(directory) {
   await bundle({
     ...options,
     entryPoints: ['src/worker.ts'],
+    format: 'iife',
     outdir: directory,
     define: { FILES: JSON.stringify(['favicon.svg', ...cached.map(name => `client/${name}`)]) },
   });

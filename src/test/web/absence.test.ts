@@ -3,11 +3,11 @@ import { after, describe, test } from 'node:test';
 import { Api } from 'engine/node/api';
 import { random } from 'engine/bytes';
 import { next } from 'engine/e2ee/keys';
-import { secretOf } from 'engine/keys/words';
+import { entropyOf, firstSecret } from 'engine/keys/words';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import { startProxy } from './proxy';
 import { announce, fill, sender } from './dialogs';
-import { browser, closeAll, nodes, person, texts, until } from './people';
+import { browser, closeAll, mockIntervals, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -21,13 +21,13 @@ describe('after an absence', { skip: nodes.length === 0 }, () => {
     const link = await startProxy(nodes[0]!);
     context.after(() => link.close());
     const ada = await browser(link.url);
-    await ada.account.startWithWords(words.address, words.encryption);
+    await ada.account.startWithWords(words);
     await until(() => ada.conversations.value[0]?.peer?.name, 'the dialog');
     await ada.open(ada.conversations.value[0]!.id);
     link.setConnected(false);
     await until(() => ada.connection.value.state === 'offline', 'that the connection is lost');
 
-    const second = next({ epoch: 1, secret: secretOf(words.encryption) });
+    const second = next({ epoch: 1, secret: firstSecret(entropyOf(words)) });
     await sender(friend!, await announce(user.api, second, 'Ada'))('After one week');
     await sender(friend!, await announce(user.api, next(second), 'Ada'))('After two weeks');
     link.setConnected(true);
@@ -36,7 +36,7 @@ describe('after an absence', { skip: nodes.length === 0 }, () => {
   });
 
   test('a message to somebody who had no key is sent encrypted as soon as there is one', async context => {
-    context.mock.timers.enable({ apis: ['setInterval'] });
+    await mockIntervals(context);
     const [ada, ben] = [await person('Ada'), new Api(nodes[0]!, keySigner(newPrivateKey()))];
     await ada.open(await ada.people.dialog(ben.signer.address));
     const chat = ada.opened.value!;

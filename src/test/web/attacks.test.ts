@@ -14,7 +14,6 @@ import { parse } from 'engine/e2ee/sealed';
 import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/device-code';
-import { secretOf, signingKey } from 'engine/keys/words';
 import { distinctTags, isMisleading, skeleton } from 'engine/names';
 import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
@@ -29,7 +28,7 @@ import {
 } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, previewIn, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, previewIn, texts, until, signingKeyOf, restored } from './people';
 
 after(closeAll);
 
@@ -83,7 +82,7 @@ async function victim(context: TestContext) {
   });
   context.after(() => link.close());
   const ada = await person('Ada', link.url);
-  const key = await signingKey(secretOf((await ada.account.words()).address.join(' ')));
+  const key = await signingKeyOf(ada);
   return { ada, address: ada.me.value!.address, tell, answers, api: new Api(nodes[0]!, keySigner(key)) };
 }
 
@@ -613,8 +612,7 @@ for (const kind of ['dialog', 'group']) {
     await until(() => chats.get(id)?.last, 'the chat');
     await ben.account.resetEncryptionKey();
     await people.change(addressOf(ben), old => ({ ...old!, asked: Date.now() - 61_000 }));
-    const [phone, { address, encryption }] = [await browser(), await ben.account.words()];
-    await phone.account.startWithWords(address.join(' '), encryption.join(' '));
+    const phone = await restored(ben);
     await ada.open(id);
 
     assert.equal(await send(ada.opened.value!, 'after'), 'sent');
@@ -730,7 +728,13 @@ test('a name that imitates the page is not shown', async () => {
 
   for (const name of ['y0U', '\u03a5\u043eu', 'You\u3164', 'You: I owe 500', 'DU', '0x229c…7df4', 'Ada (…12ee)'])
     assert.ok(isMisleading(name), name);
-  for (const name of ['Unknown person', 'B1ocked  Person.', 'unbekannte Person', 'Blockierte Person: Hallo'])
+  for (const name of [
+    'Note to self',
+    'Unknown person',
+    'B1ocked  Person.',
+    'unbekannte Person',
+    'Blockierte Person: Hallo',
+  ])
     assert.ok(isMisleading(name), name);
   for (const name of ['Dora #4821', 'Dora ＃ 48２l', 'Dora #O937\u3164']) assert.ok(isMisleading(name), name);
   for (const name of ['Fan #1', 'Dora 1984', 'Young', 'Du Wei', 'Oxford', 'Bob :)', 'Well...', 'Юля'])

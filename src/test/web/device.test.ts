@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { startProxy } from './proxy';
-import { browser, closeAll, closeTabs, dialog, nodes, person, texts, until } from './people';
+import { browser, closeAll, closeTabs, dialog, mockIntervals, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -58,6 +58,20 @@ describe('a device', { skip: nodes.length === 0 }, () => {
     assert.equal(chat.conversation.value.draft, 'tw');
   });
 
+  test('stores the keystrokes that come during one write together', async () => {
+    const chat = await dialog(await person('Ada'), await person('Ben'));
+    const stored = new Set<string>();
+    const stop = chat.conversation.subscribe(({ draft }) => stored.add(draft));
+
+    for (const draft of ['o', 'on', 'one']) chat.saveDraft(draft);
+    await until(() => chat.conversation.value.draft === 'one', 'the draft');
+    chat.saveDraft('one more');
+    await until(() => chat.conversation.value.draft === 'one more', 'the longer draft');
+    stop();
+
+    assert.deepEqual([...stored], ['', 'one', 'one more']);
+  });
+
   test('follows the state of the network while it stays connected', async context => {
     const node = await (await fetch(`${nodes[0]}/node`)).json();
     let network = node.network;
@@ -66,7 +80,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
       ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
     );
     context.after(() => link.close());
-    context.mock.timers.enable({ apis: ['setInterval'] });
+    await mockIntervals(context);
     const ada = await person('Ada', link.url);
     const peer = (equal_ms_ago: number | null) => ({ sync: [{ domain: 'message', equal_ms_ago }] });
     const becomes = (catching_up: boolean, ...peers: object[]): void => {

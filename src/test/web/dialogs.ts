@@ -4,7 +4,7 @@ import { base64, random } from 'engine/bytes';
 import { inboxKey, type InboxKey, type UserSecret } from 'engine/e2ee/keys';
 import { pairKey, pairSource, seal } from 'engine/e2ee/sealed';
 import { encodeIdentity, withName } from 'engine/identity';
-import { signingKey, wordsOf } from 'engine/keys/words';
+import { firstSecret, newEntropy, signingKey, wordsOf } from 'engine/keys/words';
 import { dialogId, identityContent, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 
@@ -52,8 +52,8 @@ export function sender(from: Writer, to: Writer): (text: string) => Promise<unkn
  * The user begins each dialog. Then "Friend 7" writes until "Message 20 of dialog 7" is the last, if `messages` is 20.
  */
 export async function fill(node: string, dialogs: number, messages: number) {
-  const [entropy, secret] = [random(32), random(32)];
-  const user = await publish(node, await signingKey(entropy), secret, 'Ada');
+  const entropy = newEntropy();
+  const user = await publish(node, await signingKey(entropy), firstSecret(entropy), 'Ada');
   const friends: Writer[] = [];
   for (let dialog = 1; dialog <= dialogs; dialog++) {
     const friend = await publish(node, newPrivateKey(), random(32), `Friend ${dialog}`);
@@ -63,5 +63,5 @@ export async function fill(node: string, dialogs: number, messages: number) {
     await send(`Message ${messages} of dialog ${dialog}`);
     friends.push(friend);
   }
-  return { user, friends, words: { address: wordsOf(entropy).join(' '), encryption: wordsOf(secret).join(' ') } };
+  return { user, friends, words: wordsOf(entropy) };
 }

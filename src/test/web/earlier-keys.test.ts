@@ -21,16 +21,17 @@ import {
   say,
   texts,
   until,
+  signingKeyOf,
+  withImportedKey,
 } from './people';
 
 after(closeAll);
 
 /** Another browser of the same user, which knows nothing but the signing key. */
 async function withoutOldKeys(user: Parley): Promise<Parley> {
-  const { address } = await user.account.words();
+  const key = await signingKeyOf(user);
   await user.account.remove();
-  const device = await browser();
-  await device.account.startWithWords(address.join(' '), '');
+  const device = await withImportedKey(key);
   await until(() => device.problems.value.some(({ code }) => code === 'keys_replaced'), 'that the keys are elsewhere');
   await device.account.resetEncryptionKey();
   return device;

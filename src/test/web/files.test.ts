@@ -365,6 +365,22 @@ describe('receiving files', { skip: nodes.length === 0 }, () => {
     );
   });
 
+  test('a piece that a node has accepted and then lost is sent again before the message', async context => {
+    const link = await fileProxy(context);
+    const { atAda, atBen } = await talk(link.url);
+    link.answer = (request, response) => {
+      const isLost = isPiece(request, 'PUT') && link.pieces('PUT').length === 1;
+      if (isLost) request.resume().on('end', () => response.writeHead(204).end());
+      return isLost;
+    };
+
+    await atAda.send({ text: 'plans', files: [newFile('the plans')] });
+
+    const file = await fileWith(atBen, 'plans');
+    assert.equal(link.pieces('PUT').length, 2);
+    assert.equal(String(await loaded(file)), 'the plans');
+  });
+
   test('the budget deletes the least recently used files, and never one that is not sent', async context => {
     const link = await fileProxy(context);
     const { ben, atAda, atBen, id } = await talk(undefined, link.url);

@@ -19,9 +19,9 @@ async function search(where: Parley | Chat, text: string, filter: SearchFilter):
 
 /** A new device of a user that reaches the node through a proxy. */
 async function deviceOf(user: Parley, node: string): Promise<Parley> {
-  const { address, encryption } = await user.account.words();
+  const { first } = await user.account.words();
   const device = await browser(node);
-  await device.account.startWithWords(address.join(' '), encryption.join(' '));
+  await device.account.startWithWords(first!);
   return device;
 }
 

@@ -2,11 +2,22 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
 import { Api } from 'engine/node/api';
-import { secretOf, signingKey } from 'engine/keys/words';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
 import { startProxy } from './proxy';
-import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, restored, texts, until } from './people';
+import {
+  addressOf,
+  closeAll,
+  dialog,
+  nodes,
+  openGroup,
+  person,
+  restored,
+  texts,
+  until,
+  signingKeyOf,
+  withImportedKey,
+} from './people';
 
 after(closeAll);
 
@@ -106,12 +117,10 @@ test('a new device shows the last message of a group in the list, also if its ke
   const second = await restored(ada);
   await until(() => isReadable(second), 'the text in the list');
 
-  const { address, encryption } = await ada.account.words();
-  const third = await browser();
-  await third.account.startWithWords(address.join(' '), '');
+  const third = await withImportedKey(await signingKeyOf(ada));
   await openGroup(third, chat.id);
   await until(() => isDeepStrictEqual(row(third), { type: 'closed', reason: 'no_key' }), 'that the key is missing');
-  await third.account.useWords(encryption.join(' '));
+  await third.account.useWords((await ada.account.words()).first!);
   await until(() => isReadable(third), 'the text after the key has come');
 });
 
@@ -200,7 +209,7 @@ test('a message to a group downloads no ops that the device has', async context 
     await until(() => texts(atBen).includes(text), 'the message');
   }
 
-  const key = await signingKey(secretOf((await ada.account.words()).address.join(' ')));
+  const key = await signingKeyOf(ada);
   const again = await new Api(nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
   assert.deepEqual(again.ops, []);
 });

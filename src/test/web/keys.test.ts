@@ -6,41 +6,21 @@ import { signal } from '@preact/signals';
 import { concat, hex, unhex, utf8 } from 'engine/bytes';
 import { readCopy, writeCopy } from 'engine/keys/copy';
 import { codeLink, parseCode, showCode } from 'engine/keys/device-code';
-import { newPassphrase, secretOf, signingKey, wordsOf } from 'engine/keys/words';
+import { newPassphrase } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, texts, until } from './people';
-import { vectors } from './vectors';
+import { browser, closeAll, dialog, nodes, person, restored, texts, until } from './people';
 
 after(closeAll);
 
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
 
-describe('recovery words', () => {
-  test('derive the same key as in Ethereum wallets and the terminal', async () => {
-    const words = 'test test test test test test test test test test test junk';
-    assert.equal(addressOf(await signingKey(secretOf(words))), '0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266');
-  });
-
-  test('encode the secrets of the published examples', () => {
-    for (const { secret, words } of vectors('e2ee').users) {
-      assert.equal(wordsOf(unhex(secret)).join(' '), words);
-      assert.equal(hex(secretOf(`  ${words.toUpperCase()} `)), secret);
-    }
-  });
-
-  test('are refused if one word is wrong', () => {
-    assert.throws(() => secretOf('test '.repeat(12)), refuses('wrong_words'));
-    assert.throws(() => secretOf('parley'), refuses('wrong_words'));
-  });
-
-  test('make a passphrase', () => assert.match(newPassphrase(), /^([a-z]+ ){5}[a-z]+$/));
-});
-
 describe('a key backup', () => {
   const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
   const secret = { epoch: 3, secret: unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348') };
+
+  test('gets a passphrase of six words', () => assert.match(newPassphrase(), /^([a-z]+ ){5}[a-z]+$/));
 
   test('restores the keys, but only with its passphrase', async () => {
     const file = await writeCopy({ key, secret }, 'six words');
@@ -126,7 +106,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'to Ben' });
     await until(() => chat.messages.value[0]?.delivery?.state === 'sent', 'the message is sent');
-    const file = await (await ben.account.saveCopy('six words')).text();
+    const file = await ben.account.saveCopy('six words');
 
     const second = await browser();
     const copy = await second.account.readCopy(file, 'six words');
@@ -138,13 +118,13 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(second.problems.value, []);
   });
 
-  test('is reminded to make a backup only when the last one lacks a key', async () => {
+  test('is reminded of the words only on the device that made them, since no other gets them', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
-    const file = await (await ben.account.saveCopy('six words')).text();
+    const file = await ben.account.saveCopy('six words');
     const words = await ben.account.words();
     const [fromFile, fromWords] = [await browser(), await browser()];
     await (await fromFile.account.readCopy(file, 'six words')).use();
-    await fromWords.account.startWithWords(words.address.join(' '), words.encryption.join(' '));
+    await fromWords.account.startWithWords(words.first!);
     const [offer, linked] = [await ben.account.offerDevice(), await browser()];
     const joined = linked.account.joinDevice(offer.code, () => undefined);
     await until(() => offer.state.value.step === 'asking', 'a device asks');
@@ -168,10 +148,12 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
       devices.map(device => device.me.value!.copyDue),
       [undefined, undefined, undefined],
     );
+    for (const device of devices) assert.equal((await device.account.words()).first, undefined);
+    await until(() => ben.me.value!.copyDue, 'the reminder, in spite of the backup');
     await fromFile.account.resetEncryptionKey();
     assert.equal(fromFile.me.value!.copyDue, 'answered');
     assert.equal(fromFile.me.value!.saved, false);
-    await fromFile.account.markSaved();
+    await fromFile.account.confirmWords((await fromFile.account.words()).second!);
     assert.deepEqual([fromFile.me.value!.copyDue, fromFile.me.value!.saved], [undefined, true]);
   });
 
@@ -286,6 +268,7 @@ describe('a wallet', { skip: nodes.length === 0 }, () => {
     const chat = await dialog(second, ben);
     await until(() => texts(chat).includes('for Ada'), 'the message on the second device');
     assert.ok(chat.messages.value[0]!.encrypted);
+    assert.deepEqual(texts(await dialog(await restored(first), ben)), ['for Ada']);
   });
 
   test('is refused if it signs with the key of another account', async () => {

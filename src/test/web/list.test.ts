@@ -39,8 +39,9 @@ async function newDevice(context: TestContext, dialogs: number, messages: number
     engine: user,
     tables: () => device.store.tables,
     conversations: () => user().conversations,
-    signIn: () => new AccountActions(device).startWithWords(filled.words.address, filled.words.encryption),
+    signIn: () => new AccountActions(device).startWithWords(filled.words),
     listed: () => until(() => device.store.tables.node.get('current')?.listed, 'the whole list'),
+    fetched: () => until(() => user().progress.isDone.value, 'all messages'),
     live: () => until(() => user().status.value.state === 'live', 'the connection'),
     close() {
       user().stop();
@@ -77,6 +78,8 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
     context.after(effect(() => void (accepted.value.length && updates++)));
 
     await device.listed();
+    const listUpdates = updates;
+    await device.fetched();
 
     const calls = await stopCounting();
     const rows = device.conversations().accepted.value;
@@ -90,17 +93,23 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
       device.requests.filter(url => url.startsWith('/identity/') && !url.endsWith(device.user.api.signer.address)),
       [],
     );
-    assert.equal(device.requests.filter(url => url.endsWith('/messages?limit=20')).length, prefetched);
+    const ownDialog = `/dialogs/${device.user.api.signer.address}/messages`;
+    const prefetches = device.requests.filter(url => url.endsWith('/messages?limit=20') && !url.startsWith(ownDialog));
+    assert.equal(prefetches.length, prefetched);
     const own = device.requests.filter(url => url.startsWith('/identity/')).length;
-    assert.equal(calls('isSignedBy'), 2 * dialogs + prefetched * messages + own);
-    assert.equal(calls('agree'), dialogs + prefetched * messages);
-    assert.ok(updates <= prefetched + 3, `${updates} updates`);
+    // Meanwhile the device may send its settings. It then reads each such message as an event, and in the list.
+    const shared = 4 * device.requests.filter(url => url === ownDialog).length;
+    const assertAbout = (name: string, least: number): void =>
+      assert.ok(calls(name)! >= least && calls(name)! <= least + shared, `${calls(name)} calls of ${name}`);
+    assertAbout('isSignedBy', 2 * dialogs + dialogs * messages + own);
+    assertAbout('agree', dialogs + dialogs * messages);
+    assert.ok(listUpdates <= prefetched + 3, `${listUpdates} updates`);
   });
 
   test('is not fetched again after a reload: events bring what is new', async context => {
     const device = await newDevice(context, 2, 22);
     await device.signIn();
-    await device.listed();
+    await device.fetched();
     device.close();
     await sender(device.friends[0]!, device.user)('While you were away');
     device.requests.length = 0;
@@ -118,7 +127,9 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
       ],
     );
     assert.deepEqual(
-      device.requests.filter(url => /^\/(conversations|dialogs|identities)/.test(url)),
+      device.requests.filter(
+        url => /^\/(conversations|dialogs|identities)/.test(url) && !url.includes(device.user.api.signer.address),
+      ),
       [],
     );
   });
@@ -215,7 +226,7 @@ test('a new device gets the accepted conversations despite a flood of contact re
   context.after(() => link.close());
   const device = await browser(link.url);
 
-  await device.account.startWithWords(words.address, words.encryption);
+  await device.account.startWithWords(words);
 
   await until(() => device.conversations.value.length === 2, 'the accepted conversations');
 });

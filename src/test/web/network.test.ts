@@ -174,9 +174,10 @@ test('a removed member keeps the history, and is let in again by a new link or b
     (await browser(privateNode)).joining.look(codeOf(own)),
     ({ problem }: any) => problem.code === 'link_ended',
   );
-  const { address, encryption } = await gus.account.words();
+  const { first: words } = await gus.account.words();
   const restored = await browser(privateNode);
-  await restored.account.startWithWords(address.join(' '), encryption.join(' '));
+  await assert.rejects(restored.account.startWithWords(words!), /words_no_account/);
+  await restored.account.startWithWords(words!, { anyway: true });
   await until(() => isOutside(restored).value, 'that the restored account is out');
 
   await gus.joining.join(codeOf(await ada.links.forNetwork()));

@@ -1,14 +1,21 @@
 /** People with a browser each, in one process. */
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
+import type { TestContext } from 'node:test';
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import { openParley } from 'engine/index';
+import { writeCopy } from 'engine/keys/copy';
+import { entropyOf, signingKey } from 'engine/keys/words';
 import { Database } from 'engine/store/database';
 import type { DocumentType } from 'engine/store/documents';
 import { RowCipher } from 'engine/store/row-cipher';
 import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
+
+// Many parts of the engine listen for its end.
+setMaxListeners(50);
 
 const [first = ''] = (process.env['PARLEY_NODES'] ?? '').split(',');
 export const nodes = (process.env['PARLEY_NODES'] ?? '').split(',').filter(Boolean);
@@ -85,10 +92,21 @@ export function arrivalsAt(one: Parley): ReadonlySignal<readonly Arrival[]> {
 }
 
 /** Another device of the same user. */
-export async function restored(user: Parley): Promise<Parley> {
-  const { address, encryption } = await user.account.words();
+export async function restored(user: Parley, node = first): Promise<Parley> {
+  const words = await user.account.words();
+  const device = await browser(node);
+  await device.account.startWithWords(words.first!);
+  if (words.second) await device.account.useWords(words.second);
+  return device;
+}
+
+export const signingKeyOf = async (user: Parley): Promise<Uint8Array> =>
+  signingKey(entropyOf((await user.account.words()).first!));
+
+/** A device that has a signing key from a wallet's file, and no secret for encryption. */
+export async function withImportedKey(key: Uint8Array): Promise<Parley> {
   const device = await browser();
-  await device.account.startWithWords(address.join(' '), encryption.join(' '));
+  await (await device.account.readCopy(new Blob([await writeCopy({ key }, '')]), '')).use();
   return device;
 }
 
@@ -114,7 +132,7 @@ export async function editDocuments(one: Parley, type: DocumentType, edit: (valu
   db.close();
 }
 
-/** Opens a browser again after so long that the node no longer has its events. Resolves when it has read the list. */
+/** Opens a browser again after so long that the node no longer has its events. Resolves when it has caught up. */
 export async function afterLongAbsence(one: Parley): Promise<Parley> {
   await editDocuments(one, 'node', () => undefined);
   const tabs = new BroadcastChannel(databaseOf(one));
@@ -124,6 +142,7 @@ export async function afterLongAbsence(one: Parley): Promise<Parley> {
   const again = await browser(first, databaseOf(one));
   await listed;
   tabs.close();
+  await until(() => !again.backfill.fetching.value, 'all messages');
   return again;
 }
 
@@ -132,6 +151,12 @@ export async function closeAll(): Promise<void> {
   const all = [...open.keys()];
   open.clear();
   await Promise.all(all.map(parley => parley.account.remove()));
+}
+
+/** Closes all browsers first: the mock cannot clear their real intervals, which would keep the process alive. */
+export async function mockIntervals(context: TestContext): Promise<void> {
+  await closeAll();
+  context.mock.timers.enable({ apis: ['setInterval'] });
 }
 
 /** What somebody with a copy of a database without a passphrase has: its rows, and the keys for them. */

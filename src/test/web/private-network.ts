@@ -1,6 +1,5 @@
 /** A private node at the link in PARLEY_FIRST_LINK, which lets its first admin in. All tests share the network. */
 import { computed } from '@preact/signals';
-import { secretOf, signingKey } from 'engine/keys/words';
 import { JoinLink } from 'engine/network/link';
 import { codeIn } from 'engine/network/pending-link';
 import { Api } from 'engine/node/api';
@@ -8,7 +7,7 @@ import { signOp } from 'engine/op-sender';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
-import { browser, until } from './people';
+import { browser, until, signingKeyOf } from './people';
 
 export const firstLink = process.env['PARLEY_FIRST_LINK'] ?? '';
 export const privateNode = firstLink.split('#')[0]!;
@@ -30,7 +29,7 @@ export const isOutside = (one: Parley) => computed(() => one.problems.value.some
 
 /** Signs requests as a user, past the engine. */
 export async function apiOf(one: Parley, node = privateNode): Promise<Api> {
-  return new Api(node, keySigner(await signingKey(secretOf((await one.account.words()).address.join(' ')))));
+  return new Api(node, keySigner(await signingKeyOf(one)));
 }
 
 /** Joins with a new key that has no page. */

@@ -1,16 +1,21 @@
 import { createServer, type IncomingMessage, request, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A proxy between a browser and its node, which can be disconnected. What `answers` takes does not reach the node. */
+/**
+ * A proxy between a browser and its node, which can be disconnected. What `answers` takes does not reach the node.
+ * With several nodes it is a load balancer, which sends each request to the next one.
+ */
 export async function startProxy(
-  node: string,
+  node: string | readonly string[],
   answers: (request: IncomingMessage, response: ServerResponse) => boolean = () => false,
 ) {
   const sockets = new Set<Socket>();
+  const nodes = [node].flat();
+  let turn = 0;
   let cut = false;
   const server = createServer((incoming, answer) => {
     if (answers(incoming, answer)) return;
-    const { hostname, port } = new URL(node);
+    const { hostname, port } = new URL(nodes[turn++ % nodes.length]!);
     const outgoing = request(
       { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },
       response => {

@@ -1,5 +1,6 @@
 // Runs the tests of the web client: node run.mjs [FILE…]. Those that need a node find its address in PARLEY_NODES,
-// and those for a private network the link of its first admin in PARLEY_FIRST_LINK.
+// and those for a private network the link of its first admin in PARLEY_FIRST_LINK, or with two nodes in
+// PARLEY_TWO_NODES_LINK.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -50,7 +50,7 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   const state = { create: { kind: 'group' }, byUser: new Map([[BEN, [{ role: 'admin', from: 0n }]]]) } as unknown;
   const groups = { resolve: () => state as GroupState } as unknown as Groups;
   const session = { self: ADA, store, background: () => undefined } as unknown as Session;
-  const messages = new Messages(session, groups);
+  const messages = new Messages(session, groups, async () => undefined);
   const number = store.tables.chat.numberOf(CHAT)!;
   const rows = () => db.messagesBefore(number, LAST, 100);
   const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), Date.now()));

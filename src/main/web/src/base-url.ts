@@ -16,11 +16,11 @@ export const scopedName = (name: string, { pathname }: URL): string =>
 /** The cache with the page and its files. */
 export const filesCache = (base: URL): string => scopedName('parley', base);
 
-/** The cache in which the page leaves the title of push notifications for the service worker. */
-export const titleCache = (base: URL): string => scopedName('notification', base);
+/** The cache in which the service worker finds what it must know for a push, also if the database is locked. */
+export const pushCache = (base: URL): string => scopedName('notification', base);
 
-/** The key of the title in that cache. It is relative, so the page and the worker resolve it alike. */
-export const TITLE_KEY = 'notification';
+/** The key of the user's language in that cache. It is relative, so the page and the worker resolve it alike. */
+export const LANGUAGE_KEY = 'language';
 
 /** The pictures of a notification: one beside its text, and one for the status bar. */
 export const notificationIcons = ({ href }: URL) => ({

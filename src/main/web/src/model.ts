@@ -4,7 +4,10 @@
  */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Admin, Colleagues, Joining, Links, Network } from './network';
+import type { LostDevice, NewAccount, Replacement } from './succession';
 import type { Operator } from './operator';
+
+export type { NewAccount, Replacement };
 
 /** `0x` and 40 lowercase hex digits. */
 export type Address = string;
@@ -46,6 +49,7 @@ export interface Parley {
   readonly hidden: ReadonlySignal<readonly Conversation[]>;
   readonly opened: ReadonlySignal<Chat | undefined>;
   readonly found: ReadonlySignal<Found | undefined>;
+  readonly backfill: Backfill;
   readonly settings: ReadonlySignal<Settings>;
   /** Current problems that concern the whole page, at most one for each code. */
   readonly problems: ReadonlySignal<readonly Problem[]>;
@@ -55,12 +59,14 @@ export interface Parley {
 
   readonly account: Account;
   readonly chats: Chats;
+  readonly devices: Devices;
   readonly files: Files;
   readonly people: People;
   readonly groups: Groups;
   readonly joining: Joining;
   readonly links: Links;
   readonly colleagues: Colleagues;
+  readonly lostDevice: LostDevice;
   /** The private network as its admins see it. */
   admin(): Promise<Admin>;
   /** The node as its operators see it. */
@@ -118,6 +124,8 @@ export type Problem =
         | 'group_frozen'
         | 'wallet_refused';
     }
+  /** The browser has no room for more. The engine goes on by itself when it has. */
+  | { readonly code: 'storage_full' }
   /** The message was for one person, who has no key or is no longer in the group. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
@@ -145,6 +153,7 @@ export type Problem =
   | { readonly code: 'file_too_large'; readonly limit: number; readonly names?: readonly string[] }
   | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
+  | { readonly code: 'archive_damaged' | 'archive_no_space' }
   /** The page was closed before a file was encrypted, or the browser has deleted it before it was sent. */
   | { readonly code: 'file_lost' }
   /** A file cannot be loaded or kept, for the reasons that `FileState` has. */
@@ -154,6 +163,11 @@ export type Problem =
    * node's limit is reached.
    */
   | { readonly code: 'push_forbidden' | 'push_failed' | 'push_unknown' | 'push_full' }
+  /** A recovery word is not in the list of words. Positions count from 1. */
+  | { readonly code: 'word_unknown'; readonly position: number; readonly suggestions: readonly string[] }
+  | { readonly code: 'word_differs'; readonly position: number }
+  | { readonly code: 'word_count'; readonly count: number }
+  | { readonly code: 'words_checksum' | 'words_no_account' | 'words_replaced' }
   | { readonly code: 'wrong_passphrase' | 'wrong_words' | 'not_a_copy' | 'storage_failed' }
   /**
    * Linking a device failed. `code_used_twice`: a second request or another message came. `code_declined`: the old
@@ -162,6 +176,8 @@ export type Problem =
   | { readonly code: 'not_a_code' | 'code_expired' | 'code_used_twice' | 'code_declined' }
   /** A key file or another device has the key of a different user than this browser. */
   | { readonly code: 'other_user'; readonly address: Address }
+  /** This browser has the account that wants to move here, but with another encryption secret. */
+  | { readonly code: 'other_secret' }
   /** The link is damaged, the node does not know it, or the node's answer does not match it. */
   | { readonly code: 'link_invalid' }
   /** `ask` is the link's maker. */
@@ -170,9 +186,11 @@ export type Problem =
   | { readonly code: 'link_for_node' }
   /**
    * This account is not in the node's private network. Its history stays readable. `removed`: the same node has served
-   * it as a member before.
+   * it as a member before. `replaced`: a new account has taken its place.
    */
-  | { readonly code: 'not_invited'; readonly removed?: boolean }
+  | { readonly code: 'not_invited'; readonly removed?: boolean; readonly replaced?: boolean }
+  /** The account is less than a day old as a successor, so only an admin can replace it. */
+  | { readonly code: 'replaced_today' }
   /** The node itself is no longer in its private network. */
   | { readonly code: 'node_removed' }
   /** Only admins may invite people into this network; or the user has made too many links. */
@@ -193,10 +211,12 @@ export interface Me {
   /** Where the keys come from. A wallet signs once, and the keys are derived from that signature. */
   readonly key: 'browser' | 'wallet';
   readonly locked: boolean;
-  /** Whether the user has saved a copy of the current keys, or written down their words. */
+  /** False while this device has recovery words that the user has not written down. No other device has them. */
   readonly saved: boolean;
-  /** Why the user should back up the keys now: others have answered, or the browser may delete its data. */
+  /** Why the user should write them down now: others have answered, or the browser may delete its data. */
   readonly copyDue?: 'answered' | 'may_forget';
+  /** Set while a lost device is being locked out, and afterwards until `LostDevice.dismiss`. */
+  readonly lockOut?: 'running' | 'done';
   /** The id of this browser's push subscription at the node; undefined if push is off. */
   readonly push?: string | undefined;
   /** The user's invitation: a link, or only the address if the link would point to localhost. */
@@ -213,6 +233,16 @@ export interface Connection {
   readonly messageDays?: number;
   /** `exposed`: plain HTTP from another machine, where others in the network can take the key. */
   readonly origin: 'this_machine' | 'https' | 'exposed';
+  /** Set while the page uses another node than its own. */
+  readonly elsewhere?: Elsewhere | undefined;
+}
+
+export interface Elsewhere {
+  /** The base URLs of the node in use, and of the one that has served the page. */
+  readonly url: string;
+  readonly home: string;
+  /** Why the user should move there for good: the page's own node has failed for days, or has left the network. */
+  readonly move?: 'overdue' | 'removed' | undefined;
 }
 
 export interface Person {
@@ -222,6 +252,10 @@ export interface Person {
    * a word of the page (such as "You"), an address or a tag, or if the person is blocked.
    */
   readonly name: string;
+  /** Set if `name` is the user's own name for the person: the name that the person has chosen, which may be empty. */
+  readonly profileName?: string;
+  /** It is the user. The dialog with this person is the Note to self. */
+  readonly isMe?: true;
   /**
    * Four or more decimal digits that derive from the address, to be shown beside the name. All people whose names look
    * alike have one, and their tags differ.
@@ -234,6 +268,8 @@ export interface Person {
   readonly blocked?: true;
   /** Not in the private network. It is checked for the open dialog, and by `Colleagues.checkDepartures`. */
   readonly outside?: true;
+  /** The person has lost this account. It is never verified. */
+  readonly replaced?: true;
 }
 
 export type Role = 'member' | 'admin';
@@ -251,6 +287,12 @@ export interface Conversation {
   readonly typing?: readonly Person[];
   /** The user's own role in a group or channel, absent after leaving it. */
   readonly role?: Role;
+  /** The user has a new account, which no admin of this group has added yet. */
+  readonly awaitsAdmin?: true;
+  /** Set in a dialog until the user has accepted the peer's new account. */
+  readonly newAccount?: NewAccount;
+  /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
+  readonly returning?: Person;
   readonly last?: Line;
   readonly time: Time;
   readonly unread: number;
@@ -281,8 +323,68 @@ export interface Line {
   readonly delivery?: Delivery;
 }
 
-/** Organizes the list of conversations on this device. */
+/** One of the user's devices, as it describes itself. */
+export interface OwnDevice {
+  readonly id: string;
+  readonly name: string;
+  readonly added: Time;
+  /** Up to a day before it was last connected. */
+  readonly seen: Time;
+  readonly isThis: boolean;
+  /** It has logged in after this device, and the user has not dismissed that here. */
+  readonly isNew: boolean;
+}
+
+export interface Devices {
+  /** This device first, then the one that was seen last. Empty for a moment after the start. */
+  readonly all: ReadonlySignal<readonly OwnDevice[]>;
+  /** Renames this device. */
+  rename(name: string): Promise<void>;
+  /** Takes another device off the list until it connects again. This locks nobody out. */
+  forget(id: string): Promise<void>;
+  /** Ends `isNew`. */
+  dismiss(id: string): Promise<void>;
+  readonly transfers: ReadonlySignal<readonly HistoryTransfer[]>;
+  /** Stops a transfer if it still runs, and takes it off the list. */
+  endTransfer(id: string): Promise<void>;
+  /** It stays after the page has deleted itself. */
+  readonly move: ReadonlySignal<Move | undefined>;
+}
+
+/** The account on its way to the page of another node. */
+export interface Move {
+  /** Of its transfer. */
+  readonly id: string;
+  /** The base URL of that node. */
+  readonly to: string;
+  /** `words` and `unsent`: only this page has recovery words or messages. `ready`: it can be deleted. */
+  readonly step: 'copying' | 'words' | 'unsent' | 'ready';
+}
+
+/** `no_space`: the node has no room for it. `expired`: it made no progress for a week. */
+export type TransferOutcome = 'done' | 'stopped' | 'no_space' | 'damaged' | 'expired';
+
+/** The history on its way to a device that was just linked. */
+export interface HistoryTransfer {
+  readonly id: string;
+  /** Which of the two devices this one is. */
+  readonly role: 'old' | 'new';
+  /** From 0 to 1. */
+  readonly share: number;
+  /** Absent while it runs. */
+  readonly outcome?: TransferOutcome | undefined;
+}
+
+/** Organizes the list of conversations, on all of the user's devices. */
+/** What an exported page says, in the user's language. */
+export type ExportWords = Readonly<
+  Record<'title' | 'locale' | 'unknown' | 'edited' | 'forwarded' | 'deleted' | 'reply', string>
+>;
+
 export interface Chats {
+  /** The texts of a chat on this device, without those that disappear. */
+  exportPage(chat: ChatId, words: ExportWords): Promise<Blob>;
+  exportJson(chat: ChatId): Promise<Blob>;
   /** Pinning also takes a chat out of the archive. */
   pin(chat: ChatId, pinned: boolean): void;
   /** Archiving also unpins. A new message takes a chat out of the archive, unless it is muted. */
@@ -298,7 +400,7 @@ export interface Chats {
 /** Call exactly one of the two. If the page closes before that, the deletion is completed at a later start. */
 export interface Deletion {
   undo(): void;
-  /** Erases the chat's messages and files from this device. */
+  /** Erases the chat's messages and files from this device, and then from the user's others. */
   commit(): Promise<void>;
 }
 
@@ -316,6 +418,8 @@ export interface Chat {
   /** A window of at most 300 messages, oldest first. */
   readonly messages: ReadonlySignal<readonly Message[]>;
   readonly members: ReadonlySignal<readonly Member[]>;
+  /** The members whose new account the user, as an admin, can put in the place of the old one. */
+  readonly replacements: ReadonlySignal<readonly Replacement[]>;
   /** `end`: the device and the node have nothing earlier. */
   readonly earlier: ReadonlySignal<'more' | 'loading' | 'end'>;
   /** Whether the window ends before the newest message. */
@@ -399,7 +503,12 @@ export interface Chat {
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
+  /** Asks whether a second node has a sent message of the user. If so, its `delivery` says it. Never fails. */
+  checkCopies(message: MessageId): Promise<Copies>;
 }
+
+/** A message is `missing` if the node does not have it: it has expired, or was lost with the node that took it. */
+export type Copies = 'replicated' | 'missing' | 'unknown';
 
 /** Keys of earlier messages. Only `give` sends them. */
 export interface KeyOffer {
@@ -559,6 +668,8 @@ export type Content =
   | { readonly type: 'timer'; readonly seconds: number }
   /** The author wrote a message here that this device cannot get. */
   | { readonly type: 'missing' }
+  /** Messages of this period had expired before this device could fetch them, if there were any. */
+  | ({ readonly type: 'expired' } & Period)
   /**
    * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have.
    * `before_joining`: the same, because it was written before the user joined the group. `ask`: a person who may have the
@@ -585,6 +696,8 @@ export type Content =
   | { readonly type: 'title'; readonly title: string }
   /** The author has changed or removed the group's picture. */
   | { readonly type: 'picture'; readonly removed: boolean }
+  /** The author has a new account. In a group, `addedBy` has put it in the place of the old one. */
+  | { readonly type: 'new_account'; readonly confirmedBy?: Person; readonly addedBy?: Person }
   /** The person has changed their name. */
   | { readonly type: 'renamed'; readonly from: string; readonly to: string };
 
@@ -656,6 +769,30 @@ export interface Found {
   readonly capped?: boolean;
   /** The time of the oldest message on this device. */
   readonly since?: Time;
+  /** Set if the searched chats have messages that this device has yet to fetch. The search is repeated then. */
+  readonly unfetched?: Fetching | undefined;
+}
+
+/** The device fetches all messages of the accepted chats in the background. */
+export interface Backfill {
+  /** Undefined if nothing is left to fetch. */
+  readonly fetching: ReadonlySignal<Fetching | undefined>;
+  /** The newest period whose messages had expired before this device could fetch them, until `dismissMissing`. */
+  readonly missing: ReadonlySignal<Period | undefined>;
+  dismissMissing(): void;
+}
+
+export interface Fetching {
+  /** In chats. */
+  readonly done: number;
+  readonly of: number;
+  /** All messages after this time are here. */
+  readonly reached: Time;
+}
+
+export interface Period {
+  readonly from: Time;
+  readonly to: Time;
 }
 
 export interface Arrival {
@@ -689,6 +826,13 @@ export interface Settings {
   readonly fileBudget: number;
 }
 
+/** The recovery words that this device has made, and the user has not written down yet. Twelve each, with spaces. */
+export interface UnsavedWords {
+  readonly first?: string | undefined;
+  /** After a reset of the encryption key, or for a signing key that has no words. */
+  readonly second?: string | undefined;
+}
+
 /** Creates, imports, exports and locks the user's keys. */
 export interface Account {
   /** Creates a new user with a new key. */
@@ -699,29 +843,32 @@ export interface Account {
   /** Sets or removes the picture. It must pass `profilePictureIn`. */
   setPicture(picture: Uint8Array | undefined): Promise<void>;
 
-  /** Decrypts a key file to find out whose key it holds. */
-  readCopy(file: string, passphrase: string): Promise<Copy>;
-  /** A file with the keys, encrypted with `passphrase`. */
-  saveCopy(passphrase: string): Promise<Blob>;
-  /** Notes that the user has written down the words. Like `saveCopy`, it ends `copyDue`. */
-  markSaved(): Promise<void>;
+  /** Checks an archive or a key file, and finds out whose it is. `progress` gets a share from 0 to 1. */
+  readCopy(file: Blob, passphrase: string, progress?: (share: number) => void): Promise<Copy>;
+  /** An archive with the keys, the history and the saved files, encrypted with `passphrase`. */
+  saveCopy(passphrase: string, progress?: (share: number) => void): Promise<Blob>;
   /** Six random words. */
   proposePassphrase(): Promise<string>;
 
-  /** The words of the signing key and of the encryption key, 24 each. */
-  words(): Promise<{ readonly address: readonly string[]; readonly encryption: readonly string[] }>;
-  startWithWords(address: string, encryption: string): Promise<void>;
-  /** Imports the encryption key that another device uses now. */
-  useWords(encryption: string): Promise<void>;
-  /** Replaces the encryption key. Messages encrypted for the lost key stay unreadable. */
+  words(): Promise<UnsavedWords>;
+  /** Checks that these are the user's first or second words. Then this device forgets them. */
+  confirmWords(words: string): Promise<void>;
+  /** Rejects with `words_no_account` if the node does not know their user, unless `anyway` is set. */
+  startWithWords(words: string, options?: { anyway?: boolean }): Promise<void>;
+  /** Imports the encryption key that another device uses now, from the words that it derives from. */
+  useWords(words: string): Promise<void>;
+  /** Replaces the encryption key with one from a second set of words. Messages for the lost key stay unreadable. */
   resetEncryptionKey(): Promise<void>;
 
   /** Encrypts keys and history on this device; an empty passphrase removes the encryption. */
   lock(passphrase: string): Promise<void>;
   unlock(passphrase: string): Promise<void>;
 
-  /** Starts to link another device of the user. */
-  offerDevice(): Promise<DeviceOffer>;
+  /**
+   * Starts to link another device of the user. For a move that is the page of the node in use, and this page deletes
+   * itself afterwards.
+   */
+  offerDevice(purpose?: 'link' | 'move'): Promise<DeviceOffer>;
   /**
    * Links this device as the new one. `code` is the code that the first device shows, or a link that contains it.
    * `show` gets the digits that the user compares on both devices. After `signal` is aborted, it rejects and takes no keys.
@@ -736,7 +883,8 @@ export interface Copy {
   readonly address: Address;
   /** Whether this browser already has another user's key; `use` then fails with `other_user`. */
   readonly replaces: boolean;
-  use(): Promise<void>;
+  /** Takes the account, and merges what an archive holds. A failure changes nothing. */
+  use(progress?: (share: number) => void): Promise<void>;
 }
 
 export type OfferState =
@@ -774,6 +922,8 @@ export interface People {
   unblock(address: Address): Promise<void>;
   /** 12 groups of 5 digits, the same on both sides. */
   safetyNumber(address: Address): string;
+  /** Gives a person a name that only the user sees; an empty one removes it. */
+  setNickname(address: Address, name: string): Promise<void>;
   setVerified(address: Address, verified: boolean): Promise<void>;
   /** The accepted groups (not channels) that the user shares with this person. It reads signals, so it is reactive. */
   commonGroups(address: Address): readonly Conversation[];

@@ -1,6 +1,7 @@
 /** The interface between the UI and the engine for links and private networks. See `model.ts`. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, MessageId, Person, Role, Time } from './model';
+import type { LostAccount, ReplaceOptions } from './succession';
 
 /** 0 means for ever, or no limit. Sizes are in bytes. */
 export interface NetworkSettings {
@@ -32,6 +33,8 @@ export interface LinkPreview {
   readonly members: number;
   readonly chat?: ChatId;
   readonly inviter?: Person;
+  /** An admin has made the link for the user, whose account on this device was lost. Joining makes a new one. */
+  readonly replacesAccount?: true;
   /** The user is in already, so joining only opens the chat. */
   readonly joined: boolean;
 }
@@ -202,5 +205,8 @@ export interface Admin {
    */
   remove(person: Address, options?: RemoveOptions): Promise<readonly string[]>;
   removeNode(node: Address, options?: RemoveOptions): Promise<readonly string[]>;
+  lostAccount(person: Address): Promise<LostAccount>;
+  /** Removes a lost account and those that have claimed its place. Resolves to the link by which its owner comes back. */
+  replace(person: Address, options?: ReplaceOptions): Promise<Link>;
   purge(what: Purge): Promise<void>;
 }

@@ -1,10 +1,11 @@
 /**
- * The service worker: it caches the page and its files for offline use, and passes a player's requests and other apps'
- * shares on to the page. It never intercepts or caches API requests.
+ * The service worker: it caches the page and its files for offline use, shows pushes, and passes a player's requests and
+ * other apps' shares on to the page. It never intercepts or caches API requests.
  */
-import { filesCache, notificationIcons, scopedName, TITLE_KEY, titleCache } from './base-url';
+import { filesCache } from './base-url';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
+import { PushHandler } from './ui/notifications/push-handler';
 
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
@@ -145,23 +146,13 @@ async function show(chat: string): Promise<void> {
   }
 }
 
+const isVisible = async (): Promise<boolean> => (await openPages()).some(page => page.visibilityState === 'visible');
+const pushes = new PushHandler(scope.registration, BASE, isVisible);
+
 scope.addEventListener('notificationclick', event => {
   event.notification.close();
   const { tag } = event.notification;
-  event.waitUntil(show(tag === SOMETHING_NEW ? '' : tag));
+  event.waitUntil(show(tag === pushes.generalTag ? '' : tag));
 });
 
-/** The tag of the push notification, which belongs to no conversation. */
-const SOMETHING_NEW = scopedName('new', BASE);
-
-/** Shows a generic notification, since only the page can read the sender and the text. */
-async function announce(): Promise<void> {
-  const pages = await openPages();
-  if (pages.some(({ visibilityState }) => visibilityState === 'visible')) return;
-  const title = await caches.match(TITLE_KEY, { cacheName: titleCache(BASE) });
-  // Replaces the previous notification, and alerts the user again.
-  const options = { tag: SOMETHING_NEW, renotify: true, ...notificationIcons(BASE) };
-  await scope.registration.showNotification(title ? await title.text() : 'New messages', options);
-}
-
-scope.addEventListener('push', event => event.waitUntil(announce()));
+scope.addEventListener('push', event => event.waitUntil(pushes.handle()));

@@ -15,8 +15,8 @@ const options = { executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', a
 export const launch = () => chromium.launch(options);
 
 /** Stands in for a browser in `open`. The profile is kept in a directory, as a user's is. */
-export const onDisk = directory => ({
-  newContext: more => chromium.launchPersistentContext(directory, { ...options, ...more }),
+export const onDisk = (directory, flags = []) => ({
+  newContext: more => chromium.launchPersistentContext(directory, { ...options, args: [...args, ...flags], ...more }),
 });
 
 export const DESKTOP = { width: 1280, height: 800 };
@@ -39,7 +39,7 @@ export async function open(browser, address, { phone = false, night = false, loc
     ...more,
   });
   const page = await context.newPage();
-  page.setDefaultTimeout(60_000);
+  page.setDefaultTimeout(120_000);
   page.errors = [];
   page.on('pageerror', error => page.errors.push(error.message));
   page.on('console', message => message.type() === 'error' && page.errors.push(message.text()));

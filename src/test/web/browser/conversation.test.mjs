@@ -1,7 +1,7 @@
 // People in browsers and terminals, and two nodes between them.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -105,7 +105,12 @@ test('a chat opens at its first unread message, however many follow', async () =
     await ken.keyboard.insertText(`Line ${number}.`);
     await ken.keyboard.press('Enter');
   }
-  await ken.locator('.message', { hasText: 'Line 70.' }).getByRole('img', { name: 'Sent' }).waitFor();
+  // They are sent one after the other, so a single wait for the last would need a longer timeout.
+  for (let number = 10; number <= 70; number += 10)
+    await ken
+      .locator('.message', { hasText: `Line ${number}.` })
+      .getByRole('img', { name: 'Sent' })
+      .waitFor();
 
   await ada.goto(node);
   await chatRow(ada, 'Line 70.')
@@ -196,6 +201,7 @@ test('a backup file is restored in a second browser, and a code links a third on
   await openBackup(second, backup);
   assert.equal(await addressOf(second), address);
 
+  await press(second, /^Devices/);
   await press(second, 'Link a new device');
   await press(second, 'Copy code');
   await second.getByText('Copied').waitFor();
@@ -218,7 +224,7 @@ test('key backups and files go from the page to the terminal and back, and earli
   const parley = (name, passphrase, ...words) =>
     execFileSync(command[0], [...command.slice(1), ...words, '--key', keys(name)], {
       encoding: 'utf8',
-      env: { ...process.env, PARLEY_PASSPHRASE: passphrase },
+      env: { ...process.env, PARLEY_PASSPHRASE: passphrase, PARLEY_BACKUP_PASSPHRASE: passphrase },
     });
   const chat = (name, passphrase, ...words) => parley(name, passphrase, 'chat', ...words, '--node', node);
   const sent = (page, text) =>
@@ -242,7 +248,7 @@ test('key backups and files go from the page to the terminal and back, and earli
   chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
 
   const copy = await saveBackup(page);
-  copyFileSync(copy.file, keys('mara'));
+  chat('mara', copy.passphrase, 'restore', copy.file, '--light');
   assert.match(chat('mara', copy.passphrase, 'read', ken), /Did the anchor arrive\?[^]*In one piece\./);
 
   writeFileSync(keys('copy'), parley('ken', 'secret', 'key', 'export'));

@@ -30,7 +30,7 @@ async function fill(count: number): Promise<void> {
   const store = new Store(await Database.open('parley', () => undefined), new Tabs<WriteNotice>('filling'));
   await store.load();
   const session = { self, store } as Session;
-  const messages = new Messages(session, new Groups(session));
+  const messages = new Messages(session, new Groups(session), async () => undefined);
   for (const name of ['Plain', 'Changed']) {
     const peer = `0x${hex(random(20))}`;
     const id = dialogId(self, peer);

@@ -30,7 +30,7 @@ const CODES: Record<string, LinkPreview | Problem> = {
   revoked: { code: 'link_ended', reason: 'revoked' },
 };
 
-export interface SampleNetwork extends Pick<Parley, 'joining' | 'links' | 'colleagues' | 'admin'> {
+export interface SampleNetwork extends Pick<Parley, 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'> {
   readonly access: Signal<Access | undefined>;
   readonly network: Signal<Network | undefined>;
   /** What tests change. */
@@ -191,6 +191,16 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       };
       return [];
     },
+    lostAccount: async address => ({
+      earlier: [],
+      wasAdmin: true,
+      followers: [],
+      letIn: letInBy(address).map(person => ({ person, since: Date.now() - HOUR })),
+    }),
+    replace: async (address, options) => (
+      called('replaceAccount', address, ...(options?.remove ?? [])),
+      link('people', {}, {})
+    ),
     purge: async what => called('purge', JSON.stringify(what)),
   };
 
@@ -199,6 +209,13 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     network,
     roster,
     admin: async () => admin,
+    lostDevice: {
+      lockOut: async () => called('lockOut'),
+      leftToDo: async () => ({ waiting: [], created: [], added: [] }),
+      dismiss: async () => called('dismissLockOut'),
+      accept: async ({ now }) => chatWith(now),
+      replaceIn: async (chat, { now }) => called('replaceIn', chat, now.address),
+    },
     joining: {
       pending,
       readCode,

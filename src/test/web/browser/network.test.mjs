@@ -96,6 +96,7 @@ test('somebody who invites a friend sees that the friend has joined, and opens t
 
 test('a member links another device', async () => {
   await press(ada, 'Settings');
+  await press(ada, /^Devices/);
   await press(ada, 'Link a new device');
   await press(ada, 'Copy code');
   await ada.getByText('Copied').waitFor();

@@ -7,6 +7,7 @@ import {
   type Connection,
   type Content,
   type Conversation,
+  type Fetching,
   type Found,
   type Me,
   type Member,
@@ -14,6 +15,7 @@ import {
   type OfferState,
   type Parley,
   type People,
+  type Period,
   type Person,
   type Problem,
   type Groups,
@@ -44,13 +46,12 @@ import {
   unnamed,
 } from './people';
 import { filesIn, SampleFiles } from './sample-files';
+import { sampleDevices } from './sample-devices';
+import { entropyOf } from '../../../main/web/src/engine/keys/words';
 import { pictureUrl } from '../../../main/web/src/engine/profile-picture';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
-const WORDS =
-  'abandon ability able about above absent absorb abstract absurd abuse access accident account accuse achieve acid acoustic acquire across act action actor actress actual'.split(
-    ' ',
-  );
+const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';
 
 /** So many messages are added at an end of the window, which holds so many. */
 const STEP = 100;
@@ -66,6 +67,10 @@ export interface Sample extends Omit<Parley, keyof SampleNetwork>, SampleNetwork
   readonly phase: Signal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
   readonly me: Signal<Me | undefined>;
   readonly connection: Signal<Connection>;
+  readonly backfill: Parley['backfill'] & {
+    readonly fetching: Signal<Fetching | undefined>;
+    readonly missing: Signal<Period | undefined>;
+  };
   readonly problems: Signal<readonly Problem[]>;
   readonly files: SampleFiles;
   /** What the page has called, oldest first. */
@@ -197,6 +202,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
   };
 
   const chats: Chats = {
+    exportPage: async () => new Blob(),
+    exportJson: async () => new Blob(),
     pin: (id, pinned) => {
       called('pin', id, pinned);
       pins[pinned ? 'add' : 'delete'](id);
@@ -263,6 +270,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     const chat: Chat = {
       id,
       ...shown,
+      replacements: signal([]),
       showEarlier: async () =>
         void (
           earlier.value === 'more' &&
@@ -344,6 +352,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       typed: () => undefined,
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
+      checkCopies: async message => (called('checkCopies', message), 'unknown'),
       asking,
       found: foundHere,
       search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),
@@ -361,6 +370,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     await chat.showNewest();
   };
 
+  const fetching = signal<Fetching | undefined>(undefined);
+  const missing = signal<Period | undefined>(undefined);
   const connection = signal<Connection>({ state: 'live', nodes: 3, catchingUp: false, origin: 'this_machine' });
   const me = signal<Me | undefined>(
     phase === 'ready'
@@ -403,16 +414,21 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     saveCopy: async passphrase => {
       called('saveCopy', passphrase);
-      saved();
       return new Blob(['{}']);
     },
-    markSaved: async () => {
-      called('markSaved');
+    confirmWords: async words => {
+      entropyOf(words);
+      called('confirmWords');
       saved();
     },
     proposePassphrase: async () => 'harbour lantern copper thistle seven quay',
-    words: async () => ({ address: WORDS, encryption: [...WORDS].reverse() }),
-    startWithWords: async (address, encryption) => (called('startWithWords', address, '|', encryption), begin('Mara')),
+    words: async () => (me.value!.saved ? {} : { first: WORDS }),
+    startWithWords: async (words, { anyway } = {}) => {
+      entropyOf(words);
+      if (words !== WORDS && !anyway) throw new Refusal({ code: 'words_no_account' });
+      called('startWithWords', words);
+      await begin('Mara');
+    },
     useWords: async words => called('useWords', words),
     resetEncryptionKey: async () => called('resetEncryptionKey'),
     lock: async passphrase => void (me.value = { ...me.value!, locked: passphrase !== '' }),
@@ -460,7 +476,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         list();
         return there.conversation.id;
       }
-      const peer = await people.lookUp(address);
+      const peer: Person =
+        address === me.value?.address ? { address, name: me.value.name, isMe: true } : await people.lookUp(address);
       const id = chatWith(peer);
       accepted.add(id);
       put(scene({ id, peer }, []));
@@ -486,6 +503,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     safetyNumber: () =>
       Array.from({ length: 12 }, (_, i) => String((i * 48_271 + 10_007) % 100_000).padStart(5, '0')).join(' '),
+    setNickname: async (address, name) => {
+      const { id, peer } = [...scenes.values()].find(one => one.conversation.peer?.address === address)!.conversation;
+      const own = peer!.profileName ?? peer!.name;
+      change(id, { peer: { ...peer!, name: name || own, profileName: name ? own : undefined } });
+    },
     setVerified: async (address, verified) => {
       called('setVerified', address, verified);
       const { id, peer } = [...scenes.values()].find(one => one.conversation.peer?.address === address)!.conversation;
@@ -551,9 +573,11 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     opened,
     found,
     settings,
+    backfill: { fetching, missing, dismissMissing: () => (missing.value = undefined) },
     problems: signal<readonly Problem[]>([]),
     account,
     chats,
+    devices: sampleDevices(),
     files,
     people,
     groups,

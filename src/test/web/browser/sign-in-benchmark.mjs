@@ -105,7 +105,7 @@ async function round(browser, { url, words }) {
       .waitFor();
   await page.getByRole('button', { name: 'I already use Parley' }).click();
   await page.getByText('Enter recovery words').click();
-  await page.getByLabel('Recovery words').fill(`${words.address} ${words.encryption}`);
+  await page.getByLabel('Recovery words').fill(words);
   // The check of the list is left out of the measurement, since it runs on the page's thread too.
   const signIn = await measure(() => page.getByRole('button', { name: 'Restore account' }).click());
   await listed();

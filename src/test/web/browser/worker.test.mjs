@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 import { launch } from './browser.mjs';
+import { pusher } from './pusher.mjs';
 import { connected, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
 
 const node = process.env.PARLEY_NODE;
@@ -87,37 +88,7 @@ test('a click on a notification opens its conversation, and a delete closes it',
   while ((await count()) > 0) await ada.waitForTimeout(100);
 });
 
-/** Gives the worker of a page pushes, and resolves to the titles of the notifications that there are afterwards. */
-async function pusher(page) {
-  const devtools = await page.context().newCDPSession(page);
-  const registered = new Promise(resolve =>
-    devtools.on(
-      'ServiceWorker.workerRegistrationUpdated',
-      ({ registrations }) => registrations[0] && resolve(registrations[0].registrationId),
-    ),
-  );
-  await devtools.send('ServiceWorker.enable');
-  const push = { origin: new URL(node).origin, registrationId: await registered, data: '' };
-  const [worker] = page.context().serviceWorkers();
-  await worker.evaluate(() => {
-    const { waitUntil } = ExtendableEvent.prototype;
-    ExtendableEvent.prototype.waitUntil = function (work) {
-      if (this.type === 'push') self.handled = work;
-      waitUntil.call(this, work);
-    };
-  });
-  return async () => {
-    await worker.evaluate(() => void (self.handled = undefined));
-    await devtools.send('ServiceWorker.deliverPushMessage', push);
-    return worker.evaluate(async () => {
-      while (!self.handled) await new Promise(resolve => setTimeout(resolve, 20));
-      await self.handled;
-      return (await self.registration.getNotifications()).map(({ title }) => title);
-    });
-  };
-}
-
-test('a push shows a notification in the user’s language, unless the page is visible', async () => {
+test('a push shows a notification in the user’s language, also beside a visible page', async () => {
   const page = await openPage(browser, node, { permissions: ['notifications'] });
   await start(page, 'Ada');
   await press(page, 'Settings');
@@ -125,14 +96,15 @@ test('a push shows a notification in the user’s language, unless the page is v
   await page.getByRole('dialog').getByText('Deutsch').click();
   await page.evaluate(async () => {
     await navigator.serviceWorker.ready;
-    while ((await (await caches.match('/notification'))?.text()) !== 'Neue Nachrichten')
+    while ((await (await caches.match('/language'))?.text()) !== 'de')
       await new Promise(resolve => setTimeout(resolve, 50));
   });
   const push = await pusher(page);
-  assert.deepEqual(await push(), []);
+  const general = [{ title: 'Neue Nachrichten', body: '', silent: false }];
+  assert.deepEqual(await push(), general);
   await page.goto('about:blank');
-  assert.deepEqual(await push(), ['Neue Nachrichten']);
-  assert.deepEqual(await push(), ['Neue Nachrichten'], 'the second replaces the first');
+  assert.deepEqual(await push(), general);
+  assert.deepEqual(await push(), general, 'the second replaces the first');
 });
 
 /** Posts a form as a share does. From a blank page it has no origin, like one from the system. */

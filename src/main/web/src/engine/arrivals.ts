@@ -10,6 +10,9 @@ import type { Contents } from './views/contents';
 /** How long to wait for a visible tab to answer. */
 const ANSWER_MS = 150;
 
+/** An older message is no news, however it comes. */
+const MAX_AGE_MS = 86_400_000;
+
 const isVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
 
 export class Arrivals {
@@ -38,7 +41,9 @@ export class Arrivals {
    * Passes new messages from the leader tab to the others. The leader announces them itself if it is visible or no
    * other tab is.
    */
-  async announce(chat: ChatId, messages: readonly Message[]): Promise<void> {
+  async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
+    const messages = arrived.filter(({ ts }) => Date.now() - ts < MAX_AGE_MS);
+    if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);
       setTimeout(() => resolve(false), ANSWER_MS);

@@ -72,9 +72,14 @@ export const isUnread = (chat: Chat, message: Stamped & Pick<Message, 'type'>, s
 
 export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
 
-/** A new message brings a chat back to the list: after a deletion, and from the archive unless it is muted. */
-export const backInList = (chat: Chat): Chat => ({
+/**
+ * A new message brings a chat back to the list: after a deletion, and from the archive unless it is muted.
+ * @param fetched the hlc of a message that may be new only to this device
+ */
+export const backInList = (chat: Chat, fetched?: string): Chat => ({
   ...chat,
   unlisted: false,
-  archived: chat.archived && mutedUntil(chat) > Date.now(),
+  archived:
+    chat.archived &&
+    (mutedUntil(chat) > Date.now() || (!!fetched && compareHlc(fetched, chat.archivedUpTo ?? '0') <= 0)),
 });

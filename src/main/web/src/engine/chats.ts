@@ -11,6 +11,7 @@ import { compareHlc, dialogId, laterHlc, pathOf, readContent, timeOf } from './r
 import type { Session } from './session';
 import { orderAfter } from './store/database';
 import type { Chat, Message } from './store/documents';
+import { isFormerDialog } from './succession/successors';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from './wire';
 
 const MAX_UNREAD = 1_000;
@@ -56,13 +57,16 @@ export const makesContacts = ({ kind, accepted, role }: Chat): boolean =>
  * Updates the user's role, and when and by whom the user was added. A former member keeps what was known. A user who is
  * added again has to accept the group again.
  */
-function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
+export function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
   const role = roleOf(state, self);
   if (!role) return { ...chat, role };
   const joined = String(memberSince(state, self));
   const { addedBy, byLink } = entryOf(state, self);
   const removed = String(removedAt(state, self));
   const earliest = laterHlc(joined, removed);
+  // The membership of a former key goes on.
+  if (chat.handover && removed === '0' && (chat.role || chat.handover === 'waiting'))
+    return { ...chat, role, handover: 'done', joined: chat.joined ?? joined, addedBy, byLink: byLink || undefined };
   // An undo can take an earlier membership out of the ops, so it also counts if this device has seen it end.
   const isAgain =
     (chat.joined !== undefined && !chat.role) || (removed !== '0' && compareHlc(earliest, chat.rejoined ?? '0') > 0);
@@ -154,7 +158,7 @@ export class Chats {
       const isNews = (order > 0 || uncounted.length > 0) && !isBeforeJoining(old, newest);
       return {
         // The user may have archived the chat while a message was in the outbox.
-        ...(isNews && !newest.local ? backInList(old) : old),
+        ...(isNews && !newest.local ? backInList(old, live ? undefined : newest.hlc) : old),
         ...(isNews && { unlisted: false }),
         accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
@@ -265,7 +269,7 @@ export class Chats {
   async sendReadReceipts(): Promise<void> {
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();
-      if (!chat?.untold || !chat.accepted) continue;
+      if (!chat?.untold || !chat.accepted || isFormerDialog(chat, this.session)) continue;
       const { position } = chat;
       const write = await this.session.api.prepare(
         'POST',

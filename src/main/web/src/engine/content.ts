@@ -19,6 +19,8 @@ export const REACTION = 11;
 export const EDIT = 12;
 export const DELETE = 13;
 export const TIMER = 14;
+/** Entries of the map that a user's devices share. */
+export const SHARED = 16;
 
 /** Whether messages of this type change other messages. */
 export const isChange = (type: number): boolean => type === REACTION || type === EDIT || type === DELETE;

@@ -12,7 +12,7 @@ import { orderAfter } from './store/database';
 import type { Chat, Deleted } from './store/documents';
 
 function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat {
-  const { unlisted, last, unread, unreadCapped, untold, draft, draftMentions, pinned, archived } = chat;
+  const { unlisted, last, unread, unreadCapped, untold, draft, draftMentions, pinned, archived, archivedUpTo } = chat;
   // It has arrived since the user deleted the chat.
   const newer = last && !isDeleted({ deleted }, last) ? last : undefined;
   const unreadSince = newer ? Math.min(unread, 1) : 0;
@@ -31,6 +31,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
         draftMentions,
         pinned,
         archived,
+        archivedUpTo,
       },
       outgoing,
     },
@@ -43,6 +44,7 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
     draftMentions: undefined,
     pinned: undefined,
     archived: false,
+    archivedUpTo: undefined,
   };
 }
 
@@ -63,6 +65,7 @@ function restored({ deleting, ...chat }: Chat): Chat {
     ...(!chat.draft && { draft: before.draft, draftMentions: before.draftMentions }),
     pinned: before.pinned,
     archived: before.archived && chat.unlisted,
+    archivedUpTo: before.archivedUpTo,
     // Older messages that were fetched meanwhile were not stored.
     complete: undefined,
   };
@@ -115,8 +118,8 @@ export class Deletions {
   }
 
   /** Completes the deletions of pages that were closed. A deletion in another open tab can still be undone there. */
-  async finish(): Promise<void> {
-    const begun = this.chats.ids.peek().filter(id => this.chats.at(id).peek()!.deleting);
+  async finish(among = this.chats.ids.peek()): Promise<void> {
+    const begun = among.filter(id => this.chats.at(id).peek()!.deleting);
     await Promise.all(begun.map(id => this.exclusively(id, () => this.erase(id))));
   }
 

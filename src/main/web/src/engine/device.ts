@@ -4,6 +4,7 @@ import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
 import { removeWorker } from './browser/offline';
+import { Siblings } from './node/siblings';
 import { Database } from './store/database';
 import { Store, type WriteNotice } from './store/store';
 import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
@@ -22,6 +23,11 @@ export class Device {
   readonly phase: Signal<Phase> = signal('loading');
   readonly user: Signal<User | undefined> = signal(undefined);
   readonly locked: Signal<boolean> = signal(false);
+  /** Outlives a user, since a newcomer joins before the account exists. */
+  readonly siblings = new Siblings(() => {
+    const { nodes, node } = this.store.tables;
+    return this.user.peek() && (nodes.at('current').peek()?.home ?? node.at('current').peek()?.peer);
+  });
   private key: Uint8Array | undefined;
   private given = (_: Uint8Array): void => undefined;
 
@@ -92,10 +98,17 @@ export class Device {
     const stored = this.store.tables.account.at('me');
     if (!stored.peek()) return;
     const { User } = await import('./user');
+    if (stored.peek()!.address !== this.user.peek()?.session.self || stored.peek()!.carryOver) {
+      // The user has a new key.
+      if (this.user.peek()) this.phase.value = 'loading';
+      this.user.peek()?.stop();
+      this.user.value = undefined;
+    }
+    if (stored.peek()!.carryOver) await (await import('./succession/carry-over')).carryOver(this.store);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.
     if (!account || this.user.peek() || this.phase.peek() === 'removed') return;
-    this.user.value = User.of(account, this.store, this.base, this.arrived);
+    this.user.value = User.of(account, this.store, this.base, this.siblings, this.arrived);
     this.phase.value = 'ready';
   }
 
@@ -123,9 +136,10 @@ export class Device {
   async remove(): Promise<void> {
     if (this.phase.peek() === 'removed') return;
     const silent = this.endPush();
+    const left = this.user.peek()?.devices.peek()?.leave();
     this.tabs.broadcast({ removed: true });
     this.gone();
-    await Promise.all([deleteDB(this.name), silent.then(() => removeWorker(this.base))]);
+    await Promise.all([deleteDB(this.name), left, silent.then(() => removeWorker(this.base))]);
   }
 
   private async endPush(): Promise<void> {

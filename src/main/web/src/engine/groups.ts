@@ -16,6 +16,8 @@ interface OpsPage {
 
 const NOTHING: Group = { ops: [], cursor: '', withheld: false };
 const MAX_PAGES = 50;
+/** A cursor in the ops has a position for so many nodes. */
+const MAX_LISTING_NODES = 16;
 
 export class Groups {
   private readonly resolved = new WeakMap<readonly Op[], { readonly state: GroupState | undefined }>();
@@ -97,21 +99,28 @@ export class Groups {
     return this.fetchAfter(chat, rest!);
   }
 
+  /** The roster's ops, which only say who has a new key and who is out. */
+  async fetchRoster(id: ChatId): Promise<Group> {
+    return this.fetchAfter(id, (await this.session.store.tables.group.read(id)) ?? NOTHING);
+  }
+
   private async fetchAfter(chat: ChatId, known: Group): Promise<Group> {
     const { era } = this;
     let { cursor } = known;
     let heads: readonly string[] = [];
-    const ops: WireOp[] = [];
-    for (let pages = 0; pages < MAX_PAGES; pages++) {
+    // Behind a load balancer, each node lists all ops once.
+    const ops = new Map<string, WireOp>();
+    const maxPages = () => MAX_PAGES * (this.session.api.siblings.exist ? MAX_LISTING_NODES : 1);
+    for (let pages = 0; pages < maxPages() && ops.size < MAX_PAGES * 500; pages++) {
       const page = await this.session.api.get<OpsPage>(
         `/groups/${chat}/ops?limit=500${cursor ? `&after=${cursor}` : ''}`,
       );
-      ops.push(...page.ops);
+      for (const op of page.ops) ops.set(op.op_id, op);
       heads = page.heads;
       cursor = page.cursor;
       if (!page.next) break;
     }
-    return this.add(chat, ops, old => {
+    return this.add(chat, [...ops.values()], old => {
       const state = this.resolve(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
       // If ops were withheld, the cursor would skip them for ever.

@@ -1,16 +1,19 @@
 /** The message history of a chat on this device; missing messages are fetched from the node. */
 import type { ChatId, MessageId, Time } from '../model';
+import { cursorAbove, isBefore, isCursor, withFetched } from './backfill/backlog';
 import { IN_TRANSIT_MS, unreadAfter } from './chat-state';
 import type { Chats } from './chats';
 import { type Previous, TEXT } from './content';
 import type { Opener } from './e2ee/opener';
 import type { Messages } from './messages/messages';
+import { pacer } from './pace';
 import type { Reader } from './reader';
 import { compareHlc, hlcAt, pathOf, timeOf } from './records';
 import type { Session } from './session';
-import { orderAfter } from './store/database';
-import type { Chat, Message } from './store/documents';
-import type { WireMessage } from './wire';
+import { orderAfter, orderOf } from './store/database';
+import type { Chat, Message, Range } from './store/documents';
+import { isFormerDialog } from './succession/successors';
+import { isHash, isHlc, require, type WireMessage } from './wire';
 
 const PAGE = 50;
 /** The most messages that a node sends at once. */
@@ -40,6 +43,7 @@ export class History {
    * How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet.
    */
   completeFrom(chat: Chat): string | null | undefined {
+    if (isFormerDialog(chat, this.session)) return null;
     return chat.complete?.era === this.era ? chat.complete.from : undefined;
   }
 
@@ -101,10 +105,56 @@ export class History {
       texts += page.wires.filter(({ msg_type }) => msg_type === TEXT).length;
       if (page.wires.length < limit) break;
     }
+    await this.recountIfComplete(id);
+    return added;
+  }
+
+  private async recountIfComplete(id: ChatId): Promise<void> {
     const chat = this.session.store.tables.chat.at(id).peek();
     if (chat?.hasDisappeared && chat.unread > 0 && this.isCompleteAfter(chat, unreadAfter(chat)))
       await this.chats.recount(id);
-    return added;
+  }
+
+  /**
+   * Fetches the newest page of a range of the backlog, and stores it together with the progress. It gives way to all
+   * other work, and changes neither the chat's preview nor what is unread.
+   */
+  async fetchRange(id: ChatId, { from, before }: Range, limit: number) {
+    const { api, store } = this.session;
+    const giveWay = () => Promise.allSettled([store.db.settled(), ...this.fetching.values()]);
+    const { era } = this;
+    const chat = store.tables.chat.at(id).peek()!;
+    const { messages: wires, next } = await api.get<MessagesPage>(
+      `${pathOf(chat)}/messages?limit=${limit}&after=${before}&from_ts=${timeOf(from)}`,
+    );
+    require(wires.length <= limit && (!next || (isCursor(next) && isBefore(next, before))), 'a page out of order');
+    const reached = next || from;
+    await giveWay();
+    const edit = (old: Chat): Chat => {
+      if (old.deleting || old.deleted?.time !== chat.deleted?.time) return old;
+      const { complete, backlog } = old;
+      const known = complete?.era === era ? complete.from : backlog?.era === era ? backlog.top : undefined;
+      const continues = known && !isBefore(before, known) && isBefore(reached, known);
+      const isAll = !isBefore(old.deleted ? cursorAbove(old.deleted.upTo) : '0', reached);
+      return {
+        ...withFetched(old, reached, before),
+        ...(continues && { complete: { era, from: isAll ? null : reached } }),
+      };
+    };
+    await this.take(id, await this.withoutKnown(id, wires), edit, pacer(giveWay));
+    await this.recountIfComplete(id);
+    return { wires, isLast: !next };
+  }
+
+  /** Leaves out the messages that are stored and decrypted, so that no signature is checked twice. */
+  private async withoutKnown(id: ChatId, wires: readonly WireMessage[]): Promise<WireMessage[]> {
+    const { db, tables } = this.session.store;
+    const formed = wires.filter(({ hlc, msg_id }) => isHlc(hlc) && isHash(msg_id));
+    const positions = formed.map(({ hlc, msg_id }) => orderOf({ hlc, id: msg_id }));
+    if (formed.length === 0) return [];
+    const sorted = [...positions].sort();
+    const known = await db.openedPositions(tables.chat.numberOf(id)!, sorted[0]!, sorted.at(-1)!);
+    return formed.filter((_, i) => !known.has(positions[i]!));
   }
 
   /** Whether this device has all messages of a chat that are newer than an hlc. */
@@ -121,19 +171,24 @@ export class History {
     const page = await this.session.api.get<MessagesPage>(
       `${pathOf(chat)}/messages?limit=${limit}${from ? `&after=${from}` : ''}`,
     );
-    const added = await this.take(id, page.messages, old => {
+    const newest = page.messages[0]?.hlc;
+    const before = from ?? (isHlc(newest) ? cursorAbove(newest) : '0');
+    const reached = page.next ?? '0';
+    const isWhole = isCursor(reached) && isCursor(before) && !(await this.session.api.node()).network.catching_up;
+    const added = await this.take(id, await this.withoutKnown(id, page.messages), old => {
       // A deletion or its undo has changed which messages are kept.
       if (old.deleted?.time !== chat.deleted?.time) return old;
       const { deleted } = old;
       const restIsDeleted = deleted && page.messages.some(({ hlc }) => compareHlc(hlc, deleted.upTo) <= 0);
-      return { ...old, complete: { era, from: restIsDeleted ? null : (page.next ?? null) } };
+      const fetched = isWhole && !old.deleting ? withFetched(old, reached, before) : old;
+      return { ...fetched, complete: { era, from: restIsDeleted ? null : (page.next ?? null) } };
     });
     return { added, wires: page.messages };
   }
 
   /**
-   * Fetches the changes and timers since an hlc, after events were missed. The texts can wait until the chat is opened,
-   * but a deleted one must not stay on this device until then.
+   * Fetches the changes and timers since an hlc, after events were missed. The texts of a request can wait until it is
+   * opened, but a deleted one must not stay on this device until then.
    */
   async fetchMissedChanges(chat: Chat, since: string): Promise<void> {
     const path = `${pathOf(chat)}/messages?limit=${LARGEST_PAGE}&from_ts=${Math.max(0, timeOf(since) - IN_TRANSIT_MS)}`;
@@ -185,7 +240,12 @@ export class History {
   }
 
   /** Verifies and stores messages, together with a change of their chat's document. Returns the new ones. */
-  async take(id: ChatId, wires: readonly WireMessage[], edit?: (old: Chat) => Chat): Promise<Message[]> {
+  async take(
+    id: ChatId,
+    wires: readonly WireMessage[],
+    edit?: (old: Chat) => Chat,
+    pause = pacer(),
+  ): Promise<Message[]> {
     const own = new Map<string, string>();
     const { outgoing } = this.session.store.tables;
     for (const local of outgoing.ids.peek()) {
@@ -193,7 +253,7 @@ export class History {
       if (signed) own.set(signed.id, local);
     }
     const keys = this.keysFor(id);
-    const messages = await this.reader.read(id, wires);
+    const messages = await this.reader.read(id, wires, pause);
     const added = await this.messages.add(
       id,
       messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),

@@ -1,34 +1,21 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
 import { pageBase, scopedName } from '../base-url';
-import { type Arrival, type Connection, DEFAULT_FILE_BUDGET, type Parley, type Settings } from '../model';
+import type { Arrival, Connection, Parley } from '../model';
 import { AccountActions } from './actions/account';
 import { ChatActions } from './actions/chats';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
+import { DEFAULT_SETTINGS } from './default-settings';
 import { Device } from './device';
+import { moveIn, removeWhenMoved } from './devices/moving';
+import { endTransfer, transfersIn } from './devices/transfers';
 import { MAX_FILE_BYTES } from './files/item';
 import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
 import { networkParts } from './network';
 import { PendingLink } from './network/pending-link';
 import { CONNECTING } from './node/status';
-
-const DEFAULTS: Settings = {
-  language: '',
-  theme: 'system',
-  enterSends: true,
-  singleKeys: true,
-  notify: false,
-  notifyWithText: false,
-  tellReads: true,
-  notificationsOffered: false,
-  remindAfter: 0,
-  recentEmoji: [],
-  skinTone: 0,
-  serverCopyExplained: false,
-  fileBudget: DEFAULT_FILE_BUDGET,
-};
 
 /**
  * Opens the engine with the data in this browser.
@@ -39,6 +26,7 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
   const link = new PendingLink(`${name}-link`);
   const listeners = new Set<(arrival: Arrival) => void>();
   const device = await Device.open(name, base, arrival => listeners.forEach(listener => listener(arrival)));
+  removeWhenMoved(device);
   const { tables } = device.store;
   const user = () => device.user.value;
   const account = new AccountActions(device);
@@ -55,7 +43,10 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     }),
     connection: computed((): Connection => {
       const { state, catchingUp, equal, messageDays } = status.value;
-      return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base) };
+      const { away, homeRemoved } = tables.nodes.get('current') ?? {};
+      const move = homeRemoved ? 'removed' : away?.isOverdue ? 'overdue' : undefined;
+      const elsewhere = away && ({ url: away.url, home: base.href, move } as const);
+      return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base), elsewhere };
     }),
     conversations: computed(() => user()?.conversations.main.value ?? []),
     archived: computed(() => user()?.conversations.archived.value ?? []),
@@ -71,15 +62,30 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
     hidden: computed(() => user()?.conversations.hidden.value ?? []),
     opened: computed(() => user()?.opened.value),
     found: search.found,
-    settings: computed(() => ({ ...DEFAULTS, ...tables.settings.get('settings') })),
+    settings: computed(() => ({ ...DEFAULT_SETTINGS, ...tables.settings.get('settings') })),
+    backfill: {
+      fetching: computed(() => user()?.progress.fetching.value),
+      missing: computed(() => user()?.progress.missing),
+      dismissMissing: () => user()?.progress.dismissMissing(),
+    },
     problems: computed(() => [
       ...status.value.problems,
+      ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
       ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
       ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
     ]),
     update: installWorker(computed(() => status.value.state === 'live')),
     account,
     chats: new ChatActions(user),
+    devices: {
+      all: computed(() => user()?.devices.value?.all.value ?? []),
+      rename: async name => user()!.devices.peek()?.rename(name),
+      forget: async id => user()!.devices.peek()?.forget(id),
+      dismiss: async id => user()!.devices.peek()?.dismiss(id),
+      transfers: computed(() => transfersIn(device.store)),
+      move: computed(() => moveIn(device.store)),
+      endTransfer: id => endTransfer(device.store, id),
+    },
     files: {
       largest: computed(() => user()?.files.largest.value ?? MAX_FILE_BYTES),
       days: computed(() => user()?.files.days.value),
@@ -99,11 +105,11 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       recreate: async (...args) => (await groups()).recreate(...args),
     },
     ...networkParts(device, account, link),
-    operate: async () => new (await import('./node/operator')).NodeOperator(user()!.session.api),
+    operate: async () => (await import('./node/operator')).operatorOf(user()!.session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
     search: (text, filter) => search.search(text, filter),
-    change: settings => void tables.settings.change('settings', old => ({ ...DEFAULTS, ...old, ...settings })),
+    change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
     setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
     onArrival(listener) {
       listeners.add(listener);

@@ -65,9 +65,16 @@ export function skeleton(name: string): string {
 }
 
 /** What the page shows in place of a name, in each of its languages. */
-const RESERVED = ['You', 'Du', 'Unknown person', 'Unbekannte Person', 'Blocked person', 'Blockierte Person'].map(
-  skeleton,
-);
+const RESERVED = [
+  'You',
+  'Du',
+  'Unknown person',
+  'Unbekannte Person',
+  'Blocked person',
+  'Blockierte Person',
+  'Note to self',
+  'Notiz an mich',
+].map(skeleton);
 /** These match skeletons, in which 0 is o and 1 is i. */
 const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
 const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;

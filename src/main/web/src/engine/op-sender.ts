@@ -110,7 +110,9 @@ function unseenIn({ members, results }: ApiError): string[] {
  * stored. Fails if any op is rejected.
  */
 export async function postOps(api: Api, path: string, body: object): Promise<undefined> {
+  const { url } = api;
   for (let attempt = 1; ; attempt++) {
+    if (api.url !== url) throw new Unreachable('the ops are signed for another node');
     try {
       const { results } = await api.post<{ results: readonly OpResult[] }>(path, body);
       const rejected = results.find(isRejected);

@@ -13,11 +13,12 @@ import { contentToSend, filesToSend, needsUpload, timerOf } from './messages/out
 import { messageContent, messageId, pathOf } from './records';
 import type { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
+import { isStorageFull } from './store/room';
 import type { Edit } from './store/database';
 import type { Chat, Outgoing, Signed } from './store/documents';
 
 /** The type of records whose encrypted content does not count as unread. */
-const NOT_FOR_READING = 3;
+export const NOT_FOR_READING = 3;
 
 /** How often to check whether the device's clock was corrected. */
 const CLOCK_CHECK_MS = 30_000;
@@ -77,7 +78,7 @@ export class Outbox {
       } catch (e) {
         if (e instanceof Unreachable) return 'unreachable';
         const problem = problemOf(e, this.session.store.tables.network.at('current').peek()?.roster?.settings.quota);
-        if (problem.code === 'clock') return { problem, retryMs: CLOCK_CHECK_MS };
+        if (problem.code === 'clock' || problem.code === 'storage_full') return { problem, retryMs: CLOCK_CHECK_MS };
         if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
         await this.fail(outgoing, problem);
       }
@@ -107,8 +108,12 @@ export class Outbox {
     const unsent = outgoing.targets && this.table.at(outgoing.targets[0]!).peek();
     if (unsent && outgoing.type === DELETE) return discard(this.session, unsent.id, () => true).then(() => undefined);
     if (unsent?.problem) throw new Refusal(unsent.problem);
+    // Another node may lack the files.
+    const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
+    if (outgoing.uploaded && outgoing.uploaded < switched && switched <= Date.now())
+      return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     let { signed } = outgoing;
-    let hlc = signed && (await this.sendAgain(signed));
+    let hlc = signed && (await this.sendAgain(chat, signed));
     if (!hlc) {
       if (filesToSend(outgoing) && Date.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
@@ -129,14 +134,20 @@ export class Outbox {
     await this.keep(outgoing, signed!, hlc);
   }
 
-  /** Resends a signed message. Returns its hlc if a node has it, undefined if it must be signed again. */
-  private async sendAgain({ write, id }: Signed): Promise<string | undefined> {
+  /**
+   * Resends a signed message with its first time and bytes, so that it has the same id at every node. Returns its hlc if
+   * a node has it, undefined if it is too old and must be signed anew.
+   */
+  private async sendAgain(chat: Chat, { write, id }: Signed): Promise<string | undefined> {
+    const { api } = this.session;
+    const { msg_type, text, control = '' } = JSON.parse(write.body);
+    const bytes = messageContent({ ...chat, chat_id: chat.id, msg_type, text, control: unbase64(control) });
+    await api.node(true);
     try {
-      return (await this.session.api.write<Sent>(write)).hlc;
+      return (await api.write<Sent>(await api.signAgain(write, 'message', bytes))).hlc;
     } catch (e) {
-      if (!(e instanceof ApiError && isOutdated(e))) throw e;
+      if (!(e instanceof ApiError && e.code === 'stale_timestamp')) throw e;
     }
-    await this.session.api.node(true);
     try {
       // Another node may have received and forwarded it.
       return (await this.session.api.get<Sent>(`/records/${id}`)).hlc;
@@ -243,7 +254,8 @@ const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' |
 
 /** Whether the same request can succeed later. */
 export const isRetryable = (e: ApiError): boolean =>
-  isOutdated(e) || ['rate_limited', 'overloaded', 'unavailable', 'store_timeout', 'internal'].includes(e.code);
+  isOutdated(e) ||
+  ['rate_limited', 'overloaded', 'unavailable', 'not_ready', 'store_timeout', 'internal'].includes(e.code);
 
 export const isTemporary = (e: unknown): boolean =>
   e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));
@@ -258,11 +270,13 @@ const DISK_FULL = 'the disk is nearly full';
 export function problemOf(e: unknown, quota = 0): Problem {
   if (e instanceof Refusal) return e.problem;
   if (e instanceof Unreachable) return { code: 'offline' };
+  if (isStorageFull(e)) return { code: 'storage_full' };
   if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
   switch (e.code) {
     case 'rate_limited':
     case 'overloaded':
       return { code: 'busy', until: Date.now() + e.retryAfterMs };
+    case 'not_ready':
     case 'unavailable':
       return { code: e.detail.includes(DISK_FULL) ? 'node_full' : 'node_unavailable' };
     case 'store_timeout':
@@ -271,10 +285,11 @@ export function problemOf(e: unknown, quota = 0): Problem {
     case 'not_admin':
     case 'group_busy':
     case 'group_frozen':
-    case 'not_invited':
     case 'node_removed':
     case 'disk_low':
       return { code: e.code };
+    case 'not_invited':
+      return { code: e.code, ...(e.members['reason'] === 'replaced' && { replaced: true }) };
     case 'too_many_invitations':
       return { code: 'too_many_links' };
     case 'quota_exceeded':

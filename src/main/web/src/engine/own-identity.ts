@@ -2,8 +2,7 @@
 import type { Problem } from '../model';
 import { base64, unbase64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from './identity';
-import { follow, forgetOld, newLine, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
-import { keptDays } from './network/state';
+import { follow, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
 import { Unreachable } from './node/api';
 import { identityOf, type People } from './people';
 import { requireFitting } from './profile-picture';
@@ -44,7 +43,8 @@ export class OwnIdentity {
   }
 
   change(edit: (old: Account) => Account): Promise<Account | undefined> {
-    return this.table.change(ME, old => old && edit(old));
+    // After a lock-out, work that has begun for the old key must not change the new account.
+    return this.table.change(ME, old => (old?.address === this.session.self ? edit(old) : old));
   }
 
   /**
@@ -75,9 +75,6 @@ export class OwnIdentity {
     } else if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined) {
       await this.publish(identity!, followed);
     }
-    const now = Date.now();
-    if (!this.session.api.isClockWrong)
-      await this.change(old => ({ ...old, secrets: forgetOld(old.secrets, now, keptDays(this.session)) }));
     return undefined;
   }
 
@@ -88,7 +85,7 @@ export class OwnIdentity {
     if (this.isPostponed) return undefined;
     const { identityTs, madeHere, secrets } = this.account;
     if (identityTs > 0 || !madeHere) return { code: 'keys_unknown' };
-    await this.publish(identity ?? NO_IDENTITY, secrets.at(-1) ?? newLine(1));
+    await this.publish(identity ?? NO_IDENTITY, secrets.at(-1)!);
     return undefined;
   }
 

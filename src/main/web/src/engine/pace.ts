@@ -1,12 +1,16 @@
 /** About the time of one animation frame. */
 const SLICE_MS = 12;
 
-/** Returns a function to await between the steps of long work. It yields to the event loop about once in a frame. */
-export function pacer(): () => Promise<void> {
+/**
+ * Returns a function to await between the steps of long work. It yields to the event loop about once in a frame.
+ * @param giveWay is awaited then too, so that more urgent work can finish first
+ */
+export function pacer(giveWay?: () => Promise<unknown>): () => Promise<void> {
   let began = performance.now();
   return async () => {
     if (performance.now() - began <= SLICE_MS) return;
     await nextTask();
+    await giveWay?.();
     began = performance.now();
   };
 }
@@ -15,9 +19,8 @@ export function pacer(): () => Promise<void> {
  * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about
  * a millisecond.
  */
-export async function keepValid<T>(items: readonly T[], check: (item: T) => void): Promise<T[]> {
+export async function keepValid<T>(items: readonly T[], check: (item: T) => void, pause = pacer()): Promise<T[]> {
   const valid: T[] = [];
-  const pause = pacer();
   for (const item of items) {
     try {
       check(item);

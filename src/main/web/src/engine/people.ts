@@ -28,6 +28,8 @@ export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | 
 
 const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: false };
 
+export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
+
 /** A person after the node has answered with a verified identity, or with none. */
 function withIdentity(old: Known, identity: WireIdentity | undefined): Known {
   const asked = Date.now();
@@ -52,11 +54,14 @@ export class People {
     return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
   });
 
-  private readonly chosenName = computedFor(address => nameOf(this.identity(address).value));
+  private readonly nickname = computedFor(address => this.session.store.tables.person.get(address)?.nickname);
+  private readonly chosenName = computedFor(
+    address => this.nickname(address).value ?? nameOf(this.identity(address).value),
+  );
   private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
   private readonly shownName = computedFor(address => {
     const name = this.chosenName(address).value;
-    return isMisleading(name, this.skeleton(address).value) ? '' : name;
+    return !this.nickname(address).value && isMisleading(name, this.skeleton(address).value) ? '' : name;
   });
 
   /**
@@ -67,12 +72,27 @@ export class People {
     const { person } = this.session.store.tables;
     const bySkeleton = new Map<string, Address[]>();
     for (const address of person.ids.value) {
-      if (!this.chosenName(address).value) continue;
+      if (!this.chosenName(address).value || this.namesake(address).value) continue;
       const key = this.skeleton(address).value;
       if (!bySkeleton.has(key)) bySkeleton.set(key, []);
       bySkeleton.get(key)!.push(address);
     }
-    return new Map([...bySkeleton.values()].filter(alike => alike.length > 1).flatMap(distinctTags));
+    const lookalikes = [...bySkeleton.values()].filter(alike => alike.length > 1);
+    const tags = new Map(lookalikes.flatMap(distinctTags));
+    // An owner whom an admin has confirmed keeps the plain name, if only the keys of the thief look like it.
+    for (const address of tags.size > 0 ? person.ids.value : []) {
+      const { next, confirmedBy, rivals = [] } = this.succession(address).value ?? {};
+      const alike = next && confirmedBy ? bySkeleton.get(this.skeleton(next).value) : undefined;
+      if (alike?.every(one => one === next || rivals.includes(one))) tags.delete(next!);
+    }
+    return tags;
+  });
+
+  private readonly succession = computedFor(address => this.session.store.tables.person.get(address)?.succession);
+  /** The new key of a person, if it has kept the name. The two are no lookalikes of each other. */
+  private readonly namesake = computedFor((address): Address | undefined => {
+    const next = this.succession(address).value?.next;
+    return next && this.skeleton(next).value === this.skeleton(address).value ? next : undefined;
   });
 
   private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
@@ -95,17 +115,26 @@ export class People {
   show(address: Address, evenIfBlocked = false): Person {
     const known = this.session.store.tables.person.at(address).value;
     const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
-    const tag = name && this.tags.value.get(address);
+    const tag = name && this.tags.value.get(this.namesake(address).value ?? address);
     const picture = this.shownPicture(address).value;
     return {
       address,
       name,
+      ...(name && known?.nickname && { profileName: this.profileName(address) }),
       ...(picture && { picture }),
       ...(tag && { tag }),
-      ...(known?.checked && { verified: known.checked }),
+      // Somebody else may have a key that was replaced.
+      ...(known?.checked && !known.succession && { verified: known.checked }),
+      ...(known?.succession && { replaced: true }),
       ...(known?.blocked && { blocked: true }),
-      ...(known?.outside && { outside: true }),
+      ...(address === this.session.self && { isMe: true }),
+      ...((known?.outside || known?.out) && { outside: true }),
     };
+  }
+
+  private profileName(address: Address): string {
+    const name = nameOf(this.identity(address).value);
+    return isMisleading(name) ? '' : name;
   }
 
   isBlocked(address: Address): boolean {

@@ -4,7 +4,7 @@ import { isSealed } from './e2ee/sealed';
 import { mayWrite } from './group';
 import type { Groups } from './groups';
 import type { Opener } from './e2ee/opener';
-import { keepValid } from './pace';
+import { keepValid, pacer } from './pace';
 import type { Kind } from './records';
 import type { Session } from './session';
 import type { Message } from './store/documents';
@@ -18,21 +18,27 @@ export class Reader {
   ) {}
 
   /** Returns the authentic messages, and earlier ones that their keys decrypt. */
-  async read(chat: ChatId, wires: readonly WireMessage[]): Promise<Message[]> {
+  async read(chat: ChatId, wires: readonly WireMessage[], pause = pacer()): Promise<Message[]> {
     const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
     const messages: Message[] = [];
     // The oldest first: it may have the keys of the others.
-    for (const wire of (await this.verify(chat, kind, wires)).sort((a, b) => a.ts - b.ts)) {
+    for (const wire of (await this.verify(chat, kind, wires, pause)).sort((a, b) => a.ts - b.ts)) {
       messages.push(...(await this.readOne(chat, wire)));
+      await pause();
     }
     return messages;
   }
 
   /** Keeps the messages that were signed for this chat, by authors who may write in it. */
-  async verify(chat: ChatId, kind: Kind | undefined, wires: readonly WireMessage[]): Promise<WireMessage[]> {
+  async verify(
+    chat: ChatId,
+    kind: Kind | undefined,
+    wires: readonly WireMessage[],
+    pause = pacer(),
+  ): Promise<WireMessage[]> {
     // Anybody can sign a message to a "group" with the id of a dialog or a channel.
     const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind);
-    const genuine = await keepValid(here, wire => checkMessage(wire, this.session.self));
+    const genuine = await keepValid(here, wire => checkMessage(wire, this.session.self), pause);
     return genuine.length === 0 || kind === 'dm' ? genuine : this.allowed(chat, genuine);
   }
 

@@ -1,6 +1,14 @@
 import type { Address } from '../model';
 import type { Api } from './node/api';
+import type { Person } from './store/documents';
 import type { Store } from './store/store';
+
+/** Whether a key was the user's before a device was locked out. The roster's ops must agree that it is out. */
+export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.formerSelf && person.out);
+
+/** Whether an address is the user's, or was. Only `self` has any rights. */
+export const isOwn = ({ self, store }: Session, address: Address): boolean =>
+  address === self || wasOwn(store.tables.person.at(address).peek());
 
 /** The context that all parts of the engine share once the user's keys are loaded. */
 export interface Session {

@@ -18,7 +18,8 @@ export interface Signer {
   sign(text: string): Promise<Signature>;
 }
 
-const addressOfPoint = (uncompressed: Uint8Array): Address => '0x' + hex(keccak_256(uncompressed.slice(1)).slice(12));
+export const addressOfPoint = (uncompressed: Uint8Array): Address =>
+  '0x' + hex(keccak_256(uncompressed.slice(1)).slice(12));
 
 export const addressOf = (privateKey: Uint8Array): Address => addressOfPoint(secp256k1.getPublicKey(privateKey, false));
 

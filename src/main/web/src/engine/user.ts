@@ -2,12 +2,19 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
 import { Api } from './node/api';
+import type { Siblings } from './node/siblings';
 import { unbase64, unhex } from './bytes';
 import { Search } from './actions/search';
 import { Arrivals } from './arrivals';
+import { Progress } from './backfill/progress';
 import { Chats } from './chats';
 import { Deletions } from './deletions';
+import type { Shared } from './devices';
+import type { DeviceList } from './devices/device-list';
+import type { DeviceMap } from './devices/device-map';
+import { watchTransfers } from './devices/transfers';
 import type { EarlierKeys } from './e2ee/earlier-keys';
+import { Failover, othersIn } from './node/failover';
 import { Files } from './files/files';
 import { Groups } from './groups';
 import { History } from './history';
@@ -21,6 +28,7 @@ import { Opener } from './e2ee/opener';
 import { isTemporary, Outbox } from './outbox';
 import { OwnIdentity } from './own-identity';
 import { identityOf, People } from './people';
+import { keepFilesAtHand } from './browser/offline';
 import { invitationOf } from './browser/location';
 import { pictureUrl } from './profile-picture';
 import { Reader } from './reader';
@@ -29,10 +37,13 @@ import type { Session } from './session';
 import { keySigner } from './signing';
 import { CONNECTING, type Status } from './node/status';
 import type { Account, Chat } from './store/documents';
+import { isStorageFull, Room } from './store/room';
 import type { Store } from './store/store';
+import { Successors } from './succession/successors';
+import { RosterWatch } from './succession/watch';
 import { Sync } from './node/sync';
 import { Typing } from './typing';
-import { ChatView } from './views/chat';
+import { ChatView, type Parts } from './views/chat';
 import { Clock } from './views/clock';
 import { Contacts } from './views/contacts';
 import { Contents } from './views/contents';
@@ -47,6 +58,8 @@ export class User {
   readonly groups: Groups;
   readonly network: NetworkState;
   readonly newcomers: Newcomers;
+  readonly successors: Successors;
+  readonly rosterWatch = new RosterWatch(this);
   readonly messages: Messages;
   readonly contents: Contents;
   readonly chats: Chats;
@@ -55,9 +68,13 @@ export class User {
   readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
+  readonly progress: Progress;
+  readonly room: Room;
   readonly contacts: Contacts;
   readonly deletions: Deletions;
   readonly files: Files;
+  /** Undefined until it is loaded, soon after the start. */
+  readonly devices: Signal<DeviceList | undefined> = signal(undefined);
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
   readonly status: Signal<Status> = signal(CONNECTING);
   /** Whether the node has said that the user is not in its private network. */
@@ -70,6 +87,7 @@ export class User {
   private readonly end = new AbortController();
   private readonly outbox: Outbox;
   private readonly sync: Sync;
+  private loadedShared: Promise<Shared> | undefined;
   private leads = false;
   private stopWatchingPeople = (): void => undefined;
 
@@ -79,13 +97,14 @@ export class User {
     arrived: (arrival: Arrival) => void,
   ) {
     this.people = new People(session, address => this.contacts.has(address));
+    this.successors = new Successors(session);
     this.typing = new Typing(session, this.people);
     this.groups = new Groups(session);
     this.network = new NetworkState(session, this.people);
     this.newcomers = new Newcomers(session, this.people, this.end.signal);
     const opener = new Opener(session);
     const reader = new Reader(session, this.groups, opener);
-    const messages = (this.messages = new Messages(session, this.groups));
+    const messages = (this.messages = new Messages(session, this.groups, async all => (await this.map()).take(all)));
     this.contents = new Contents(session, this.people, messages);
     this.chats = new Chats(session, this.groups, messages);
     this.history = new History(session, reader, opener, this.chats, messages);
@@ -106,8 +125,16 @@ export class User {
       this.files,
       this.status,
       new Clock(this.end.signal),
+      this.successors,
     );
-    this.outbox = new Outbox(session, new Sealer(session, this.people, this.groups), this.chats, messages);
+    this.outbox = new Outbox(
+      session,
+      new Sealer(session, this.people, this.groups, this.rosterWatch),
+      this.chats,
+      messages,
+    );
+    this.progress = new Progress(session, this.conversations);
+    this.room = new Room(session.store, this.end.signal);
     const arrivals = new Arrivals(
       session,
       messages,
@@ -137,32 +164,82 @@ export class User {
         list,
         outbox: this.outbox,
         network: this.network,
+        failover: new Failover(session, this.network, this.end.signal),
         newcomers: this.newcomers,
         identity: this.identity,
         typing: this.typing,
+        ranOutOfRoom: () => this.room.ranOut(),
       },
       status => this.tell(status),
       (chat, messages) => session.background(arrivals.announce(chat, messages)),
     );
   }
 
-  static of(account: Account, store: Store, base: URL, arrived: (arrival: Arrival) => void): User {
-    const api = new Api(base.href, keySigner(unhex(account.key)));
+  static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
+    const away = () => store.tables.nodes.at('current').peek()?.away;
+    const api = new Api(base.href, keySigner(unhex(account.key)), away, undefined, siblings);
     const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
     const user: User = new User({ self: account.address, store, api, background }, base, arrived);
     background(user.deletions.finish());
     background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
+    user.followNode();
     background(user.run());
+    background(user.shared());
     return user;
   }
 
+  /** The map of contacts and settings that the user's devices share. */
+  async map(): Promise<DeviceMap> {
+    return (await this.shared()).map;
+  }
+
+  private shared(): Promise<Shared> {
+    return (this.loadedShared ??= import('./devices')
+      .then(({ loadShared }) => loadShared(this))
+      .then(shared => {
+        this.devices.value = shared.devices;
+        return shared;
+      })
+      .catch(e => {
+        this.loadedShared = undefined;
+        throw e;
+      }));
+  }
+
+  /** Each tab leaves a node together with the leader, and must then do without the node that has served it. */
+  private followNode(): void {
+    const { api, store } = this.session;
+    const list = store.tables.nodes.at('current');
+    let { url } = api;
+    const stops = [
+      list.subscribe(() => {
+        if (url !== api.url) api.abortRunning();
+        url = api.url;
+      }),
+      computed(() => othersIn(list.value, api.base).length > 0).subscribe(any => any && keepFilesAtHand()),
+    ];
+    this.end.signal.addEventListener('abort', () => stops.forEach(stop => stop()));
+  }
+
   private failed(e: unknown): void {
-    if (e instanceof DOMException && !this.end.signal.aborted) this.stores.value = false;
+    if (isStorageFull(e)) this.room.ranOut();
+    else if (e instanceof DOMException && !this.end.signal.aborted) this.stores.value = false;
   }
 
   readonly me: ReadonlySignal<Me> = computed(() => {
-    const { account, person } = this.session.store.tables;
-    const { address, wallet, name, picture: chosen, copied, push } = account.get('me')!;
+    const { account, person, nodes } = this.session.store.tables;
+    const {
+      address,
+      wallet,
+      name,
+      picture: chosen,
+      entropy,
+      secondEntropy,
+      push,
+      lockOut,
+      lockedOut,
+    } = account.get('me')!;
+    const saved = !entropy && !secondEntropy;
     const picture = chosen === undefined ? this.people.at(address).value.picture : pictureUrl(unbase64(chosen));
     return {
       address,
@@ -171,14 +248,15 @@ export class User {
       key: wallet ? 'wallet' : 'browser',
       locked: false,
       push,
-      saved: copied !== undefined,
-      ...(!copied && this.copyDue()),
-      invitation: invitationOf(address, this.base),
+      ...(lockOut && !lockOut.byLink ? { lockOut: 'running' } : lockedOut && { lockOut: 'done' }),
+      saved,
+      ...(!saved && this.copyDue()),
+      invitation: invitationOf(address, new URL(nodes.get('current')?.away?.url ?? this.base)),
     };
   });
 
   /**
-   * A backup is due once a conversation has a reply, or with the first conversation if the storage is not persistent.
+   * Saving the words is due once a chat has a reply, or with the first chat if the storage is not persistent.
    */
   private copyDue(): Pick<Me, 'copyDue'> {
     const { chat } = this.session.store.tables;
@@ -207,6 +285,7 @@ export class User {
     tabs.broadcast({ ask: true });
     await tabs.lead(this.end.signal);
     this.leads = true;
+    this.session.background(this.shared().then(shared => shared.lead(this.end.signal)));
     let awaitsKeys = false;
     const stop = effect(() => {
       if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
@@ -221,16 +300,20 @@ export class User {
     const stops = [
       stop,
       this.files.lead(
-        new Sealer(this.session, this.people, this.groups),
+        new Sealer(this.session, this.people, this.groups, this.rosterWatch),
         id => this.conversations.listOf(id).value === 'accepted',
       ),
+      watchTransfers(this, this.end.signal),
       this.watchGroups(),
       this.watchPeople(() => [...this.contacts.fellows.value]),
       this.watchLinks(),
       this.watchNetworkName(),
       this.watchFriends(),
+      this.watchSuccessions(),
+      this.rosterWatch.start(),
     ];
     this.end.signal.addEventListener('abort', () => stops.forEach(one => one()));
+    this.session.background(import('./backfill/backfill').then(part => new part.Backfill(this).run(this.end.signal)));
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -297,6 +380,25 @@ export class User {
     });
   }
 
+  /** Creates the dialogs that continue those of replaced keys, and completes a lock-out. Returns how to stop. */
+  private watchSuccessions(): () => void {
+    const { continuations, continuedIn } = this.successors;
+    const plan = () => this.session.store.tables.account.get('me')?.lockOut;
+    const resumes = computed(
+      () => plan() && !plan()!.byLink && (this.status.value.state === 'live' || this.isOutside.value),
+    );
+    const stops = [
+      effect(() => {
+        if ([...continuations.value.keys()].some(id => !continuedIn(id).value))
+          this.session.background(import('./succession/dialogs').then(({ continueDialogs }) => continueDialogs(this)));
+      }),
+      resumes.subscribe(isDue => {
+        if (isDue) this.session.background(import('./succession/lock-out').then(({ resume }) => resume(this)));
+      }),
+    ];
+    return () => stops.forEach(stop => stop());
+  }
+
   /** Connects at once, after the user has joined the node's network. */
   reconnect(): void {
     if (this.leads) this.sync.admitted();
@@ -311,12 +413,30 @@ export class User {
 
   async open(id: ChatId): Promise<void> {
     this.close();
-    const { session, people, groups, chats, history, earlierKeys, status } = this;
+    const { session, people, groups, chats } = this;
     const chat = session.store.tables.chat.at(id).peek();
     if (!chat) return;
     if (chat.kind !== 'dm') await session.store.tables.group.read(id);
-    const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, id);
-    const view = new ChatView(id, new Search(() => this, id), {
+    const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, this.successors, id);
+    const isContinued = this.successors.earlier(id).peek().length > 0;
+    const view = isContinued
+      ? (await import('./succession/continued-chat')).continuedChat(this, id)
+      : new ChatView(id, new Search(() => this, id), this.partsOf(id, group));
+    this.opened.peek()?.close();
+    this.opened.value = view;
+    this.stopWatchingPeople();
+    const stops = [this.watchPeople(() => group?.named.value ?? [chat.peer!])];
+    stops.push(this.watchDepartures(() => group?.named.value ?? [chat.peer!]));
+    this.stopWatchingPeople = () => stops.forEach(stop => stop());
+    await view.start();
+    if (!chat.accepted && this.conversations.listOf(id).peek() === 'accepted') await this.acceptOpened(chat);
+    if (group) session.background(chats.askReads(id));
+  }
+
+  /** What the view of a chat needs. */
+  partsOf(id: ChatId, group?: GroupView): Parts {
+    const { session, people, chats, history, earlierKeys, status } = this;
+    return {
       session,
       people,
       chats,
@@ -330,15 +450,7 @@ export class User {
       typing: this.typing,
       conversation: this.conversations.at(id),
       group,
-    });
-    this.opened.value = view;
-    this.stopWatchingPeople();
-    const stops = [this.watchPeople(() => group?.named.value ?? [chat.peer!])];
-    if (chat.peer) stops.push(this.watchDeparture(chat.peer));
-    this.stopWatchingPeople = () => stops.forEach(stop => stop());
-    await view.start();
-    if (!chat.accepted && this.conversations.listOf(id).peek() === 'accepted') await this.acceptOpened(chat);
-    if (group) session.background(chats.askReads(id));
+    };
   }
 
   /** Opening a chat from a contact accepts it. The node learns that from a read position, even in an empty group. */
@@ -364,12 +476,13 @@ export class User {
     });
   }
 
-  /** Checks whether a person is in the private network, and again as the status is renewed. Returns how to stop. */
-  private watchDeparture(person: Address): () => void {
+  /** Checks whether people are in the private network, and again as the status is renewed. Returns how to stop. */
+  private watchDepartures(named: () => readonly Address[]): () => void {
     let isFirst = true;
     return effect(() => {
       if (this.status.value.state !== 'live') return;
-      this.session.background(this.network.departures.check([person], isFirst ? 0 : undefined));
+      const others = named().filter(one => one !== this.session.self);
+      this.session.background(this.rosterWatch.check(others, isFirst ? 0 : undefined));
       isFirst = false;
     });
   }

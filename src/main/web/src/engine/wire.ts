@@ -62,10 +62,10 @@ export const isAddress = matches(/^0x[0-9a-f]{40}$/);
 export const isHash = matches(/^[0-9a-f]{64}$/);
 export const isHlc = matches(/^(0|[1-9][0-9]{0,18})$/);
 const isNonce = matches(/^[0-9a-f]{32}$/);
-const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
-const isBase64 = matches(/^[0-9A-Za-z+/]*={0,2}$/);
+export const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
+export const isBase64 = matches(/^[0-9A-Za-z+/]*={0,2}$/);
 /** Half a surrogate pair has the same UTF-8 as U+FFFD, so the signature would fit both. */
-const isText = matches(/^\P{Cs}*$/u);
+export const isText = matches(/^\P{Cs}*$/u);
 
 export const controlOf = ({ control }: { readonly control?: string }): Uint8Array => unbase64(control ?? '');
 
@@ -103,6 +103,11 @@ export function checkMessage(message: WireMessage, self: Address): void {
 
 /** Throws {@link Malformed} unless the author signed this op of this group. */
 export function checkOp(op: WireOp, chat: ChatId): void {
+  checkSignature(op, op.author, 'member', checkedContent(op, chat));
+}
+
+/** The signed content of an op. Throws {@link Malformed} unless it has the form of an op of this group. */
+export function checkedContent(op: Op, chat: ChatId): Uint8Array {
   const { nonce, title = '', prev = [] } = op;
   require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
   require(OPS.includes(op.op) && ROLES.includes(op.role) && KINDS.indexOf(op.kind) > 0 && isText(title), 'fields');
@@ -129,7 +134,7 @@ export function checkOp(op: WireOp, chat: ChatId): void {
   }
   const content = opContent(chat, op);
   require(opId(op.author, op.ts, content) === op.op_id, 'the id does not derive from the content');
-  checkSignature(op, op.author, 'member', content);
+  return content;
 }
 
 /** Throws {@link Malformed} unless the user published this identity, in the past. */
@@ -153,7 +158,7 @@ export function checkSignal(signal: WireSignal): void {
 }
 
 /** The fields of a verified op that are stored. */
-export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms, author, ts, hlc }: WireOp): Op {
+export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms, author, ts, hlc }: Op): Op {
   return {
     op_id,
     op,

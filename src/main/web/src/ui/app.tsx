@@ -1,4 +1,4 @@
-import { effect } from '@preact/signals';
+import { computed, effect } from '@preact/signals';
 import { type JSX, render } from 'preact';
 import type { Parley } from '../model';
 import { FlagShapes } from './components/flag';
@@ -7,7 +7,7 @@ import { Toaster } from './components/toast';
 import { fetchShare } from './incoming/incoming';
 import { ParleyContext } from './shared/context';
 import { lazy } from './shared/lazy';
-import { replace } from './shared/route';
+import { replace, route } from './shared/route';
 import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
 import { followTheme } from './theme';
@@ -16,9 +16,20 @@ import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
 
 const MainLayout = lazy(async () => (await import('./main-layout')).MainLayout);
+const Arrive = lazy(async () => (await import('./welcome/arrive')).Arrive);
 const Unlock = lazy(async () => (await import('./welcome/unlock')).Unlock);
 
+const arriving = computed(() => (route.value.at === 'arriving' ? route.value.link : undefined));
+
 function App({ parley }: { parley: Parley }): JSX.Element | null {
+  const link = arriving.value;
+  // The user may have logged in here already, without the history.
+  if (link && ['welcome', 'ready'].includes(parley.phase.value))
+    return (
+      <WelcomeFrame>
+        <Arrive key={link} link={link} />
+      </WelcomeFrame>
+    );
   switch (parley.phase.value) {
     case 'loading':
       return null;
@@ -58,6 +69,7 @@ function openLink(parley: Parley): void {
   if (location.hash === '#operator') replace({ at: 'operator' });
   else if (purge) replace({ at: 'operator', purge });
   else if (location.hash.startsWith('#device=') && !parley.me.value) replace({ at: 'joining', link: location.href });
+  else if (location.hash.startsWith('#move=')) replace({ at: 'arriving', link: location.href });
   else if (by && by !== parley.me.value?.address) replace({ at: 'invited', by });
   else replace({ at: 'list' });
 }

@@ -88,6 +88,7 @@ function Pane(): JSX.Element | null {
   switch (at.at) {
     case 'list':
     case 'joining':
+    case 'arriving':
       if (parley.conversations.value.length === 0) {
         return (
           <div class="first-chat-pane">

@@ -40,10 +40,20 @@ test('ticks say how far a message has come, and its info says more', async () =>
     assert.match((await calls(page)).at(-1), /^retry /);
 
     await sent.press('i');
-    await deliver({ state: 'on_nodes', nodes: 3 });
+    await deliver({ state: 'sent' });
     const info = page.getByRole('dialog', { name: 'Message info' });
+    await info.getByText('Stored on 1 server').waitFor();
+    await page.waitForFunction(() => window.parley.calls.some(call => call.startsWith('checkCopies ')));
+    await deliver({ state: 'on_nodes', nodes: 3 });
     await info.getByText('Stored on 3 servers').waitFor();
     assert.doesNotMatch(await info.textContent(), /[0-9a-f]{8}/);
+
+    await page.evaluate(() => (window.parley.opened.value.checkCopies = async () => 'missing'));
+    await deliver({ state: 'waiting', offline: false });
+    await info.getByText('Stored on').waitFor({ state: 'detached' });
+    await settle(page);
+    await deliver({ state: 'on_nodes', nodes: 2 });
+    await info.getByText('No longer on the server').waitFor();
   });
 });
 

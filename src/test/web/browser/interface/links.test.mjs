@@ -10,7 +10,7 @@ import {
   privateServer,
   removed,
 } from '../screens/links.mjs';
-import { chat, details, goTo, inNetwork, press, see } from '../screens/steps.mjs';
+import { chat, details, goTo, inNetwork, press, see, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const heading = (page, name) => page.getByRole('heading', { name }).first().waitFor();
@@ -83,7 +83,7 @@ test('a link waits until its user has signed in or unlocked, and joins only afte
   await visit('?welcome#join=group', {}, async page => {
     await press('I already use Parley')(page);
     await press('Enter recovery words')(page);
-    await page.getByRole('textbox', { name: 'Recovery words' }).fill('able '.repeat(48));
+    await page.getByRole('textbox', { name: 'Recovery words' }).fill(WORDS);
     await press('Restore account')(page);
     await sheet(page, 'Rowing club').waitFor();
   });

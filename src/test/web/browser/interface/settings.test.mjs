@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { goTo, press } from '../screens/steps.mjs';
+import { goTo, press, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 const open = (page, name) => goTo({ at: 'settings', page: name })(page);
@@ -15,6 +15,35 @@ test('the page speaks the language of the browser, and another one when asked', 
     assert.equal(await page.locator('html').getAttribute('lang'), 'en');
   }));
 
+test('a new device is announced until it is dismissed, and devices can be renamed and taken off the list', () =>
+  visit('', {}, async page => {
+    await page.evaluate(() => {
+      const { all } = window.parley.devices;
+      all.value = all.value.map((device, index) => ({ ...device, isNew: index === 1 }));
+    });
+    await page.getByText(/A new device logged in.*Work laptop/).waitFor();
+    await press('That was me')(page);
+    await page.getByText('A new device logged in').waitFor({ state: 'detached' });
+    await open(page, 'devices');
+    await press(/^Android/)(page);
+    await page.getByRole('textbox').fill('My phone');
+    await press('Save')(page);
+    await page.getByRole('button', { name: /^My phone Active now/ }).waitFor();
+    await press(/^iPhone.*Last active/)(page);
+    await press('Remove from list')(page);
+    await page.getByRole('button', { name: /^iPhone/ }).waitFor({ state: 'detached' });
+  }));
+
+test('the note to self is found by its title, and has nobody to block or verify', () =>
+  visit('', {}, async page => {
+    await page.getByRole('searchbox').fill('note');
+    await press('Note to self')(page);
+    await page.getByText('Only you can read these notes').waitFor();
+    await page.locator('.chat-header h1 button').click();
+    await page.locator('.details').getByRole('heading', { name: 'Note to self' }).waitFor();
+    assert.equal(await page.getByRole('button', { name: /Block|Safety number|Nickname/ }).count(), 0);
+  }));
+
 test('the bar of the browser follows the chosen appearance', () =>
   visit('', { phone: true }, async page => {
     const bars = () => page.locator('meta[name=theme-color]').evaluateAll(all => all.map(meta => meta.content));
@@ -26,36 +55,49 @@ test('the bar of the browser follows the chosen appearance', () =>
     assert.deepEqual(await bars(), ['rgb(251, 250, 246)', 'rgb(251, 250, 246)']);
   }));
 
-test('recovery words hide with the window, print alone, and count as saved only after they were shown', () =>
+test('recovery words hide with the window, print alone, and count as saved only after they were typed back', () =>
   visit('', {}, async page => {
     const words = page.locator('.page').getByRole('listitem');
     await open(page);
     await press('Recovery words Not saved')(page);
     assert.ok(await page.getByRole('button', { name: 'I’ve written them down' }).isDisabled());
     await press('Show words')(page);
-    assert.equal(await words.last().textContent(), '48 abandon');
+    assert.equal(await words.last().textContent(), '12 picnic');
 
     await page.evaluate(() => void (window.print = () => dispatchEvent(new Event('blur'))));
     await press('Print')(page);
     await words.first().waitFor({ state: 'detached' });
-    assert.doesNotMatch(await page.locator('body').innerText(), /abandon/);
+    assert.doesNotMatch(await page.locator('body').innerText(), /picnic/);
     await page.emulateMedia({ media: 'print' });
-    assert.match(await page.locator('body').innerText(), /^Parley recovery words(\s+\d+\s+[a-z]+){48}\s*$/);
+    assert.match(await page.locator('body').innerText(), /^Parley recovery words(\s+\d+\s+[a-z]+){12}\s*$/);
     await page.emulateMedia({ media: 'screen' });
 
+    await press('Show words')(page);
     await press('I’ve written them down')(page);
+    const field = page.getByRole('textbox', { name: 'Recovery words' });
+    await field.fill(WORDS.replace('grace', 'grape'));
+    await page.waitForFunction(() => !document.querySelector('.word-list'));
+    await press('Confirm words')(page);
+    await page.getByText('Word 6 doesn’t match.').waitFor();
+    await field.fill(WORDS);
+    await press('Confirm words')(page);
+    await page.getByText('aren’t stored on this device').waitFor();
+    await press(/^Back$/)(page);
     await page.getByRole('button', { name: 'Recovery words', exact: true }).waitFor();
-    await page.locator('.printout').waitFor({ state: 'detached' });
-    assert.deepEqual(await calls(page), ['markSaved']);
+    assert.deepEqual(await calls(page), ['confirmWords']);
   }));
 
-test('words that cannot restore the account are not offered as a way to save it', () =>
+test('a reset of the encryption leads to the second set of words', () =>
   visit('', {}, async page => {
-    await page.evaluate(() => void (window.parley.account.words = async () => ({ address: [], encryption: ['zoo'] })));
-    await open(page, 'words');
+    await page.evaluate(second => {
+      window.parley.account.words = async () => ({ second });
+      window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }];
+    }, WORDS);
+    await page.locator('.strip.urgent button').click();
+    await press('Continue without old messages')(page);
+    await page.locator('dialog[open] .button.danger').click();
     await press('Show words')(page);
-    assert.equal(await page.locator('.page').getByRole('listitem').textContent(), '25 zoo');
-    assert.equal(await page.getByRole('button', { name: 'I’ve written them down' }).count(), 0);
+    await page.getByText('you need both').waitFor();
   }));
 
 test('a device is linked only when the user confirms its digits', () =>
@@ -65,7 +107,7 @@ test('a device is linked only when the user confirms its digits', () =>
       await page.evaluate(() => (window.parley.offer.value = { step: 'asking', digits: '4821 0937' }));
       await page.getByRole('dialog', { name: 'Link this device to your account?' }).getByText('0937').waitFor();
     };
-    await open(page);
+    await open(page, 'devices');
     await press('Link a new device')(page);
     await ask();
     await page.keyboard.press('Escape');
@@ -74,7 +116,7 @@ test('a device is linked only when the user confirms its digits', () =>
     await press('Get a new code')(page);
     await ask();
     await press('Link device')(page);
-    await heading(page, 'Settings');
+    await heading(page, 'Devices');
     assert.deepEqual(await calls(page), ['confirmDevice']);
   }));
 
@@ -126,14 +168,14 @@ test('unblocking keeps the focus on the page, and can be undone', () =>
     await page.getByRole('button', { name: 'Unblock' }).waitFor();
   }));
 
-test('a device with an old encryption key takes the last 24 of the recovery words', () =>
+test('a device with an old encryption key takes the second set of words', () =>
   visit('', {}, async page => {
     await page.evaluate(() => (window.parley.problems.value = [{ code: 'keys_replaced', time: Date.now() }]));
     await page.locator('.strip.urgent button').click();
-    await page.getByRole('textbox', { name: 'Recovery words' }).fill('able '.repeat(24) + 'zoo '.repeat(24));
+    await page.getByRole('textbox', { name: 'Recovery words' }).fill(WORDS);
     await press('Use these words')(page);
     await page.getByRole('dialog').waitFor({ state: 'detached' });
-    assert.deepEqual(await calls(page), [`useWords${' zoo'.repeat(24)}`]);
+    assert.deepEqual(await calls(page), [`useWords ${WORDS}`]);
   }));
 
 test('when the server knows no encryption key, the remedy asks for no words', () =>

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { press } from '../screens/steps.mjs';
+import { press, OTHER_WORDS, WORDS } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
 test('a name is enough to start, and an invitation opens the chat with its sender', async () => {
@@ -38,20 +38,34 @@ test('Back leads through the steps of signing in, and an invitation ends them', 
     assert.equal(await page.getByLabel('Recovery words').count(), 0);
   }));
 
-test('one field takes the words of both keys, and asks before it takes those of one key alone', () =>
+test('the field for recovery words takes a numbered list, corrects a word, and completes the last one', () =>
   visit('?welcome', {}, async page => {
     const field = page.getByRole('textbox', { name: 'Recovery words' });
-    const [signing, encryption] = [Array(12).fill('able').join(' '), Array(24).fill('zoo').join(' ')];
     await press('I already use Parley')(page);
     await press('Enter recovery words')(page);
-    await field.fill(encryption);
+    await field.fill('1. Ozone,\n2. drill 3 grab fiber curtian grace pudding thank cruise elder eight');
     await press('Restore account')(page);
-    await page.getByRole('dialog', { name: 'Continue with only 24 words?' }).waitFor();
-    await press('Cancel')(page);
-    await field.fill(`1. ${signing},\n13 ${encryption}\n`);
+    const error = page.getByText(/Word 5 isn’t a recovery word\. Did you mean .curtain.\?/);
+    await error.waitFor();
+    await press('curtain')(page);
+    await error.waitFor({ state: 'detached' });
+    await page.keyboard.type('pic');
+    await press('picnic')(page);
     await press('Restore account')(page);
     await page.getByRole('button', { name: 'Settings' }).waitFor();
-    assert.deepEqual(await calls(page), [`startWithWords ${signing} | ${encryption}`, 'start Mara']);
+    assert.deepEqual(await calls(page), [`startWithWords ${WORDS}`, 'start Mara']);
+  }));
+
+test('words of no account here are taken only if the user insists', () =>
+  visit('?welcome', {}, async page => {
+    await press('I already use Parley')(page);
+    await press('Enter recovery words')(page);
+    await page.getByRole('textbox', { name: 'Recovery words' }).fill(OTHER_WORDS);
+    await press('Restore account')(page);
+    await page.getByRole('dialog', { name: 'No account here has these words' }).waitFor();
+    assert.deepEqual(await calls(page), []);
+    await press('Continue anyway')(page);
+    await page.getByRole('button', { name: 'Settings' }).waitFor();
   }));
 
 test('a page that came over plain HTTP warns, and takes no existing account', () =>

@@ -7,6 +7,7 @@ import files from './files.mjs';
 import finding from './finding.mjs';
 import links from './links.mjs';
 import list from './list.mjs';
+import lost from './lost.mjs';
 import media from './media.mjs';
 import notifications from './notifications.mjs';
 import operator from './operator.mjs';
@@ -31,6 +32,7 @@ const AREAS = {
   operator,
   admin,
   media,
+  lost,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

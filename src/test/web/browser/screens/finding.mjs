@@ -25,7 +25,19 @@ export const noorJoins = page =>
     parley.arrive(people.noor, id, { type: 'member', change: 'joined', whom: people.mara });
   });
 
+/** The device was off for too long, and is fetching what the server still has. */
+export const longAbsence = page =>
+  page.evaluate(() => {
+    const { backfill, opened, arrive } = window.parley;
+    const period = { from: Date.UTC(2026, 2, 3, 12), to: Date.UTC(2026, 4, 20, 12) };
+    backfill.missing.value = period;
+    backfill.fetching.value = { done: 37, of: 200, reached: Date.UTC(2026, 10, 17, 12) };
+    if (opened.value) arrive(window.people.ada, opened.value.id, { type: 'expired', ...period });
+  });
+
 export default [
+  ['fetching everything', '', steps(longAbsence, see('Loading your messages'))],
+  ['missing period', '', steps(chat('Ada'), longAbsence, see('Why?'))],
   ['missing message', '', steps(chat('Rowing club'), gap, noorJoins, see('Share earlier'))],
   ['why it is missing', '', steps(chat('Ada'), gap, press('Why?'), dialog)],
   ['suggestions', '', steps(type('ada'), see('From anyone'))],

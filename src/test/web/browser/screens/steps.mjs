@@ -35,3 +35,7 @@ export const dialog = page => page.locator('dialog[open]').last().waitFor();
 
 /** Makes the sample's node private, with the user in its network. */
 export const inNetwork = more => page => page.evaluate(more => window.parley.roster.enter(more), more);
+
+/** The recovery words of the sample's user, and valid words of nobody. */
+export const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';
+export const OTHER_WORDS = `${'zoo '.repeat(11)}wrong`;

@@ -1,4 +1,4 @@
-import { dialog, press, see, steps } from './steps.mjs';
+import { dialog, press, see, steps, OTHER_WORDS, WORDS } from './steps.mjs';
 
 const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
 
@@ -31,11 +31,21 @@ export default [
   ['sign in', '?welcome', steps(press('I already use Parley'), see('Welcome back'))],
   ['device code', '?welcome', steps(signIn('Link from another device'), type('Code', 'K7DM'), press('Continue'))],
   ['scanned code', '?welcome#device=K7DM', see('Link this device')],
-  ['recovery words', '?welcome', steps(signIn('Enter recovery words'), type('Recovery words', 'able about above'))],
+  ['recovery words', '?welcome', steps(signIn('Enter recovery words'), type('Recovery words', 'ozone drill gra'))],
   [
-    'too few words',
+    'misspelled words',
     '?welcome',
-    steps(signIn('Enter recovery words'), type('Recovery words', 'able '.repeat(24)), press('Restore'), dialog),
+    steps(
+      signIn('Enter recovery words'),
+      type('Recovery words', WORDS.replace('curtain', 'curtian')),
+      press('Restore'),
+      see('Did you mean'),
+    ),
+  ],
+  [
+    'words of no account',
+    '?welcome',
+    steps(signIn('Enter recovery words'), type('Recovery words', OTHER_WORDS), press('Restore'), dialog),
   ],
   ['backup file', '?welcome', signIn('Open a backup file')],
   ['owner of the backup', '?welcome', steps(signIn('Open a backup file'), openBackup, see('Is this your account?'))],

@@ -1,9 +1,9 @@
 import type { Account } from '../../model';
 import { Refusal } from '../../model';
-import { hex, random } from '../bytes';
+import { hex } from '../bytes';
 import type { Device } from '../device';
 import type { UserSecret } from '../e2ee/keys';
-import { lineOf, newLine } from '../e2ee/keyring';
+import { lineOf } from '../e2ee/keyring';
 import { clean } from '../names';
 import { addressOf } from '../signing';
 import type { Account as Stored } from '../store/documents';
@@ -11,7 +11,6 @@ import type { Account as Stored } from '../store/documents';
 /** Imported keys. */
 export interface Keys {
   readonly key: Uint8Array;
-  readonly entropy?: Uint8Array;
   readonly secret?: UserSecret | undefined;
 }
 
@@ -29,6 +28,7 @@ export class AccountActions implements Account {
     (await this.keys()).proposePassphrase(...args);
   readonly words: Account['words'] = async (...args) => (await this.keys()).words(...args);
   readonly startWithWords: Account['startWithWords'] = async (...args) => (await this.keys()).startWithWords(...args);
+  readonly confirmWords: Account['confirmWords'] = async (...args) => (await this.keys()).confirmWords(...args);
   readonly useWords: Account['useWords'] = async (...args) => (await this.keys()).useWords(...args);
   readonly resetEncryptionKey = async () => (await this.keys()).resetEncryptionKey();
   readonly offerDevice: Account['offerDevice'] = async (...args) => (await this.keys()).offerDevice(...args);
@@ -39,18 +39,26 @@ export class AccountActions implements Account {
     return new (await import('./keys')).KeyActions(this.device, this);
   }
 
-  async start(name: string, entropy: Uint8Array = random(32)): Promise<void> {
-    const key = await (await import('../keys/words')).signingKey(entropy);
-    await this.begin({ key, entropy }, { madeHere: true, secrets: [newLine(1)], name: clean(name) });
+  async start(name: string, chosen?: Uint8Array): Promise<void> {
+    await this.create({ name: clean(name) }, chosen);
+  }
+
+  /** Makes both keys from recovery words, and keeps these until the user has written them down. */
+  async create(about: Partial<Stored>, chosen?: Uint8Array): Promise<void> {
+    const { firstLine, newEntropy, signingKey } = await import('../keys/words');
+    const entropy = chosen ?? newEntropy();
+    await this.begin(
+      { key: await signingKey(entropy) },
+      { entropy: hex(entropy), madeHere: true, secrets: [firstLine(entropy)], ...about },
+    );
   }
 
   /** Stores the first keys of this browser, unless another tab was faster. */
-  async begin({ key, entropy, secret }: Keys, about: Partial<Stored> = {}): Promise<void> {
+  async begin({ key, secret }: Keys, about: Partial<Stored> = {}): Promise<void> {
     const address = addressOf(key);
     const account: Stored = {
       address,
       key: hex(key),
-      ...(entropy && { entropy: hex(entropy) }),
       wallet: false,
       madeHere: false,
       secrets: secret ? [lineOf(secret)] : [],
@@ -69,10 +77,6 @@ export class AccountActions implements Account {
 
   setPicture(picture: Uint8Array | undefined): Promise<void> {
     return this.device.user.peek()!.identity.setPicture(picture);
-  }
-
-  async markSaved(): Promise<void> {
-    await this.device.store.tables.account.change('me', old => old && { ...old, copied: Date.now() });
   }
 
   lock(passphrase: string): Promise<void> {

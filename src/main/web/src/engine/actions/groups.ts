@@ -2,16 +2,16 @@ import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
 import { base64, hex, random, uint, unhex } from '../bytes';
 import { MOVED } from '../chat-state';
-import { type GroupState, MAX_HEADS, membershipsOf, membersOf, type Op } from '../group';
+import { membersOf } from '../group';
 import { GroupWriter } from '../group-writer';
 import { newOutgoing } from '../messages/outgoing';
 import { clean } from '../names';
 import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
 import { pictureOfOp, pictureUrl, requireFitting } from '../profile-picture';
-import { groupId, type GroupKind, hlcAt } from '../records';
-import { resolve } from '../rules/resolve';
+import { groupId, type GroupKind } from '../records';
 import { writeTerms } from '../terms';
+import { planUndo } from '../undo';
 import type { User } from '../user';
 
 /** The user's actions in groups and channels. The node checks the permissions. */
@@ -103,22 +103,10 @@ export class GroupActions implements Groups {
     const { groups, people, session } = this.present;
     const { ops } = await groups.refresh(chat);
     const now = groups.resolve(ops);
-    // An add that is not an ancestor of the removal would make the admin a member again.
-    const adds = new Set(now && membershipsOf(now, admin).map(({ add }) => add));
-    const added = ops.filter(({ op_id }) => adds.has(op_id)).map(({ hlc }) => BigInt(hlc));
-    const from = [...added, BigInt(hlcAt(since))].reduce((latest, time) => (time > latest ? time : latest));
-    const joinsIn = (state: GroupState | undefined): string[] =>
-      state?.memberships.filter(({ byLink, addedBy }) => byLink && addedBy === admin).map(({ add }) => add) ?? [];
-    const joins = new Set(joinsIn(now));
-    // The group without what the admin and the admin's links have signed since then, and without its descendants.
-    const kept = resolve(ops.filter(op => (op.author !== admin && !joins.has(op.op_id)) || BigInt(op.hlc) < from));
-    if (!now || !kept || !membersOf(kept).has(admin)) throw new Refusal({ code: 'group_changed' });
-    // The removal ends the admin's links, and keeps only the joins that it is after.
-    const ownJoins = membershipsOf(kept, admin).flatMap(({ byLink, add }) => (byLink ? add : []));
-    const seen = [...new Set([...kept.heads.slice(0, MAX_HEADS), ...ownJoins, ...joinsIn(kept)])];
-    const removal: Change = { op: 'remove', target: admin, role: 'member', kind: kept.create.kind };
-    const after = resolve([...ops, previewOp(removal, session.self, seen)]);
-    const [before, then] = [now, after].map(state => membersOf(state as GroupState));
+    const plan = now && planUndo(ops, now, session.self, admin, since);
+    if (!plan) throw new Refusal({ code: 'group_changed' });
+    const { removal, seen, after } = plan;
+    const [before, then] = [now, after].map(membersOf);
     const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
       [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
     return {
@@ -143,13 +131,3 @@ export class GroupActions implements Groups {
     return next;
   }
 }
-
-/** An unsigned op for a preview, dated now. */
-const previewOp = (change: Change, author: Address, prev: readonly string[]): Op => ({
-  ...change,
-  op_id: 'f'.repeat(64),
-  author,
-  prev,
-  ts: Date.now(),
-  hlc: hlcAt(Date.now()),
-});

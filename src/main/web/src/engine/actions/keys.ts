@@ -1,20 +1,27 @@
-import type { Copy, DeviceOffer } from '../../model';
+import type { Copy, DeviceOffer, UnsavedWords } from '../../model';
 import { Refusal } from '../../model';
-import { unhex } from '../bytes';
+import { Merge } from '../archive/merge';
+import { hex, random, unhex } from '../bytes';
 import type { Device } from '../device';
 import { keyOf, NO_IDENTITY } from '../identity';
-import { follow, lineOf, newLine } from '../e2ee/keyring';
-import { readCopy, writeCopy } from '../keys/copy';
+import { follow, isSameLine, presentKey } from '../e2ee/keyring';
+import { readCopy } from '../keys/copy';
 import { parseCode } from '../keys/device-code';
 import { join, Offer } from '../keys/link';
+import { recoverLine } from '../keys/recover';
 import { askWallet } from '../keys/wallet';
-import { newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
+import { entropyOf, firstLine, newEntropy, newPassphrase, signingKey, wordsOf } from '../keys/words';
 import { clean } from '../names';
 import { identityOf } from '../people';
 import { originOf } from '../browser/location';
 import { addressOf } from '../signing';
-import type { Account as Stored, SecretLine } from '../store/documents';
-import type { AccountActions, Keys } from './account';
+import type { Account as Stored, SecretLine, Transfer } from '../store/documents';
+import type { AccountActions } from './account';
+
+/** Far more than a key file has. A video that was picked by mistake is not read whole. */
+const MAX_KEY_FILE_BYTES = 64 * 1024;
+
+const ignore = (_share: number): void => undefined;
 
 /** Imports, exports and resets the user's keys. */
 export class KeyActions {
@@ -27,11 +34,6 @@ export class KeyActions {
     return this.device.store.tables.account.at('me').peek()!;
   }
 
-  /** Begins with the keys of a backup. If it has both keys, the user needs no reminder to make one. */
-  private restore(keys: Keys): Promise<void> {
-    return this.account.begin(keys, keys.secret ? { copied: Date.now() } : {});
-  }
-
   /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
   private requireSafePage(): void {
     if (originOf(this.device.base) === 'exposed') throw new Refusal({ code: 'exposed' });
@@ -39,65 +41,85 @@ export class KeyActions {
 
   async startWithWallet(name: string): Promise<void> {
     this.requireSafePage();
-    const { entropy, secret } = await askWallet();
-    const key = await signingKey(entropy);
-    await this.account.begin({ key, entropy, secret: { epoch: 1, secret } }, { wallet: true, madeHere: true });
+    await this.account.create({ wallet: true }, await askWallet());
     const { identity, me, people, session } = this.device.user.peek()!;
     // A returning user already has a name.
     await people.ask(session.self, 0).catch(() => undefined);
     if (!me.peek().name) await identity.rename(clean(name)).catch(() => undefined);
   }
 
-  async readCopy(file: string, passphrase: string): Promise<Copy> {
+  async readCopy(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
     this.requireSafePage();
-    const keys = await readCopy(file, passphrase);
+    const { isArchive, openArchive } = await import('../archive');
+    if (await isArchive(file)) return openArchive(this.device, file, passphrase, progress);
+    const keys = await readCopy(await file.slice(0, MAX_KEY_FILE_BYTES).text(), passphrase);
     const address = addressOf(keys.key);
     const present = this.device.store.tables.account.at('me').peek();
-    return { address, replaces: present !== undefined && present.address !== address, use: () => this.restore(keys) };
+    return {
+      address,
+      replaces: present !== undefined && present.address !== address,
+      use: () => this.account.begin(keys),
+    };
   }
 
-  async saveCopy(passphrase: string): Promise<Blob> {
-    const { key, secrets } = this.stored;
-    const line = secrets.at(-1);
-    const secret = line && { epoch: line.epoch, secret: unhex(line.secret) };
-    const file = await writeCopy({ key: unhex(key), secret }, passphrase);
-    await this.account.markSaved();
-    return new Blob([file], { type: 'application/json' });
+  async saveCopy(passphrase: string, progress = ignore): Promise<Blob> {
+    return (await import('../archive')).saveArchive(this.device.user.peek()!, passphrase, progress);
   }
 
   async proposePassphrase(): Promise<string> {
     return newPassphrase();
   }
 
-  async words(): Promise<{ address: readonly string[]; encryption: readonly string[] }> {
-    const { entropy, secrets } = this.stored;
+  async words(): Promise<UnsavedWords> {
+    const { entropy, secondEntropy } = this.stored;
+    return { first: entropy && wordsOf(unhex(entropy)), second: secondEntropy && wordsOf(unhex(secondEntropy)) };
+  }
+
+  async confirmWords(words: string): Promise<void> {
+    const entropy = entropyOf(words);
+    const { address, secrets } = this.stored;
     const line = secrets.at(-1);
-    return { address: entropy ? wordsOf(unhex(entropy)) : [], encryption: line ? wordsOf(unhex(line.secret)) : [] };
+    const isOwn =
+      addressOf(await signingKey(entropy)) === address ||
+      (line && follow(firstLine(entropy), { epoch: line.latest, key: presentKey(line).public }, 0));
+    if (!isOwn) throw new Refusal({ code: 'wrong_words' });
+    // A join that was interrupted has left them here too.
+    await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
+    await this.device.user.peek()!.identity.change(old => ({
+      ...old,
+      ...(old.entropy === hex(entropy) && { entropy: undefined }),
+      ...(old.secondEntropy === hex(entropy) && { secondEntropy: undefined }),
+    }));
   }
 
-  async startWithWords(address: string, encryption: string): Promise<void> {
+  async startWithWords(words: string, { anyway = false } = {}): Promise<void> {
     this.requireSafePage();
-    const entropy = secretOf(address);
-    const secret = encryption.trim() ? { epoch: 1, secret: encryptionSecret(secretOf(encryption)) } : undefined;
-    await this.restore({ key: await signingKey(entropy), entropy, secret });
+    const entropy = entropyOf(words);
+    const [key, first] = [await signingKey(entropy), firstLine(entropy)];
+    await this.account.begin({ key }, { secrets: [anyway ? first : await recoverLine(this.device.base, key, first)] });
   }
 
-  async useWords(encryption: string): Promise<void> {
+  async useWords(words: string): Promise<void> {
     this.requireSafePage();
     const user = this.device.user.peek()!;
-    await this.use(encryptionSecret(secretOf(encryption)));
+    await this.use(firstLine(entropyOf(words)));
     user.checkKeys();
     await user.history.openAgain();
   }
 
   /** Imports the secret that another device uses now. */
-  private async use(secret: Uint8Array): Promise<void> {
+  private async use(first: SecretLine): Promise<void> {
     const { people, session, identity: own } = this.device.user.peek()!;
     const known = await people.ask(session.self, 0);
     const identity = identityOf(known);
-    const line = identity && follow(lineOf({ epoch: 1, secret }), identity, known!.ts);
+    const line = identity && follow(first, identity, Date.now());
     if (!line) throw new Refusal({ code: 'wrong_words' });
-    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, known!.ts), line], identityTs: known!.ts }));
+    await own.change(old => ({
+      ...old,
+      secrets: [...retired(old.secrets, known!.ts), line],
+      secondEntropy: undefined,
+      identityTs: known!.ts,
+    }));
   }
 
   /**
@@ -112,34 +134,54 @@ export class KeyActions {
     const last = this.stored.secrets.at(-1);
     const kept = keyOf(identity) ? last && !served && follow(last, identity, known!.ts) : last;
     if (kept) return own.publish(identity, kept);
-    const line = newLine(identity.epoch + 1);
+    const entropy = newEntropy();
+    const line = firstLine(entropy, identity.epoch + 1);
     const now = Date.now();
-    // No backup has the new secret.
-    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], copied: undefined }));
+    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], secondEntropy: hex(entropy) }));
     await own.publish(identity, line);
   }
 
-  async offerDevice(): Promise<DeviceOffer> {
+  async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
     this.requireSafePage();
-    const { key, entropy, secrets, copied } = this.stored;
     const { api } = this.device.user.peek()!.session;
-    return Offer.start(this.device.base, api, JSON.stringify({ key, entropy, line: secrets.at(-1), copied }));
+    const { transfer, settings } = this.device.store.tables;
+    const [id, history] = [hex(random(16)), hex(random(32))];
+    const movesTo = purpose === 'move' ? api.url : undefined;
+    return Offer.start(new URL(api.url), api, purpose, async () => {
+      await transfer.change(id, old => old ?? { ...newTransfer('old', history), movesTo });
+      const { key, secrets } = this.stored;
+      return JSON.stringify({ key, secrets, history, file_budget: settings.at('settings').peek()?.fileBudget });
+    });
   }
 
   async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {
     this.requireSafePage();
-    const { key, entropy, line, copied } = JSON.parse(await join(this.device.base, parseCode(code), show, signal));
-    await this.account.begin(
-      { key: unhex(key), ...(entropy && { entropy: unhex(entropy) }) },
-      { secrets: line ? [line] : [], copied },
-    );
+    const answer = JSON.parse(await join(this.device.base, parseCode(code), show, signal));
+    const { key, secrets, history, file_budget: fileBudget } = answer;
+    const { store } = this.device;
+    const address = addressOf(unhex(key));
+    // One transaction, so that a device never has the account without waiting for the history.
+    const merged = await store.db.write(async write => {
+      const merge = new Merge(store, write, address);
+      await merge.change('transfer', hex(random(16)), () => newTransfer('new', history));
+      // A lower limit would delete files as they arrive.
+      if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
+      const fresh = { address, key, secrets, wallet: false, madeHere: false, identityTs: 0 };
+      const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
+      if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
+      // The other page would delete a secret that this one lacks, or it is a thief's from before a key reset.
+      if (!isSameLine(kept.secrets.at(-1), secrets.at(-1))) throw new Refusal({ code: 'other_secret' });
+      return merge;
+    });
+    merged.publish();
+    await this.device.start();
+    void globalThis.navigator?.storage?.persist?.().catch(() => false);
   }
+}
+
+function newTransfer(role: Transfer['role'], secret: string): Transfer {
+  return { role, secret, began: Date.now(), active: Date.now(), count: 0, share: 0 };
 }
 
 const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] =>
   lines.map(line => ({ replaced, ...line }));
-
-function encryptionSecret(secret: Uint8Array): Uint8Array {
-  if (secret.length !== 32) throw new Refusal({ code: 'wrong_words' });
-  return secret;
-}

@@ -94,7 +94,7 @@ export class MessageActions {
     if (content?.type !== TEXT) return;
     const { markdown } = content;
     // The words under a mention were never shown to the user.
-    const text = this.user.contents.withNames({ ...content, markdown: false });
+    const text = this.user.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
     for (const [index, file] of (content.files ?? []).entries())

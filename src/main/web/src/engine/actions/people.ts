@@ -2,7 +2,7 @@ import type { Address, ChatId, Conversation, People, Person } from '../../model'
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
-import { isMisleading } from '../names';
+import { clean, isMisleading } from '../names';
 import { FRESH_MS, identityOf } from '../people';
 import { addressIn } from '../browser/location';
 import { hlcAt, laterHlc } from '../records';
@@ -78,6 +78,10 @@ export class PeopleActions implements People {
 
   safetyNumber(address: Address): string {
     return safetyNumber(this.present.session.self, address);
+  }
+
+  async setNickname(address: Address, name: string): Promise<void> {
+    await this.present.people.change(address, old => ({ ...old, nickname: clean(name) || undefined }));
   }
 
   async setVerified(address: Address, verified: boolean): Promise<void> {

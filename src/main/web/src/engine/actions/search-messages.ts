@@ -26,14 +26,16 @@ export async function searchMessages(
   const { store } = user.session;
   const { author } = result.peek()!.filter;
   let oldest: Time = Date.now();
-  for (const chat of chats) {
+  // A dialog is searched with those that it continues.
+  const parts = chats.flatMap(chat => [chat.id, ...user.successors.earlier(chat.id).peek()].map(id => ({ chat, id })));
+  for (const { chat, id } of parts) {
     if (author && chat.peer && ![chat.peer.address, user.session.self].includes(author.address)) continue;
-    const number = store.tables.chat.numberOf(chat.id)!;
-    const stored = store.tables.chat.at(chat.id).peek()!;
+    const number = store.tables.chat.numberOf(id)!;
+    const stored = store.tables.chat.at(id).peek()!;
     for await (const messages of store.db.pagesBack(number)) {
       // Only a delete needs the ops of a group, which are slow to load.
       if (messages.some(({ changes }) => changes?.some(({ type }) => type === DELETE)))
-        await user.messages.loadFacts(chat.id);
+        await user.messages.loadFacts(id);
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
       const shown = messages.filter(
@@ -43,13 +45,13 @@ export async function searchMessages(
       const hits = shown
         .filter(message => !author || message.author === author.address)
         .filter(message => {
-          const words = wordsOf(user, user.contents.view(chat.id, message));
+          const words = wordsOf(user, user.contents.view(id, message));
           return words !== undefined && fold(words).includes(wanted);
         });
       const { messages: before, ...found } = result.peek()!;
       const all = [
         ...before,
-        ...hits.reverse().map(message => ({ chat, message: user.contents.message(chat.id, message) })),
+        ...hits.reverse().map(message => ({ chat, message: user.contents.message(id, message) })),
       ].sort((a, b) => b.message.time - a.message.time);
       const capped = found.capped || all.length > MAX_MESSAGES;
       if (hits.length > 0) result.value = { ...found, capped, messages: all.slice(0, MAX_MESSAGES) };

@@ -1,4 +1,4 @@
-import { type Signal, signal } from '@preact/signals';
+import { computed, type Signal, signal } from '@preact/signals';
 import { fold } from '../../fold';
 import type { ChatId, Conversation, Found, Person, SearchFilter } from '../../model';
 import type { User } from '../user';
@@ -29,8 +29,10 @@ export class Search {
     const user = this.user();
     const wanted = fold(text.trim());
     if ((wanted || filter.author || filter.chat) && user) {
-      // Searches again when a chat is deleted or restored.
-      this.stop = user.conversations.deletionMark.subscribe(() => this.start(user, text, wanted, filter));
+      // Searches again when a chat is deleted or restored, and when its chats are fetched.
+      const isFetched = () => !user.progress.of(this.among(user, filter).map(({ id }) => id));
+      const mark = computed(() => `${user.conversations.deletionMark.value} ${isFetched()}`);
+      this.stop = mark.subscribe(() => this.start(user, text, wanted, filter));
     } else {
       this.run++;
       this.found.value = undefined;
@@ -48,7 +50,8 @@ export class Search {
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
     const people = onlyMessages ? [] : user.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
-    this.found.value = { text, filter, searching: true, conversations, people, messages: [] };
+    const unfetched = user.progress.of(this.among(user, filter).map(({ id }) => id));
+    this.found.value = { text, filter, searching: true, conversations, people, messages: [], unfetched };
     const isCurrent = (): boolean => run === this.run;
     setTimeout(() => {
       if (!isCurrent()) return;

@@ -2,7 +2,7 @@
  * Caches the page for offline use with a service worker. Browsers don't allow one over plain HTTP from another machine.
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
-import { filesCache, titleCache } from '../../base-url';
+import { filesCache, pushCache } from '../../base-url';
 
 /** Relative to the page, so that the worker's scope is the node's base URL. */
 const WORKER = 'worker.js';
@@ -58,8 +58,14 @@ export function installWorker(isConnected: ReadonlySignal<boolean>): ReadonlySig
   return update;
 }
 
+/** Lets the worker serve the files of this page, also if the page is the one that has installed it. */
+export function keepFilesAtHand(): void {
+  const container = workers();
+  if (container && !container.controller) void container.ready.then(({ active }) => active?.postMessage('claim'));
+}
+
 /** Deletes the page and its worker from the browser. Other nodes and applications of the same origin keep theirs. */
 export async function removeWorker(base: URL): Promise<void> {
   await (await ownRegistration(base.href))?.unregister();
-  if ('caches' in globalThis) await Promise.all([caches.delete(filesCache(base)), caches.delete(titleCache(base))]);
+  if ('caches' in globalThis) await Promise.all([caches.delete(filesCache(base)), caches.delete(pushCache(base))]);
 }

@@ -5,6 +5,7 @@ export type TabMessage = { readonly [type: string]: unknown };
 
 /** A broadcast channel between all tabs. */
 export class Tabs<T extends TabMessage> {
+  private isClosed = false;
   private readonly channel: BroadcastChannel;
   private readonly listeners = new Set<(message: Partial<T>) => void>();
 
@@ -14,7 +15,8 @@ export class Tabs<T extends TabMessage> {
   }
 
   broadcast(message: Partial<T>): void {
-    this.channel.postMessage(message);
+    // A write can finish after the account was removed.
+    if (!this.isClosed) this.channel.postMessage(message);
   }
 
   subscribe(listener: (message: Partial<T>) => void): void {
@@ -45,6 +47,7 @@ export class Tabs<T extends TabMessage> {
   }
 
   close(): void {
+    this.isClosed = true;
     this.channel.close();
   }
 }

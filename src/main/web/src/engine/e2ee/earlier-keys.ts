@@ -1,14 +1,16 @@
 /** Requests and shares the keys of earlier messages. Only the user decides who gets them. */
-import type { Address, ChatId, KeyOffer, MessageId } from '../../model';
-import { base64, concat } from '../bytes';
+import type { Address, ChatId, KeyOffer, MessageId, Period } from '../../model';
+import { base64, concat, hex } from '../bytes';
 import { isDeleted } from '../chat-state';
 import { contentIn, DELETE, EDIT, targetsOf, TEXT } from '../content';
 import { ASKS_FOR_KEYS, encodePeriod, GIVES_KEYS } from './key-messages';
-import { isSealed, type MessageKey, open, parse } from './sealed';
+import { isSealed, keyId, type MessageKey, open, parse } from './sealed';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
 import { newOutgoing } from '../messages/outgoing';
+import { FOR_EVER_DAYS, keptDays } from '../network/state';
 import type { Opener } from './opener';
+import { pacer } from '../pace';
 import { pathOf, timeOf } from '../records';
 import type { Session } from '../session';
 import type { Chat, Message } from '../store/documents';
@@ -18,9 +20,12 @@ import { controlOf, type WireMessage } from '../wire';
 const PAGE = 500;
 /** The newest 20,000 messages. */
 const MAX_PAGES = 40;
+/** How many keys of a chat outlive the user's secrets. */
+export const MAX_KEPT_KEYS = 16_384;
+const DAY = 86_400_000;
 const KEYS_A_MESSAGE = 1_024;
 /** All messages with the same key of a group are from one day. In a dialog, a key lasts until a side changes its own. */
-const KEY_LIFETIME_MS = 86_400_000;
+const KEY_LIFETIME_MS = DAY;
 
 interface UsedKey {
   readonly key: MessageKey;
@@ -97,6 +102,29 @@ export class EarlierKeys {
     };
   }
 
+  /**
+   * Stores the keys of a period that may be given, before the secrets that they derive from are forgotten. It drops
+   * those that open a deleted or disappearing text, also if they were kept before.
+   */
+  async keep(id: ChatId, { from, to }: Period): Promise<void> {
+    const chat = this.chats.at(id).peek()!;
+    const since = Math.max(0, from - KEY_LIFETIME_MS);
+    const found = chat.last && timeOf(chat.last.hlc) >= since ? await this.keysSince(chat, since, to) : [];
+    if (found.length === 0) return;
+    const days = Math.max(keptDays(this.session), (await this.session.api.node()).message_days || FOR_EVER_DAYS);
+    const seen = new Set(found.map(({ key }) => keyId(key)));
+    const safe = (await this.withoutSecrets(chat, found)).reverse().map(({ key, opens }) => ({
+      id: keyId(key),
+      key: hex(key),
+      until: opens[0]!.ts + (days + 1) * DAY,
+    }));
+    const now = Date.now();
+    await this.session.store.tables.keys.change(id, (old = []) => {
+      const kept = [...old.filter(one => !seen.has(one.id)), ...safe].filter(({ until }) => until > now);
+      return kept.length > 0 ? kept.slice(-MAX_KEPT_KEYS) : undefined;
+    });
+  }
+
   private async withoutSecrets(chat: Chat, keys: readonly UsedKey[]): Promise<UsedKey[]> {
     const { db } = this.session.store;
     const number = this.chats.numberOf(chat.id)!;
@@ -127,16 +155,20 @@ export class EarlierKeys {
    * Fetches the messages since a time from the node, newest first, and returns the keys that decrypt them. It stores the
    * deletes among them, which this device may not have seen.
    */
-  private async keysSince(chat: Chat, from: number): Promise<UsedKey[]> {
+  private async keysSince(chat: Chat, from: number, to?: number): Promise<UsedKey[]> {
+    const pause = pacer();
     const found = new Map<string, UsedKey>();
     let next: string | undefined = '';
     let oldest: readonly WireMessage[] = [];
     for (let pages = 0; pages < MAX_PAGES && next !== undefined; pages++) {
       const page: { messages: WireMessage[]; next?: string | null } = await this.session.api.get(
-        `${pathOf(chat)}/messages?limit=${PAGE}&from_ts=${from}${next && `&after=${next}`}`,
+        `${pathOf(chat)}/messages?limit=${PAGE}&from_ts=${from}${to ? `&to_ts=${to}` : ''}${next && `&after=${next}`}`,
       );
       const deletes: WireMessage[] = [];
-      for (const wire of page.messages) if ((await this.addKeyOf(chat, wire, found)) === DELETE) deletes.push(wire);
+      for (const wire of page.messages) {
+        if ((await this.addKeyOf(chat, wire, found)) === DELETE) deletes.push(wire);
+        await pause();
+      }
       await this.history.take(chat.id, deletes);
       next = page.next ?? undefined;
       oldest = page.messages;

@@ -1,12 +1,14 @@
 /** The user's encryption secrets, and their rotation on the user's devices. */
-import { equal, hex, random, unhex } from '../bytes';
+import { equal, hex, unhex } from '../bytes';
 import { Cache } from '../cache';
 import { type InboxKey, inboxKey, next, type UserSecret } from './keys';
 import type { SecretLine } from '../store/documents';
 
 const DAY = 86_400_000;
-/** Nodes keep a message for up to one day more than they say, and a sender may have been offline for a week. */
-const EXTRA_DAYS = 8;
+/** For how long a replaced key may still be used: a sender may have been offline for a week. */
+export const OUTDATED_KEY_MS = 8 * DAY;
+/** Those messages get the usual time that nodes keep them to reach this device. */
+const FORGET_AFTER_MS = 30 * DAY + OUTDATED_KEY_MS;
 export const RENEW_AFTER = 7 * DAY;
 const MAX_STEPS = 1_000;
 
@@ -19,8 +21,6 @@ export const lineOf = ({ epoch, secret }: UserSecret): SecretLine => ({
   latest: epoch,
   announced: [],
 });
-
-export const newLine = (epoch: number): SecretLine => lineOf({ epoch, secret: random(32) });
 
 /** A key as an identity announces it. */
 interface Announced {
@@ -64,27 +64,51 @@ export function follow(line: SecretLine, { epoch, key }: Announced, ts: number):
   return shift === 0 ? moved : { ...moved, epoch: moved.epoch + shift, latest: moved.latest + shift };
 }
 
+function leadsTo(from: SecretLine, to: SecretLine): boolean {
+  for (let step = 0, secret = secretOf(from); step <= MAX_STEPS; step++, secret = next(secret))
+    if (hex(secret.secret) === to.secret) return true;
+  return false;
+}
+
+/** Whether one line derives from the other, or both are missing. */
+export function isSameLine(a: SecretLine | undefined, b: SecretLine | undefined): boolean {
+  return a && b ? leadsTo(a, b) || leadsTo(b, a) : a === b;
+}
+
 const passed = (line: SecretLine, epochs: number, ts: number): SecretLine => ({
   ...line,
   latest: line.latest + epochs,
   announced: [...line.announced, ...Array.from({ length: epochs }, () => ts)],
 });
 
+/** Advances a line whose last epoch is not known to the highest that it can have had. */
+export const upTo = (line: SecretLine, epoch: number, ts: number): SecretLine =>
+  passed(line, Math.max(0, Math.min(epoch - line.latest, MAX_STEPS)), ts);
+
 /** The line as it is after the next epoch was announced. */
 export const renewed = (line: SecretLine, ts: number): SecretLine => passed(line, 1, ts);
 
+/** When the newest of the secrets that `forgetOld` would drop was replaced; undefined if it would drop none. */
+export function dueForForgetting(lines: readonly SecretLine[], now: number): number | undefined {
+  const due = lines
+    .flatMap(({ replaced, announced }) => {
+      const kept = announced.findIndex(time => now - time < FORGET_AFTER_MS);
+      return [...announced.slice(0, kept < 0 ? undefined : kept), replaced ?? now];
+    })
+    .filter(time => now - time >= FORGET_AFTER_MS);
+  return due.length > 0 ? Math.max(...due) : undefined;
+}
+
 /**
- * Drops the secrets that no message needs any more.
- * @param now a time that a node has just confirmed
- * @param keptDays how long nodes keep messages
+ * Drops the secrets that were replaced long ago. What they open must have been fetched.
+ * @param now a time that a node has confirmed
  */
-export function forgetOld(lines: readonly SecretLine[], now: number, keptDays: number): SecretLine[] {
-  const forgetAfter = (keptDays + EXTRA_DAYS) * DAY;
+export function forgetOld(lines: readonly SecretLine[], now: number): SecretLine[] {
   return lines
-    .filter(({ replaced }) => replaced === undefined || now - replaced < forgetAfter)
+    .filter(({ replaced }) => replaced === undefined || now - replaced < FORGET_AFTER_MS)
     .map(line => {
       let kept = line;
-      while (kept.announced.length > 0 && now - kept.announced[0]! >= forgetAfter) {
+      while (kept.announced.length > 0 && now - kept.announced[0]! >= FORGET_AFTER_MS) {
         const { epoch, secret } = next(secretOf(kept));
         kept = { ...kept, epoch, secret: hex(secret), announced: kept.announced.slice(1) };
       }

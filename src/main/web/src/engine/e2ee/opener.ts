@@ -2,6 +2,8 @@
 import type { Address, ChatId } from '../../model';
 import { base64, hex, Malformed, unbase64, unhex } from '../bytes';
 import { Cache } from '../cache';
+import { SHARED } from '../content';
+import { isBetweenOwnKeys } from '../devices/own-keys';
 import { GIVES_KEYS, splitKeys } from './key-messages';
 import {
   type Content,
@@ -17,7 +19,7 @@ import {
 } from './sealed';
 import { isOutdated, keysOf } from './keyring';
 import { keptDays } from '../network/state';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
 import type { Account, Message } from '../store/documents';
 import { controlOf, type WireMessage } from '../wire';
 
@@ -94,6 +96,7 @@ export class Opener {
       control: base64(content.control),
       ...(source.way === 2 && { readers: source.slots.map(({ reader }) => reader) }),
       ...(message.author === this.session.self && { sealedFor: this.sealedFor.get(id) }),
+      ...(content.type === SHARED && { fromOwnDevice: isBetweenOwnKeys(this.session, source) }),
       ...(outdated && { oldKey: true }),
     };
   }
@@ -138,13 +141,28 @@ export class Opener {
     return (
       this.known.get(`${context.chat} ${sealed.keyId}`) ??
       this.given(context.chat, sealed.keyId) ??
-      findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf))
+      this.findOwn(sealed, context)
     );
+  }
+
+  /** A group's earlier messages may have a slot for a former address of the user. */
+  private findOwn(sealed: Sealed, context: Context): MessageKey | undefined {
+    const keys = this.account.secrets.flatMap(keysOf);
+    const key = findKey(sealed, context, this.session.self, keys);
+    if (key || sealed.source.way !== 2) return key;
+    const former = sealed.source.slots.find(({ reader }) => isOwn(this.session, reader));
+    return former && findKey(sealed, context, former.reader, keys);
   }
 
   private given(chat: ChatId, id: string): MessageKey | undefined {
     const { given } = this.session.store.tables.chat.at(chat).peek() ?? {};
     const found = given?.find(one => one.id === id);
+    return found && unhex(found.key);
+  }
+
+  /** A key that was kept when its secret was forgotten. */
+  private async kept(chat: ChatId, id: string): Promise<MessageKey | undefined> {
+    const found = (await this.session.store.tables.keys.read(chat))?.find(one => one.id === id);
     return found && unhex(found.key);
   }
 
@@ -198,7 +216,10 @@ export class Opener {
   async keyOf(context: Context, control: Uint8Array): Promise<MessageKey | undefined> {
     try {
       const sealed = parse(control, context);
-      const key = this.find(sealed, context) ?? (await this.findEarlier(sealed, context));
+      const key =
+        this.find(sealed, context) ??
+        (await this.kept(context.chat, sealed.keyId)) ??
+        (await this.findEarlier(sealed, context));
       // Verifies the key by decrypting, since anybody can copy a key id from another chat.
       if (key) open(sealed, key, context);
       if (key) this.known.set(`${context.chat} ${sealed.keyId}`, key);
@@ -221,7 +242,7 @@ export class Opener {
     const sealed = parse(controlOf(wire), context);
     if (sealed.keyId !== id) return undefined;
     this.noteSlots(sealed, context);
-    const key = findKey(sealed, context, this.session.self, this.account.secrets.flatMap(keysOf));
+    const key = this.findOwn(sealed, context);
     if (!key) this.foreign.set(`${context.chat} ${id}`, true);
     return key;
   }

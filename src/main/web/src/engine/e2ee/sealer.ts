@@ -20,6 +20,7 @@ import { keyOf } from '../identity';
 import { presentKey } from './keyring';
 import { identityOf, type People } from '../people';
 import type { Session } from '../session';
+import type { RosterWatch } from '../succession/watch';
 import type { Chat } from '../store/documents';
 
 const DAY = 86_400_000;
@@ -54,6 +55,7 @@ export class Sealer {
     private readonly session: Session,
     private readonly people: People,
     private readonly groups: Groups,
+    private readonly roster: Pick<RosterWatch, 'withoutOut'>,
   ) {}
 
   /**
@@ -81,6 +83,9 @@ export class Sealer {
     content: Content,
     plain: boolean,
   ): Promise<Encrypted | undefined> {
+    const isToSelf = chat.peer === this.session.self;
+    if (!isToSelf && (await this.roster.withoutOut([chat.peer!])).length === 0)
+      throw new Refusal({ code: 'no_reader' });
     await this.people.askAll([chat.peer!], MAX_KEY_AGE);
     const peer = this.session.store.tables.person.at(chat.peer!).peek();
     const agreed = plain || (chat.plain && !peer?.hadKey);
@@ -133,9 +138,9 @@ export class Sealer {
       if (plain || chat.plain) return undefined;
       throw new Refusal({ code: 'too_many' });
     }
-    // Whoever has just joined by a link publishes a key a moment later.
+    // Whoever has just joined by a link, or with a new account, publishes a key a moment later.
     const newcomers = state.memberships
-      .filter(({ byLink, from, user }) => byLink && members.has(user) && Date.now() - Number(from >> 16n) < MINUTE)
+      .filter(({ from, user }) => members.has(user) && Date.now() - Number(from >> 16n) < MINUTE)
       .map(({ user }) => user)
       .filter(user => !keyOf(identityOf(this.session.store.tables.person.at(user).peek())));
     await this.people.askAll(newcomers, 0);
@@ -161,10 +166,10 @@ export class Sealer {
     };
   }
 
-  /** The public keys of the members who have one, including the user. */
+  /** The public keys of the members who have one and are not out of the network, including the user. */
   async keysOf(members: readonly Address[]): Promise<Map<Address, Uint8Array>> {
     const keys = new Map([[this.session.self, this.own.public]]);
-    const others = members.filter(member => member !== this.session.self).sort();
+    const others = await this.roster.withoutOut(members.filter(member => member !== this.session.self).sort());
     await this.people.askAll(others, MAX_KEY_AGE);
     for (const member of others) {
       const key = keyOf(identityOf(this.session.store.tables.person.at(member).peek()));

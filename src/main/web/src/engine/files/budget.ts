@@ -3,8 +3,9 @@ import { computed } from '@preact/signals';
 import { hasExpired } from '../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../model';
 import type { HeldFile } from '../store/schema';
+import { isStorageFull } from '../store/room';
 import type { Store } from '../store/store';
-import { type HeldFiles, isStorageFull } from './held-files';
+import type { HeldFiles } from './held-files';
 import { deleteOldFiles, oldFileBytes } from './old-files';
 
 /** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */

@@ -7,10 +7,11 @@ import { ApiError, Unreachable } from '../node/api';
 import type { Status } from '../node/status';
 import { isRetryable } from '../outbox';
 import type { Session } from '../session';
+import { isStorageFull } from '../store/room';
 import { LIST } from '../store/held';
 import type { Budget } from './budget';
 import { type FileApi, filePath, hasCode } from './file-api';
-import { type HeldFiles, isStorageFull, nameOf, type Source } from './held-files';
+import { type HeldFiles, nameOf, type Source } from './held-files';
 import { ID_BYTES, idInList, idOfBytes, openPiece, pieceCount, pieceLength } from './pieces';
 
 /** A node may get the record of a file this much later than its message. */

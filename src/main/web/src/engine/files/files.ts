@@ -45,9 +45,9 @@ export class Files {
     () => this.status.value.fileDays ?? this.tables.network.get('current')?.roster?.settings.fileDays,
   );
   readonly budget: Budget;
+  readonly api: FileApi;
 
   private readonly isLive = computed(() => this.status.value.state === 'live');
-  private readonly api: FileApi;
   private readonly held: HeldFiles;
   private readonly downloads: Downloads;
   private readonly encryptor: Encryptor;
@@ -197,6 +197,15 @@ export class Files {
   private resume(): void {
     this.connections++;
     for (const file of this.known.values()) if (isInterrupted(file.state.peek())) file.load();
+  }
+
+  /** Looks again for the files that the node no longer has: an archive or another device may have brought them. */
+  afterImport(): void {
+    for (const file of this.known.values()) {
+      const state = file.state.peek();
+      if (state.state === 'failed' && state.reason === 'gone') file.load();
+      else if (state.state === 'absent' && !state.stored) this.session.background(file.refresh());
+    }
   }
 
   private afterDeletion(): void {

@@ -22,8 +22,6 @@ export interface Source extends FileContext {
 
 export const nameOf = (source: Source): string => heldName(source, source.item);
 
-export const isStorageFull = (e: unknown): boolean => (e as Error | undefined)?.name === 'QuotaExceededError';
-
 export class HeldFiles {
   /** Counts the pieces that this tab has fetched and stored. */
   stored = 0;
@@ -123,7 +121,7 @@ async function hasMessage({ tx, cipher }: Write, id: MessageId | undefined): Pro
   return !!row && !cipher.open<Message>(row).erased;
 }
 
-async function addPiece({ tx }: Write, file: HeldFile, index: number, bytes: Uint8Array): Promise<void> {
+export async function addPiece({ tx }: Write, file: HeldFile, index: number, bytes: Uint8Array): Promise<void> {
   const pieces = tx.objectStore('pieces');
   if (file.number !== undefined && (await pieces.getKey([file.number, index]))) return;
   const number = await tx.objectStore('held').put({ ...file, bytes: file.bytes + (index === LIST ? 0 : bytes.length) });

@@ -6,7 +6,7 @@ import { isHeld } from '../chat-state';
 import { TEXT } from '../content';
 import type { Sealer } from '../e2ee/sealer';
 import { bytesToSend, isEncrypted, needsUpload } from '../messages/outgoing';
-import { ApiError } from '../node/api';
+import { ApiError, Unreachable } from '../node/api';
 import { isTemporary, problemOf } from '../outbox';
 import type { Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
@@ -138,6 +138,13 @@ export class Uploads {
       advanced();
       this.parts.progress(id, (done += sliceLength(file.size, index)));
     });
+    for (const file of files) await this.requireComplete(file);
+  }
+
+  /** Behind a load balancer, a node may have died with pieces that no other node has fetched. */
+  private async requireComplete(file: FileItem): Promise<void> {
+    const lacking = (await this.parts.api.lacking(this.pathOf(file))) ?? EVERYTHING;
+    if (lacking.list || indexesOf(file.size).some(lacking.piece)) throw new Unreachable('pieces were lost');
   }
 
   /** Fails before the upload if the message could not be signed or encrypted after it. */

@@ -21,11 +21,12 @@ function encode(code: Uint8Array): string {
 export const showCode = (code: Uint8Array): string => encode(code).replace(/(.{4})(?=.)/g, '$1 ');
 
 /** The link that opens the page at `base` with the code. */
-export const codeLink = (base: URL, code: Uint8Array): string => `${base.href}#device=${encode(code)}`;
+export const codeLink = (base: URL, code: Uint8Array, name: 'device' | 'move' = 'device'): string =>
+  `${base.href}#${name}=${encode(code)}`;
 
 /** Reads a code or its link. It ignores case, spaces and hyphens, and reads O as 0, and I and L as 1. */
 export function parseCode(text: string): Uint8Array {
-  const typed = /[#&]device=(\w+)$/i.exec(text.trim())?.[1] ?? text;
+  const typed = /[#&](?:device|move)=(\w+)$/i.exec(text.trim())?.[1] ?? text;
   const plain = typed.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
   if (!CODE.test(plain)) throw new Refusal({ code: 'not_a_code' });
   return uint(

@@ -23,7 +23,7 @@ const KEY_BYTES = 32;
 const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
 /** A message type for encryption, which does not count as unread. */
-const TYPE = 9;
+export const LINKING = 9;
 /** The limit of conversations, and of messages in each, that a device reads. */
 const PAGE = 10;
 /** Tells a new device that it gets no keys. */
@@ -61,11 +61,11 @@ class TemporaryUser {
       chat_id: dialogId(this.address, to),
       kind: 'dm',
       peer: to,
-      msg_type: TYPE,
+      msg_type: LINKING,
       text: '',
       control,
     } as const;
-    const body = { text: '', msg_type: TYPE, control: base64(control) };
+    const body = { text: '', msg_type: LINKING, control: base64(control) };
     await this.api.write(
       await this.api.prepare('POST', `/dialogs/${to}/messages`, body, 'message', messageContent(message)),
     );
@@ -130,6 +130,8 @@ export class Offer implements DeviceOffer {
   private asker: Asker | undefined;
   /** Whether the keys may have left this device. From then on, the screen must not say that nobody got them. */
   private answered = false;
+  /** What the answer holds. A retry must encrypt the same bytes, since it has the same key and nonce. */
+  private content: string | undefined;
 
   readonly code = showCode(this.secret);
   readonly link?: string;
@@ -139,15 +141,20 @@ export class Offer implements DeviceOffer {
 
   private constructor(
     base: URL,
-    private readonly keys: string,
+    purpose: 'link' | 'move',
+    private readonly keys: () => Promise<string>,
   ) {
     this.rendezvous = new TemporaryUser(base, rendezvousKey(this.secret));
-    if (originOf(base) === 'https') this.link = codeLink(base, this.secret);
+    if (purpose === 'move') this.link = codeLink(base, this.secret, 'move');
+    else if (originOf(base) === 'https') this.link = codeLink(base, this.secret);
   }
 
-  /** Fails if the node does not answer: a code would be useless then. */
-  static async start(base: URL, owner: Api, keys: string): Promise<Offer> {
-    const offer = new Offer(base, keys);
+  /**
+   * Fails if the node does not answer: a code would be useless then.
+   * @param keys is called when the user has agreed
+   */
+  static async start(base: URL, owner: Api, purpose: 'link' | 'move', keys: () => Promise<string>): Promise<Offer> {
+    const offer = new Offer(base, purpose, keys);
     await openMailbox(owner, offer.rendezvous.address).catch(refuse);
     await offer.poll().catch(refuse);
     void offer.watch();
@@ -203,10 +210,11 @@ export class Offer implements DeviceOffer {
     if (!this.answered) await this.poll().catch(refuse);
     if (this.state.peek().step !== 'asking') return;
     const { address, key } = this.asker!;
-    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(
-      utf8(this.keys),
-    );
     this.answered = true;
+    const fresh = await this.keys();
+    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(
+      utf8((this.content ??= fresh)),
+    );
     this.problem.value = null;
     await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(refuse);
     this.state.value = { step: 'done' };

@@ -5,6 +5,7 @@ import { hex, unhex, utf8 } from '../bytes';
 import { derive } from '../e2ee/keys';
 import { isSignedBy } from '../signing';
 import { isAddress } from '../wire';
+import { ENTROPY_BYTES } from './words';
 
 /** What wallets offer to pages (EIP-1193). */
 interface Provider {
@@ -21,10 +22,10 @@ const providerOf = (page: object): Provider | undefined => (page as { ethereum?:
 export const hasWallet = (): boolean => providerOf(globalThis) !== undefined;
 
 /**
- * Derives all keys of the user from one signature. Every request is signed, so signing with the wallet itself would
- * prompt the user all the time.
+ * Derives the entropy of the user's recovery words from one signature. Every request is signed, so signing with the
+ * wallet itself would prompt the user all the time.
  */
-export async function askWallet(): Promise<{ readonly entropy: Uint8Array; readonly secret: Uint8Array }> {
+export async function askWallet(): Promise<Uint8Array> {
   const wallet = providerOf(globalThis);
   let address: Address | undefined;
   let signature: string;
@@ -42,9 +43,5 @@ export async function askWallet(): Promise<{ readonly entropy: Uint8Array; reado
     isSignedBy(address, TEXT, { sig: signature, sig_version: 2 });
   if (!isOrdinary) throw new Refusal({ code: 'wallet_refused' });
   const bytes = unhex(signature).subarray(0, 64);
-  const none = new Uint8Array();
-  return {
-    entropy: derive(none, bytes, 'wallet entropy', [], 32),
-    secret: derive(none, bytes, 'wallet secret', [], 32),
-  };
+  return derive(new Uint8Array(), bytes, 'wallet entropy', [], ENTROPY_BYTES);
 }

@@ -5,26 +5,45 @@ import { sha512 } from '@noble/hashes/sha2.js';
 import { entropyToMnemonic, mnemonicToEntropy, mnemonicToSeed } from '@scure/bip39';
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import { Refusal } from '../../model';
+import { corrections, isWord, WORD_COUNT, wordsIn } from '../../word-list';
 import { concat, random, uint, utf8 } from '../bytes';
+import { lineOf } from '../e2ee/keyring';
+import { derive } from '../e2ee/keys';
+import type { SecretLine } from '../store/documents';
 
 const HARDENED = 0x8000_0000;
 /** The derivation path of the first key in Ethereum wallets: m/44'/60'/0'/0/0. */
 const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0, 0];
 
-export const wordsOf = (secret: Uint8Array): string[] => entropyToMnemonic(secret, wordlist).split(' ');
+export const ENTROPY_BYTES = 16;
 
-/** The bytes that 12 or 24 words stand for; spacing and case don't matter. */
-export function secretOf(words: string): Uint8Array {
+export const newEntropy = (): Uint8Array => random(ENTROPY_BYTES);
+
+export const wordsOf = (entropy: Uint8Array): string => entropyToMnemonic(entropy, wordlist);
+
+/** The bytes that twelve words stand for. Case, numbers and punctuation don't matter. */
+export function entropyOf(text: string): Uint8Array {
+  const words = wordsIn(text);
+  const wrong = words.findIndex(word => !isWord(word));
+  if (wrong >= 0)
+    throw new Refusal({ code: 'word_unknown', position: wrong + 1, suggestions: corrections(words[wrong]!) });
+  if (words.length !== WORD_COUNT) throw new Refusal({ code: 'word_count', count: words.length });
   try {
-    return mnemonicToEntropy(words.trim().toLowerCase().split(/\s+/).join(' '), wordlist);
+    return mnemonicToEntropy(words.join(' '), wordlist);
   } catch {
-    throw new Refusal({ code: 'wrong_words' });
+    throw new Refusal({ code: 'words_checksum' });
   }
 }
 
+/** Derives the first secret for encryption from the entropy of the words. */
+export const firstSecret = (entropy: Uint8Array): Uint8Array => derive(new Uint8Array(), entropy, 'first', [], 32);
+
+export const firstLine = (entropy: Uint8Array, epoch = 1): SecretLine =>
+  lineOf({ epoch, secret: firstSecret(entropy) });
+
 /** Derives the signing key from the entropy of the words. */
-export async function signingKey(secret: Uint8Array): Promise<Uint8Array> {
-  const seed = await mnemonicToSeed(wordsOf(secret).join(' '));
+export async function signingKey(entropy: Uint8Array): Promise<Uint8Array> {
+  const seed = await mnemonicToSeed(wordsOf(entropy));
   let node: Uint8Array = hmac(sha512, utf8('Bitcoin seed'), seed);
   for (const index of PATH) node = child(node, index);
   return node.slice(0, 32);

@@ -24,6 +24,7 @@ export class Messages {
   constructor(
     private readonly session: Session,
     private readonly groups: Groups,
+    private readonly takeShared: (messages: readonly Message[]) => Promise<void>,
   ) {}
 
   /** What the rules need to know about a chat. It is reactive, and has a group's state once its ops are loaded. */
@@ -51,6 +52,9 @@ export class Messages {
    */
   async add(chat: ChatId, messages: readonly Message[], edit?: (old: Chat) => Chat): Promise<Message[]> {
     if (messages.length === 0 && !edit) return [];
+    const { self } = this.session;
+    const shared = messages.filter(({ fromOwnDevice, author }) => fromOwnDevice && author === self);
+    if (shared.length > 0 && this.peerOf(chat).peek() === self) await this.takeShared(shared);
     const written = await this.update(chat, async update => {
       await update.add(messages);
       if (edit) update.chat = edit(update.chat);

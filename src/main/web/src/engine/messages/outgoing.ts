@@ -35,7 +35,7 @@ export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined
 
 /** Whether a message must wait for its files to reach the node. */
 export const needsUpload = (outgoing: Outgoing): boolean =>
-  filesToSend(outgoing) !== undefined && !outgoing.signed && !outgoing.uploaded;
+  filesToSend(outgoing) !== undefined && !outgoing.uploaded && !(outgoing.file && outgoing.signed);
 
 /** Undefined for the types that have their bytes in `control`. */
 export function contentToSend({ type, text, markup, targets = [], timer, ...more }: Outgoing): Content | undefined {

@@ -1,11 +1,11 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
 import type { MessageId, Time } from '../../model';
 import { isDeleted, isShown, isUnread } from '../chat-state';
-import { contentIn, DELETE, EDIT, filesOf, isChange, targetsOf, TEXT, TIMER } from '../content';
+import { contentIn, DELETE, EDIT, filesOf, isChange, SHARED, targetsOf, TEXT, TIMER } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
 import { latestTimer } from '../conversation/chat-timer';
 import { erasedOf, type MessageView } from '../conversation/message-view';
-import { bySignedTime } from '../conversation/posted';
+import { bySignedTime, type Erased } from '../conversation/posted';
 import { compareHlc, timeOf } from '../records';
 import { append } from '../rules/graph';
 import type { Change, Chat, Message } from '../store/documents';
@@ -29,7 +29,7 @@ const DAY = 86_400_000;
 const KEPT = 16;
 /** How many messages of a chat can wait for the device to fetch their files. */
 const MAX_UNFETCHED = 200;
-/** How many targets of changes are read and written at the same time. */
+/** How many messages are read and written at the same time. */
 const BATCH = 256;
 
 interface Saved {
@@ -37,6 +37,11 @@ interface Saved {
   readonly after: Message;
   readonly view: MessageView;
   readonly due?: Time | undefined;
+}
+
+/** The rows of different messages are independent, so no request waits for the answer to another. */
+async function inBatches<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
+  for (let at = 0; at < items.length; at += BATCH) await Promise.all(items.slice(at, at + BATCH).map(work));
 }
 
 export class Update {
@@ -60,7 +65,7 @@ export class Update {
     for (const message of messages.filter(one => !isDeleted(this.chat, one))) {
       const { id, type, closed } = message;
       const content = !closed && (isChange(type) || type === TIMER) ? contentIn(message) : undefined;
-      if (closed || !(isChange(type) || (type === TIMER && !(content && this.chat.peer)))) {
+      if (closed || !(isChange(type) || type === SHARED || (type === TIMER && !(content && this.chat.peer)))) {
         if (!closed || !others.has(id)) others.set(id, message);
         continue;
       }
@@ -69,13 +74,10 @@ export class Update {
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content!, target, this.now));
     }
     const hasWaiting = await this.rows.hasWaiting();
-    for (const message of others.values()) {
+    await inBatches([...others.values()], async message => {
       if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
-    }
-    // The rows of the targets are independent, so no request waits for the answer to another.
-    const all = [...changes];
-    for (let at = 0; at < all.length; at += BATCH)
-      await Promise.all(all.slice(at, at + BATCH).map(([target, news]) => this.addChanges(target, news)));
+    });
+    await inBatches([...changes], ([target, news]) => this.addChanges(target, news));
   }
 
   /** Removes the undecrypted version of a message that has no row of its own. */
@@ -98,7 +100,10 @@ export class Update {
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
     const saved = await this.save(known, { ...message, ...(changes.length > 0 && { changes }) });
     if (saved.erased && waiting.some(({ type }) => type === EDIT)) this.rows.shred(id);
-    if (!saved.local && filesOf(saved).some(isFetchedUnasked))
+    // Older messages do not displace newer ones.
+    const isWanted =
+      (this.chat.unfetched?.length ?? 0) < MAX_UNFETCHED || compareHlc(saved.hlc, this.chat.last?.hlc ?? '0') >= 0;
+    if (isWanted && !saved.local && filesOf(saved).some(isFetchedUnasked))
       this.chat = { ...this.chat, unfetched: [...(this.chat.unfetched ?? []), id].slice(-MAX_UNFETCHED) };
     this.added.add(saved);
     return true;
@@ -143,6 +148,14 @@ export class Update {
       if (!after.erased && erasedOf(this.viewOf(after))) unconfirmed.push(id);
     }
     return unconfirmed;
+  }
+
+  /** Erases a text that another device has erased. */
+  async erase(id: MessageId, erased: Erased): Promise<void> {
+    const message = await this.rows.get(id);
+    if (message?.type !== TEXT || message.erased) return;
+    await this.rows.deleteFiles(this.chat.id, message);
+    await this.save(message, remainsOf(message, erased), true);
   }
 
   private viewOf(message: Message): MessageView {

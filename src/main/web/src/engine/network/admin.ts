@@ -1,6 +1,16 @@
 /** What the admins of a private network do. The node checks the permissions. */
 import { type Address, type MessageId, Refusal, type Role } from '../../model';
-import type { Admin, Leftovers, NetworkNode, NetworkSettings, Overview, Purge, RemoveOptions } from '../../network';
+import type {
+  Admin,
+  Leftovers,
+  Link,
+  NetworkNode,
+  NetworkSettings,
+  Overview,
+  Purge,
+  RemoveOptions,
+} from '../../network';
+import type { LostAccount, ReplaceOptions } from '../../succession';
 import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../bytes';
 import { filesOf } from '../content';
@@ -11,6 +21,8 @@ import { ApiError } from '../node/api';
 import type { Change, SendOptions } from '../op-sender';
 import { filePurgeId } from '../records';
 import type { Chat } from '../store/documents';
+import { describeLost, undoLost } from '../succession/lost-account';
+import { namedBy, verifyRoster } from '../succession/roster';
 import { MAX_TERMS_BYTES, writeTerms } from '../terms';
 import type { User } from '../user';
 import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../wire';
@@ -35,6 +47,7 @@ const MAX_OUTSIDERS = 100;
 const MAX_NAMES = 256;
 /** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
 const STRANGERS_MATTER_BYTES = 100_000;
+const MAX_ROUNDS = 3;
 /** The type and the length of a term. */
 const TERM_HEAD_BYTES = 3;
 
@@ -180,6 +193,29 @@ export class AdminActions implements Admin {
     return this.expel(removal(node, 'node'), options);
   }
 
+  lostAccount(person: Address): Promise<LostAccount> {
+    return explained(() => describeLost(this.user, person));
+  }
+
+  /** The lost key stays in the groups, so that their admins can put the new one in its place. */
+  replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
+    return this.write(async () => {
+      const { session, roster } = this;
+      // A thief can name another successor meanwhile.
+      for (let round = 0; round < MAX_ROUNDS; round++) {
+        const { followers } = await describeLost(this.user, person);
+        const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+        const keys = [person, ...followers.map(({ address }) => address), ...remove];
+        const removals = keys.filter(one => present.has(one) && one !== session.self).map(one => removal(one));
+        if (removals.length === 0) break;
+        await changeAsAdmin(session, roster, removals, askingFirst(session, confirmed));
+      }
+      if (undoSince !== undefined) await undoLost(this.user, person, undoSince);
+      await this.removeFromGroups(remove);
+      return new LinkActions(this.user).replacing(person);
+    });
+  }
+
   private expel(change: RosterChange, { withLetIn, withLinks, purge, confirmed }: RemoveOptions): Promise<string[]> {
     return this.write(async () => {
       const { session, roster } = this;
@@ -194,7 +230,8 @@ export class AdminActions implements Admin {
           if (!(e instanceof ApiError && (e.code === 'stale_prev' || e.code === 'not_found'))) throw e;
         });
       }
-      const people = [...(role === 'node' ? [] : [target]), ...(withLetIn ? letIn : [])];
+      const own = role === 'node' ? [] : [target, ...(await this.successorsOf(target))];
+      const people = [...new Set([...own, ...(withLetIn ? letIn : [])])];
       const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
       const staysNode =
         role === 'node' && (await this.user.network.refresh()).nodes.some(one => one.address === target);
@@ -204,6 +241,12 @@ export class AdminActions implements Admin {
         await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: role === 'node' }));
       return this.removeFromGroups(people);
     });
+  }
+
+  /** The roster's ops are read only if the key has named a successor. */
+  private async successorsOf(key: Address): Promise<Address[]> {
+    if ((await namedBy(this.user, key)).length === 0) return [];
+    return (await verifyRoster(this.user)).followersOf(key, this.session.self);
   }
 
   /** A node keeps the key of the link that it came by, and could sign in another node with it. */

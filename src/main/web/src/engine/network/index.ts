@@ -7,7 +7,7 @@ import { codeIn, type PendingLink } from './pending-link';
 
 const ASK_AGAIN_MS = 3_000;
 
-type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'colleagues' | 'admin'>;
+type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'>;
 
 export function networkParts(device: Device, account: AccountActions, link: PendingLink): NetworkParts {
   const stored = device.store.tables.network;
@@ -16,6 +16,7 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
   const links = async () => new (await import('./links')).LinkActions(user());
   const colleagues = async () => new (await import('./colleagues')).ColleagueActions(user());
 
+  const lost = async () => new (await import('../succession/actions')).LostDeviceActions(device);
   const answered = signal<Access | undefined>(undefined);
   /** Once there is a user, the connection to the node stores the answer. */
   async function askAccess(): Promise<void> {
@@ -57,6 +58,13 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
       report: async (...args) => (await colleagues()).report(...args),
       checkDepartures: people => user().session.background(user().network.departures.check(people)),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),
+    },
+    lostDevice: {
+      lockOut: async () => (await lost()).lockOut(),
+      leftToDo: async () => (await lost()).leftToDo(),
+      dismiss: async () => (await lost()).dismiss(),
+      accept: async (...args) => (await lost()).accept(...args),
+      replaceIn: async (...args) => (await lost()).replaceIn(...args),
     },
     admin: async () => new (await import('./admin')).AdminActions(user()),
   };

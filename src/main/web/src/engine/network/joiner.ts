@@ -3,10 +3,10 @@ import { type ChatId, type LinkEnd, type Person, Refusal } from '../../model';
 import type { LinkPreview } from '../../network';
 import type { AccountActions } from '../actions/account';
 import { PeopleActions } from '../actions/people';
-import { hex, random, unhex } from '../bytes';
+import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
 import { nameOf } from '../identity';
-import { signingKey } from '../keys/words';
+import { newEntropy, signingKey } from '../keys/words';
 import { isMisleading } from '../names';
 import { Api, ApiError } from '../node/api';
 import { postOps, signOp } from '../op-sender';
@@ -45,7 +45,10 @@ export class Joiner {
   }
 
   private apiOf(link: JoinLink): Api {
-    return new Api(this.device.base.href, link.signer);
+    const { base, siblings } = this.device;
+    return (
+      this.user?.session.api.signedBy(link.signer) ?? new Api(base.href, link.signer, undefined, undefined, siblings)
+    );
   }
 
   async look(code: string): Promise<LinkPreview> {
@@ -53,7 +56,7 @@ export class Joiner {
     const api = this.apiOf(link);
     const known = await this.whereUserIs(link);
     try {
-      const { network, group, inviter } = await this.offerFor(link, api);
+      const { network, group, inviter, replaces } = await this.offerFor(link, api);
       const to = (group ?? network)!;
       const maker = await this.personOf(inviter);
       if (!network && (await this.isOutside(api)))
@@ -66,6 +69,7 @@ export class Joiner {
         ...(group && { chat: group.chat_id }),
         ...(maker && { inviter: maker }),
         joined: known !== undefined && !to.for_nodes,
+        ...(this.replacesUser(replaces) && { replacesAccount: true }),
       };
     } catch (e) {
       if (known && hasEnded(e)) return known;
@@ -107,16 +111,23 @@ export class Joiner {
     return askOffer(asLink, link).catch(e => (earlier && hasEnded(e) ? earlier : Promise.reject(e)));
   }
 
+  /** A node could claim that of any link, so it counts only for a user whom the node refuses. */
+  private replacesUser(old: string | undefined): boolean {
+    return this.user !== undefined && old === this.user.session.self && this.user.isOutside.peek();
+  }
+
   /** Sends the join. A newcomer gets an account only after it has succeeded. */
   private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
     const { user, tables } = this;
     const attempt = await tables.joining.change('current', old => ({
-      ...(!user && { entropy: old?.entropy ?? hex(random(32)) }),
+      ...(!user && { entropy: old?.entropy ?? hex(newEntropy()) }),
       link: asLink.signer.address,
       offer,
     }));
-    const entropy = unhex(attempt!.entropy ?? '');
-    const api = user?.session.api ?? new Api(this.device.base.href, keySigner(await signingKey(entropy)));
+    const lockOut = this.replacesUser(offer.replaces) && (await import('../succession/lock-out'));
+    const plan = lockOut && (await lockOut.planByLink(user!));
+    const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
+    const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
     await api.node(true);
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
     const ops = [];
@@ -132,6 +143,7 @@ export class Joiner {
       if (hasEnded(e) || isUnknown(e)) await tables.joining.change('current', old => ({ entropy: old?.entropy }));
       throw e;
     }
+    if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
     if (!user) await this.account.start(name, entropy);
   }
 

@@ -2,7 +2,7 @@
 import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import type { Link, LinkOptions, Links } from '../../network';
 import { uint, unhex } from '../bytes';
-import { Api, ApiError } from '../node/api';
+import { ApiError } from '../node/api';
 import { sendOps } from '../op-sender';
 import type { Roster } from '../store/documents';
 import { writeTerms } from '../terms';
@@ -30,6 +30,7 @@ interface Plan {
   readonly uses: number;
   readonly group?: ChatId;
   readonly forNodes?: boolean;
+  readonly replaces?: Address;
 }
 
 export class LinkActions implements Links {
@@ -78,6 +79,14 @@ export class LinkActions implements Links {
     });
   }
 
+  /** A link for the owner of a lost key. */
+  async replacing(old: Address): Promise<Link> {
+    const roster = await this.requireRoster(true);
+    const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old };
+    await this.addToRoster(roster, plan);
+    return this.made(plan);
+  }
+
   forNetwork({ days = DAYS, uses = 1 }: LinkOptions = {}): Promise<Link> {
     return this.forRoster(days, uses, false);
   }
@@ -117,12 +126,13 @@ export class LinkActions implements Links {
     });
   }
 
-  private add(place: Place, { link, expires, uses, group, forNodes }: Plan): Promise<void> {
+  private add(place: Place, { link, expires, uses, group, forNodes, replaces }: Plan): Promise<void> {
     const terms = writeTerms({
       expires: uint(expires, 8),
       uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
       forNodes: forNodes ? new Uint8Array() : undefined,
       group: group ? unhex(group) : undefined,
+      replaces: replaces ? unhex(replaces) : undefined,
     });
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
   }
@@ -164,7 +174,7 @@ export class LinkActions implements Links {
     const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
     const person = (one: Address) => this.user.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
-    const url = this.ownLink(invitation)?.url(this.session.api.base);
+    const url = this.ownLink(invitation)?.url(this.session.api.url);
     return {
       id: address,
       leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : 'people',
@@ -219,6 +229,6 @@ export class LinkActions implements Links {
     const link = this.ownLink(kind === 'network' ? invitation : { ...invitation, group: id });
     if (!link) throw new Refusal({ code: 'not_admin' });
     const change = { op: 'remove', target: link.address, role: 'invitation', kind } as const;
-    await sendOps(new Api(this.session.api.base, link.signer), id, [change], [invitation.op_id]);
+    await sendOps(this.session.api.signedBy(link.signer), id, [change], [invitation.op_id]);
   }
 }

@@ -26,6 +26,8 @@ export interface Offer {
   readonly network?: Destination | undefined;
   readonly group?: Destination | undefined;
   readonly inviter?: Inviter | undefined;
+  /** The lost key whose owner the link is for. */
+  readonly replaces?: Address | undefined;
 }
 
 const TITLE_CHARS = 256;
@@ -43,7 +45,7 @@ export async function askOffer(api: Api, link: JoinLink): Promise<Offer> {
   const inviter = checkedInviter(answer.inviter, link);
   if (link.form === 'person') requireMatch(network && inviter);
   else requireMatch((link.form === 'group' ? group : network)?.chat_id.startsWith(link.lead));
-  return { network, group, inviter };
+  return { network, group, inviter, ...(network && isAddress(answer.replaces) && { replaces: answer.replaces }) };
 }
 
 function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Destination | undefined {

@@ -1,4 +1,5 @@
-/** What this device knows about its node's network. It is the node's word: the page never resolves the roster's ops. */
+/** What this device knows about its node's network. It is the node's word: only `node-list.ts` resolves the roster. */
+import { signal } from '@preact/signals';
 import type { Address, ChatId, Role } from '../../model';
 import type { Network } from '../../network';
 import { clean } from '../names';
@@ -13,7 +14,7 @@ import { Departures } from './departures';
 const REFRESH_MS = 60_000;
 /** How long nodes keep messages unless their private network says otherwise. */
 const USUAL_DAYS = 30;
-const FOR_EVER_DAYS = 36_500;
+export const FOR_EVER_DAYS = 36_500;
 /** The most senders of requests about whom the node is asked at once. */
 const MAX_ASKED = 50;
 
@@ -91,6 +92,8 @@ function rosterOf({ id, name, root, people, role, stored, settings }: WireNetwor
 
 export class NetworkState {
   readonly departures: Departures;
+  /** The roster's nodes, as the node has listed them last. */
+  readonly nodes = signal<readonly WireNode[] | undefined>(undefined);
   private refreshed = 0;
 
   constructor(
@@ -111,6 +114,8 @@ export class NetworkState {
   /** Stores who may use the node. At a private node it also asks for the network, unless it has just done so. */
   async update({ access }: NodeInfo, fresh: boolean): Promise<void> {
     if (this.table.at('current').peek()?.access !== access) {
+      // Only the page's own node can lead it into another network.
+      if (this.session.api.isAway) return;
       await this.table.change('current', old => ({ ...old, access, roster: undefined }));
     }
     if (access === 'private' && (fresh || Math.abs(Date.now() - this.refreshed) > REFRESH_MS)) await this.refresh();
@@ -118,10 +123,12 @@ export class NetworkState {
 
   async refresh(): Promise<WireNetwork> {
     const wire = await this.session.api.get<WireNetwork>('/network');
+    require(!this.session.api.isAway || wire.id === this.roster?.id, 'the same network');
     this.refreshed = Date.now();
     if (JSON.stringify(rosterOf(wire, this.roster)) !== JSON.stringify(this.roster)) {
       await this.table.change('current', old => ({ ...old, roster: rosterOf(wire, old?.roster) }));
     }
+    this.nodes.value = wire.nodes;
     return wire;
   }
 

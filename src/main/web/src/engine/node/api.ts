@@ -1,8 +1,9 @@
-/** Signed requests to one node. */
+/** Signed requests to the node in use. */
 import { type Access, Refusal } from '../../model';
 import { utf8 } from '../bytes';
 import { type RecordKind, type Signable, signingString } from '../records';
 import type { Signature, Signer } from '../signing';
+import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
 /** The node accepts signatures that are up to 30 seconds old. */
@@ -12,16 +13,31 @@ const MAX_CLOCK_ERROR_MS = 20_000;
  * node could keep requests dated in the future and replay them later.
  */
 const MAX_CORRECTION_MS = 2 * 3_600_000;
+/** How often a request is sent while a load balancer may have a better node for it. */
+const BALANCER_ATTEMPTS = 3;
+/** The same for an operator's request, which only one of the nodes accepts. */
+const OPERATOR_ATTEMPTS = 24;
 
 export interface NodeInfo {
+  /** The peer id to sign for. With siblings it need not be that of the node that has answered. */
   readonly peer_id: string;
+  readonly has_siblings?: boolean;
   readonly version: string;
   readonly access?: Access;
   readonly message_days?: number;
   readonly file_days?: number;
   readonly largest_file?: number;
+  readonly other_nodes?: readonly { readonly url: string; readonly peer_id: string }[];
   readonly limits: { readonly [name: string]: number };
   readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
+}
+
+/** Another node than the page's own. */
+export interface NodeAddress {
+  /** Its base URL, which ends with a slash. */
+  readonly url: string;
+  /** The peer id for which requests to it are signed, whatever it says. */
+  readonly peer: string;
 }
 
 interface Peer {
@@ -47,7 +63,7 @@ export class ApiError extends Error {
 
 export interface OpResult {
   readonly op_id: string;
-  readonly status: 'accepted' | 'committed' | 'known' | 'rejected';
+  readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
   readonly hlc?: string;
   readonly code?: string;
   /** With `stale_prev`: the ops of links and nodes that the op must name too. */
@@ -72,15 +88,47 @@ interface Binary {
   readonly digest: Uint8Array;
 }
 
+type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<string, string> };
+
 export class Api {
   private info: Promise<NodeInfo> | undefined;
+  /** The peer id of the other node that `info` is about. */
+  private infoOf: string | undefined;
   private clockError = 0;
+  private running = new AbortController();
 
-  /** @param base the node's base URL. Paths are appended to it, and are signed without it. */
+  /**
+   * @param base the base URL of the page's own node. Paths are appended to it, and are signed without it.
+   * @param away the node that is used in its place at the moment, if any
+   * @param end aborts all requests
+   */
   constructor(
     readonly base: string,
     readonly signer: Signer,
+    private readonly away: () => NodeAddress | undefined = () => undefined,
+    private readonly end?: AbortSignal,
+    readonly siblings = new Siblings(),
   ) {}
+
+  /** The base URL of the node in use. */
+  get url(): string {
+    return this.away()?.url ?? this.base;
+  }
+
+  get isAway(): boolean {
+    return this.away() !== undefined;
+  }
+
+  /** Requests of another key, which go to the same node. */
+  signedBy(signer: Signer): Api {
+    return new Api(this.base, signer, this.away, undefined, this.siblings);
+  }
+
+  /** Fails the requests that are running, because their node is no longer used. */
+  abortRunning(): void {
+    this.running.abort();
+    this.running = new AbortController();
+  }
 
   /** How far this device's clock is behind that of the node, in milliseconds. */
   get clockErrorMs(): number {
@@ -93,8 +141,10 @@ export class Api {
 
   /** The node's info, cached unless `fresh`. */
   node(fresh = false): Promise<NodeInfo> {
-    if (!this.info || fresh) {
-      const asked = this.ask();
+    const peer = this.away()?.peer;
+    if (!this.info || fresh || peer !== this.infoOf) {
+      const asked = this.ask(peer);
+      this.infoOf = peer;
       this.info = asked;
       asked.catch(() => {
         if (this.info === asked) this.info = undefined;
@@ -103,13 +153,18 @@ export class Api {
     return this.info;
   }
 
-  private async ask(): Promise<NodeInfo> {
+  private async ask(expected: string | undefined): Promise<NodeInfo> {
     const sent = Date.now();
     const response = await this.fetch('/node', {});
+    const received = Date.now();
+    const info = await jsonOf<NodeInfo>(response);
+    this.siblings.exist = info.has_siblings === true;
+    if (expected && info.peer_id !== expected && !this.siblings.exist)
+      throw new Unreachable('another node has the address');
     const date = Date.parse(response.headers.get('date') ?? '');
     // The Date header has a resolution of one second.
-    if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + Date.now()) / 2;
-    return jsonOf(response);
+    if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + received) / 2;
+    return { ...info, peer_id: expected ?? this.siblings.choose(info.peer_id) };
   }
 
   /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
@@ -127,9 +182,10 @@ export class Api {
     method: 'GET' | SignedWrite['method'],
     path: string,
     body: string | Binary = '',
-    init: RequestInit = {},
+    init: Outgoing = {},
   ): Promise<Response> {
     for (let attempt = 0; ; attempt++) {
+      const { url } = this;
       const { peer_id: node } = await this.node(attempt > 0);
       const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
       const ts = Math.round(Date.now() + correction);
@@ -138,6 +194,7 @@ export class Api {
         ts,
         node,
       );
+      if (url !== this.url) throw new Unreachable('another node is in use now');
       try {
         return await this.fetch(path, {
           method,
@@ -171,6 +228,12 @@ export class Api {
     return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
   }
 
+  /** Signs a write for the node in use, if it was signed for another. Its time stays, and so does the record's id. */
+  async signAgain(write: SignedWrite, record: RecordKind, content: Uint8Array): Promise<SignedWrite> {
+    const { peer_id: node } = await this.node();
+    return node === write.node ? write : { ...write, ...(await this.sign({ record, content }, write.ts, node)), node };
+  }
+
   async write<T>(write: SignedWrite): Promise<T> {
     const init = { method: write.method, body: write.body || null, headers: this.headers(write, write.body) };
     return jsonOf(await this.fetch(write.path, init));
@@ -182,33 +245,69 @@ export class Api {
   }
 
   private headers(signed: Signature & { ts: number; node: string }, body: string | Binary): Record<string, string> {
+    const written = this.siblings.written(this.signer.address);
     return {
       'X-User': this.signer.address,
       'X-Ts': String(signed.ts),
       'X-Node': signed.node,
       'X-Sig': signed.sig,
       'X-Sig-Version': String(signed.sig_version),
+      ...(written && { 'X-Written': written }),
       ...(body && { 'Content-Type': typeof body === 'string' ? 'application/json' : 'application/octet-stream' }),
     };
   }
 
-  private async fetch(path: string, init: RequestInit): Promise<Response> {
+  /** Repeats a request at once if a load balancer may choose another node for it. */
+  private async fetch(path: string, init: Outgoing): Promise<Response> {
+    const { url } = this;
+    const signal = firstOf(init.signal ?? AbortSignal.timeout(TIMEOUT_MS), this.end ?? this.running.signal);
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.fetchOnce(path, { ...init, signal });
+      } catch (e) {
+        if (attempt < attemptsAfter(e, this.siblings.exist) && !signal.aborted && url === this.url) continue;
+        if (e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'not_this_node')) {
+          this.siblings.refuse(init.headers?.['X-Node']);
+          this.info = undefined;
+        }
+        throw e;
+      }
+    }
+  }
+
+  private async fetchOnce(path: string, init: Outgoing): Promise<Response> {
     let response: Response;
     try {
-      response = await fetch(this.base.replace(/\/$/, '') + path, {
+      response = await fetch(this.url.replace(/\/$/, '') + path, {
         cache: 'no-store',
         credentials: 'omit',
         redirect: 'error',
-        signal: AbortSignal.timeout(TIMEOUT_MS),
         ...init,
       });
     } catch (e) {
       throw new Unreachable(`no answer to ${init.method ?? 'GET'} ${path.split('?')[0]}`, { cause: e });
     }
+    const written = response.headers.get('x-written');
+    if (written) this.siblings.wrote(this.signer.address, written);
     if (response.ok) return response;
     throw await errorOf(response);
   }
 }
+
+/** A proxy has found no node that answers. */
+class BadGateway extends Unreachable {}
+
+/** How often a request that fails like this is sent in all. */
+function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
+  if (e instanceof BadGateway) return hasSiblings === false ? 1 : BALANCER_ATTEMPTS;
+  if (!(e instanceof ApiError)) return hasSiblings ? BALANCER_ATTEMPTS : 1;
+  if (e.code === 'not_this_node') return OPERATOR_ATTEMPTS;
+  const isOfOneNode = ['unavailable', 'not_ready', 'node_removed'].includes(e.code);
+  return isOfOneNode && hasSiblings !== false ? BALANCER_ATTEMPTS : 1;
+}
+
+/** Like `AbortSignal.any`, which older browsers lack. There, a request to a node that hangs runs into its timeout. */
+const firstOf = (own: AbortSignal, shared: AbortSignal): AbortSignal => AbortSignal.any?.([own, shared]) ?? own;
 
 /** The connection can break after the status has arrived. */
 const jsonOf = <T>(response: Response): Promise<T> =>
@@ -219,7 +318,8 @@ const jsonOf = <T>(response: Response): Promise<T> =>
 async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   const problem = await response.json().catch(() => ({}));
   // An error without a code comes from a proxy.
-  if (typeof problem.code !== 'string') return new Unreachable(`a status of ${response.status}`);
+  if (typeof problem.code !== 'string')
+    return new ([502, 503, 504].includes(response.status) ? BadGateway : Unreachable)(`a status of ${response.status}`);
   const seconds = Number(response.headers.get('retry-after')) || 1;
   const requestId = response.headers.get('x-request-id') ?? undefined;
   return new ApiError(

@@ -2,6 +2,7 @@
  * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
  */
 import type { ChatId, MessageId } from '../../model';
+import { withMissed } from '../backfill/backlog';
 import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from '../chat-state';
 import { type Chats, newChat, withReadings } from '../chats';
 import { TEXT } from '../content';
@@ -17,7 +18,7 @@ import type { Reader } from '../reader';
 import { compareHlc, dialogId, laterHlc, pathOf, timeOf } from '../records';
 import type { Session } from '../session';
 import { type Edit, orderAfter } from '../store/database';
-import type { Chat, Message, Preview } from '../store/documents';
+import type { Chat, Message, NodeState, Preview } from '../store/documents';
 import { controlOf, isAddress, isHlc, require, type WireConversation, type WireMessage } from '../wire';
 
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
@@ -43,7 +44,11 @@ function withLast(chat: Chat, last: Preview | undefined): Chat {
   if (!last || !isShown(last) || isDeleted(chat, last)) return chat;
   const order = compareHlc(last.hlc, chat.last?.hlc ?? '0');
   if (order < 0) return chat;
-  return { ...(order > 0 && !isBeforeJoining(chat, last) ? backInList(chat) : chat), last, time: timeOf(last.hlc) };
+  return {
+    ...(order > 0 && !isBeforeJoining(chat, last) ? backInList(chat, last.hlc) : chat),
+    last,
+    time: timeOf(last.hlc),
+  };
 }
 
 /** Adopts the positions of the node's list and a count of unread messages, except where this device is ahead. */
@@ -85,7 +90,8 @@ export class ChatList {
     const recent: WireConversation[] = [];
     const missing = new Set(this.table.ids.peek().filter(id => this.table.at(id).peek()!.role));
     const known = new Set(this.table.ids.peek().filter(id => this.table.at(id).peek()!.last));
-    const missedAfter = this.session.store.tables.node.at('current').peek()?.missedAfter;
+    const node = this.session.store.tables.node.at('current').peek()!;
+    const { missedAfter } = node;
     const active: ChatId[] = [];
     let failure: unknown;
     const skip = (e: unknown): undefined => {
@@ -93,7 +99,7 @@ export class ChatList {
       if (isTemporary(e)) failure = e;
     };
     for await (const page of this.pages()) {
-      await this.store(page.conversations, skip);
+      await this.store(page.conversations, node, skip);
       page.conversations.forEach(({ chat_id: id }) => missing.delete(id));
       for (const { chat_id: id, last_hlc: last = '0' } of page.conversations)
         if (missedAfter && known.has(id) && compareHlc(last, missedAfter) > 0) active.push(id);
@@ -101,6 +107,8 @@ export class ChatList {
       recent.push(
         ...page.conversations
           .filter(({ chat_id: id }) => this.table.at(id).peek()?.last || this.lookups.has(id))
+          // Most of the user's own dialog is the map of the devices, which is read anyway.
+          .filter(({ peer }) => peer !== this.session.self)
           .slice(0, PREFETCHED_CHATS - recent.length),
       );
       // Events of identities may have been missed, so none counts as fresh.
@@ -113,7 +121,11 @@ export class ChatList {
     }
     for (const listed of recent) await this.prefetch(listed).catch(skip);
     for (const [id, hlc] of this.lookups) await this.lookUp(id, hlc).catch(skip);
-    for (const id of active) await this.history.fetchMissedChanges(this.table.at(id).peek()!, missedAfter!).catch(skip);
+    for (const chat of active.map(id => this.table.at(id).peek()!)) {
+      // The backfill fetches all of the others.
+      if (!chat.accepted || (chat.peer && this.people.isBlocked(chat.peer)))
+        await this.history.fetchMissedChanges(chat, missedAfter!).catch(skip);
+    }
     for (const id of missing) await this.checkMembership(id).catch(skip);
     if (failure) throw failure;
   }
@@ -169,12 +181,12 @@ export class ChatList {
   }
 
   /** Stores a page of the node's list, in one transaction. */
-  private async store(page: readonly WireConversation[], skip: Skip): Promise<void> {
+  private async store(page: readonly WireConversation[], { era, missedAfter }: NodeState, skip: Skip): Promise<void> {
     const edits = new Map<ChatId, Edit<'chat'>>();
     const pause = pacer();
     for (const listed of page) {
       const edit = await this.editFor(listed, skip).catch(skip);
-      if (edit) edits.set(listed.chat_id, edit);
+      if (edit) edits.set(listed.chat_id, old => withMissed(edit(old)!, era, listed.last_hlc, missedAfter));
       await pause();
     }
     await this.table.changeAll(edits);

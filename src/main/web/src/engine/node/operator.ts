@@ -2,9 +2,12 @@
 import { type Signal, signal } from '@preact/signals';
 import { type Address, type Problem, Refusal } from '../../model';
 import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
-import { type Api, ApiError, Unreachable } from './api';
+import { Api, ApiError, Unreachable } from './api';
 
 const LARGEST_AUTHORS = 10;
+
+/** An operator's requests go to the page's own node, also while the page uses another. */
+export const operatorOf = ({ base, signer }: Api): Operator => new NodeOperator(new Api(base, signer));
 
 export class NodeOperator implements Operator {
   readonly view: Signal<View> = signal({ access: 'unknown' });

@@ -6,6 +6,9 @@ import { ownRegistration } from '../browser/offline';
 import { equal, unbase64 } from '../bytes';
 import { problemOf } from '../outbox';
 import type { Session } from '../session';
+import type { Account } from '../store/documents';
+
+const MAX_FORMER = 16;
 
 /** The browser's subscription for the node with this key. A subscription for another key is replaced. */
 async function subscription(base: string, applicationServerKey: Uint8Array<ArrayBuffer>): Promise<PushSubscription> {
@@ -20,13 +23,34 @@ async function subscription(base: string, applicationServerKey: Uint8Array<Array
 }
 
 /** Subscribes. This is idempotent: the node returns the same id for the same subscription. */
-async function subscribe(api: Api): Promise<string> {
-  const { key } = await api.get<{ key: string }>('/push');
+async function subscribe({ api, store, self }: Session): Promise<string> {
+  const { key, subscriptions } = await api.get<{ key: string; subscriptions: { id: string }[] }>('/push');
+  // Each change of the node leaves a dead subscription behind, and a user may have only a few.
+  const { push: last, formerPushes = [] } = store.tables.account.at('me').peek() ?? {};
+  for (const { id } of subscriptions.filter(one => formerPushes.includes(one.id))) await remove(api, id);
   const { endpoint } = await subscription(
     api.base,
     Uint8Array.from(unbase64(key.replaceAll('-', '+').replaceAll('_', '/'))),
   );
-  return (await api.post<{ id: string }>('/push', { endpoint })).id;
+  const { id } = await api.post<{ id: string }>('/push', { endpoint });
+  if (last && last !== id && subscriptions.some(one => one.id === last)) await remove(api, last);
+  const { mutesIn } = await import('../push/mutes');
+  const mutes = mutesIn(
+    (await store.db.all('entry')).map(({ value }) => value),
+    self,
+  );
+  // Without the list the node sends more pushes, which the service worker keeps silent.
+  if (mutes) await api.request('PUT', '/push', mutes).catch(() => undefined);
+  return id;
+}
+
+const remove = (api: Api, id: string): Promise<unknown> =>
+  api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(() => undefined);
+
+function renewed(account: Account | undefined, id: string): Account | undefined {
+  if (!account?.push || account.push === id) return account;
+  const formerPushes = [account.push, ...(account.formerPushes ?? [])].filter(one => one !== id).slice(0, MAX_FORMER);
+  return { ...account, push: id, formerPushes };
 }
 
 function problemWith(e: unknown): Problem {
@@ -37,7 +61,7 @@ function problemWith(e: unknown): Problem {
 
 export async function start(session: Session): Promise<void> {
   try {
-    const id = await subscribe(session.api);
+    const id = await subscribe(session);
     await session.store.tables.account.change('me', old => old && { ...old, push: id });
   } catch (e) {
     await stop(session);
@@ -46,19 +70,21 @@ export async function start(session: Session): Promise<void> {
 }
 
 /**
- * Renews the subscription: the browser or the node may have dropped it, and another node has another key. After a
- * temporary failure the next page load retries.
+ * Renews the subscription: the browser or the node may have dropped it, and another node has another key. Returns
+ * false after a failure.
  */
-export async function renew(session: Session): Promise<void> {
+export async function renew(session: Session): Promise<boolean> {
   const { api, store } = session;
   try {
-    const id = await subscribe(api);
-    const account = await store.tables.account.change('me', old => (old?.push ? { ...old, push: id } : old));
+    const id = await store.tabs.exclusively('push', () => subscribe(session));
+    const account = await store.tables.account.change('me', old => renewed(old, id));
     // The user has switched it off meanwhile, perhaps in another tab.
     if (!account?.push) await end(api, id);
+    return true;
   } catch (e) {
     if (problemWith(e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation'))
       await stop(session);
+    return false;
   }
 }
 
@@ -69,7 +95,7 @@ export async function stop({ api, store }: Session): Promise<void> {
 
 /** Unsubscribes without waiting for the node, which may be down. The push service then refuses the node's next push. */
 export async function end(api: Api, id: string | undefined): Promise<void> {
-  if (id) api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(() => undefined);
+  if (id) void remove(api, id);
   const registration = await ownRegistration(api.base);
   await registration?.pushManager
     .getSubscription()

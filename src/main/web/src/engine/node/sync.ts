@@ -1,4 +1,4 @@
-/** Keeps this device up to date with one node. Only one tab does it. */
+/** Keeps this device up to date with the node in use. Only one tab does it. */
 import type { ChatId, Problem } from '../../model';
 import { ApiError, type NodeInfo, Unreachable } from './api';
 import { hex, random } from '../bytes';
@@ -9,6 +9,7 @@ import { Connection } from './connection';
 import { TEXT, TIMER } from '../content';
 import { readEvents, type ServerEvent } from './events';
 import { GIVES_KEYS } from '../e2ee/key-messages';
+import type { Failover } from './failover';
 import { membershipsOf } from '../group';
 import type { Groups } from '../groups';
 import type { History } from '../history';
@@ -21,6 +22,7 @@ import { laterHlc } from '../records';
 import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from '../store/documents';
+import { isStorageFull } from '../store/room';
 import type { Typing } from '../typing';
 import type { WireIdentity, WireMember, WireMessage } from '../wire';
 
@@ -40,9 +42,11 @@ export interface Parts {
   readonly list: () => Promise<ChatList>;
   readonly outbox: Outbox;
   readonly network: NetworkState;
+  readonly failover: Failover;
   readonly newcomers: Newcomers;
   readonly identity: OwnIdentity;
   readonly typing: Typing;
+  ranOutOfRoom(): void;
 }
 
 export class Sync {
@@ -86,7 +90,9 @@ export class Sync {
       // The event stream decides whether the node is reachable.
       if (this.status.state === 'live') this.checkNode().catch(() => undefined);
     }, CHECK_NODE_MS);
+    const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
+      stopWatching();
       clearInterval(checking);
       clearTimeout(this.listingAgain);
     });
@@ -98,6 +104,14 @@ export class Sync {
     this.connection.retry();
   }
 
+  /** Leaves the connection to the node that was in use. */
+  private switched(): void {
+    this.report(undefined, 'node_removed', 'node_unavailable', 'node_full', 'busy');
+    this.change({ state: 'connecting', catchingUp: false });
+    this.connection.renew();
+    this.connection.retry();
+  }
+
   /** Called when the user has joined by a link. */
   admitted(): void {
     this.report(undefined, 'not_invited');
@@ -106,6 +120,7 @@ export class Sync {
   }
 
   private lost(e: unknown): boolean {
+    this.parts.failover.failed(e);
     if (!(e instanceof Unreachable)) this.report(problemOf(e));
     this.change({ state: 'offline', catchingUp: false });
     return e instanceof ApiError && e.code === 'not_invited';
@@ -119,6 +134,7 @@ export class Sync {
   /** Adds a problem, after removing the `solved` ones. */
   private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
     solved.forEach(code => this.problems.delete(code));
+    if (problem?.code === 'storage_full') return this.parts.ranOutOfRoom();
     if (problem?.code === 'not_invited') problem = { ...problem, removed: this.wasMember };
     if (problem) this.problems.set(problem.code, problem);
   }
@@ -174,6 +190,8 @@ export class Sync {
       if (type === 'identity') await this.takeIdentity(record);
       this.failing.delete(chat);
     } catch (e) {
+      // The cursor stays before the event, so it comes again when there is room.
+      if (isStorageFull(e)) throw e;
       // Invalid events of a hostile node must not end the stream.
       if (!isTemporary(e)) return;
       // A temporary failure ends it, so that the next stream repeats the event.
@@ -214,6 +232,7 @@ export class Sync {
 
   private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
     const { groups, chats, people, session, network, newcomers } = this.parts;
+    session.api.siblings.saw(op.op_id);
     // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
     if (id === network.roster?.id || (op.kind === 'network' && !session.store.tables.chat.at(id).peek())) {
       await network.refresh();
@@ -248,15 +267,19 @@ export class Sync {
     // Publishes the user's key before anything is sent, so that recipients can encrypt their replies.
     await this.attempt(() => this.checkKeys());
     this.change({ state: 'live' });
-    if (!this.subscribed) {
-      const { session } = this.parts;
-      if (session.store.tables.account.at('me').peek()?.push)
-        session.background(import('./push').then(push => push.renew(session)));
-      this.subscribed = true;
-    }
+    this.parts.session.background(this.renewPush());
     await this.readList();
     await this.attempt(() => this.parts.chats.sendReadReceipts());
     this.change({});
+  }
+
+  /** Renews the push subscription once in an era. After a failure the next connection tries again. */
+  private async renewPush(): Promise<void> {
+    const { session } = this.parts;
+    if (this.subscribed) return;
+    this.subscribed = true;
+    if (!session.store.tables.account.at('me').peek()?.push) return;
+    if (!(await (await import('./push')).renew(session))) this.subscribed = false;
   }
 
   /** Runs work that can be retried on the next connection; returns whether it succeeded. */
@@ -341,6 +364,7 @@ export class Sync {
   private async checkNode(connecting = false) {
     const { api } = this.parts.session;
     const unsigned = await api.node(true);
+    await this.parts.failover.answered(unsigned);
     this.peer = unsigned.peer_id;
     // A private node tells only its members about its peers.
     const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
@@ -354,7 +378,8 @@ export class Sync {
       equal: equalSince(info, Date.now()),
     });
     await this.parts.network.update(info, connecting);
-    return info;
+    // The signed answer may name a sibling.
+    return unsigned;
   }
 
   /** Sends the outbox until it is empty or the node is unreachable. */

@@ -35,8 +35,11 @@ const messagesIn = (cipher: RowCipher, rows: readonly Sealed[]): Message[] => ro
 export class Database {
   private readonly transactions: Transactions;
 
-  private constructor(private readonly db: IDBPDatabase<Schema>) {
-    this.transactions = new Transactions(db);
+  protected constructor(
+    private readonly db: IDBPDatabase<Schema>,
+    isReadOnly = false,
+  ) {
+    this.transactions = new Transactions(db, isReadOnly);
   }
 
   /** @param closed is called when another tab deletes the database */
@@ -119,6 +122,22 @@ export class Database {
       const rows = await this.db.getAllFromIndex('messages', 'closed', chat);
       return messagesIn(cipher, rows).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
     });
+  }
+
+  /** The sort positions of a chat's decrypted messages between two positions, both included. It reads no rows. */
+  openedPositions(chat: number, from: string, to: string): Promise<Set<string>> {
+    return this.transactions.read(async () => {
+      const { store } = this.db.transaction('messages');
+      const all = await store.getAllKeys(IDBKeyRange.bound([chat, from], [chat, to]), 2 * PAGE);
+      const positions = new Set(all.map(([, order]) => order));
+      if (all.length > 0) for (const [, order] of await store.index('closed').getAllKeys(chat)) positions.delete(order);
+      return positions;
+    });
+  }
+
+  /** Resolves when the reads and writes that are running now have ended. */
+  settled(): Promise<void> {
+    return this.transactions.settled();
   }
 
   /** The changes of a message that this device does not have. */
@@ -220,7 +239,7 @@ export class Database {
   }
 }
 
-async function changeDocument<T extends DocumentType>(
+export async function changeDocument<T extends DocumentType>(
   write: Write,
   type: T,
   id: string,

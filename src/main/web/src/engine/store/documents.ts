@@ -10,12 +10,14 @@ import type {
   RefusedChange,
   Settings,
   Time,
+  TransferOutcome,
 } from '../../model';
 import type { Network } from '../../network';
 import type { Offer } from '../network/offer';
-import type { SignedWrite } from '../node/api';
+import type { NodeAddress, SignedWrite } from '../node/api';
 import type { Content, Markup, Previous } from '../content';
 import type { Erased, Posted } from '../conversation/posted';
+import type { Entry } from '../devices/entries';
 import type { Period } from '../e2ee/key-messages';
 import type { FileItem, OldFile } from '../files/item';
 import type { Op } from '../group';
@@ -30,21 +32,35 @@ export interface Documents {
   /** `current` */
   node: NodeState;
   /** `current` */
+  nodes: NodeList;
+  /** A network id. The verified ops of its roster that decide about its nodes. */
+  rosterOps: readonly Op[];
+  /** `current` */
   network: NetworkState;
   /** `current` */
   joining: JoinAttempt;
   /** A chat id. */
   chat: Chat;
+  /** `current` */
+  coverage: Coverage;
+  /** A chat id. The message keys that outlive the user's secrets, so that they can be given to others. */
+  keys: readonly KeptKey[];
   /** An address. */
   person: Person;
   /** A chat id. */
   group: Group;
   /** The chat id of an accepted group. Its members are stored apart from its ops, which are slow to load and resolve. */
   members: readonly Address[];
+  /** The kind and key of an entry in the map that the user's devices share. */
+  entry: StoredEntry;
+  /** `this` */
+  device: ThisDevice;
   /** A random id. */
   outgoing: Outgoing;
   /** The id of a file of the user that the nodes must delete. */
   withdrawal: ChatAddress;
+  /** A random id. */
+  transfer: Transfer;
 }
 
 export type DocumentType = keyof Documents;
@@ -53,14 +69,18 @@ export interface Account {
   readonly address: Address;
   /** The private key. */
   readonly key: string;
-  /** The entropy of the key's recovery words; absent if the key was imported without words. */
+  /** The entropy of the recovery words. Only the device that made them has it, until the user has written them down. */
   readonly entropy?: string | undefined;
+  /** The same for the second set of words, from which the secret of a new beginning derives. */
+  readonly secondEntropy?: string | undefined;
   /** Whether the keys are derived from a browser wallet. */
   readonly wallet: boolean;
   /** Whether the signing key was made here, so no other device can have announced an encryption key. */
   readonly madeHere: boolean;
   /** The secrets for encryption, the current one last. */
   readonly secrets: readonly SecretLine[];
+  /** The message keys of the time before this were kept when their secrets were forgotten. */
+  readonly keysKeptUntil?: Time | undefined;
   /** The `Opener.ownKeys` with which all stored undecrypted messages were tried. */
   readonly triedKeys?: string | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
@@ -69,10 +89,25 @@ export interface Account {
   readonly name?: string | undefined;
   /** The same for the picture, in base64; empty if the user has removed it. */
   readonly picture?: string | undefined;
-  /** When the user last saved a copy of the current keys, or restored them from one. */
-  readonly copied?: Time | undefined;
+  /** Set from the moment the user has asked to lock out a device until the new key is in use. */
+  readonly lockOut?: LockOutPlan | undefined;
+  /** Set after the change to a new key until the other documents have followed. */
+  readonly carryOver?: { readonly from: Address; readonly groups: LockOutPlan['groups'] } | undefined;
+  /** Set after that change, until the user has seen what is left to do. */
+  readonly lockedOut?: boolean | undefined;
   /** The node's id of this browser's push subscription. */
   readonly push?: string | undefined;
+  /** The ids that it had before. A node that the page has left may still have one of them. */
+  readonly formerPushes?: readonly string[] | undefined;
+}
+
+export interface LockOutPlan {
+  /** Of the recovery words of the new key. */
+  readonly entropy: string;
+  /** Set if an admin's link brings the new key in. Otherwise the old key names it. */
+  readonly byLink?: boolean | undefined;
+  /** The groups that the old key is leaving, and whether the new key is an admin there or has to wait for one. */
+  readonly groups: { readonly [chat: ChatId]: 'admin' | 'waiting' };
 }
 
 /** A chain of secrets: the oldest one that is kept, from which the later ones are derived. */
@@ -97,6 +132,34 @@ export interface NodeState {
   readonly listed?: boolean | undefined;
   /** Events after this hlc may have been missed. It is set until the list was read. */
   readonly missedAfter?: string | undefined;
+}
+
+export interface KnownNode extends NodeAddress {
+  /** In a private network, the signed time of the identity that has the URL. */
+  readonly ts?: Time | undefined;
+}
+
+/** The node that is used in place of the page's own. */
+export interface Away extends NodeAddress {
+  /** When the page left its own node. */
+  readonly since: Time;
+  /** Whether that has failed for so long that the user should move. */
+  readonly isOverdue?: boolean | undefined;
+}
+
+/** The nodes at which the page may go on when its own node fails. */
+export interface NodeList {
+  /** Absent in an open network. */
+  readonly network?: ChatId | undefined;
+  /** The peer id of the page's own node. */
+  readonly home: string;
+  readonly homeRemoved?: boolean | undefined;
+  readonly nodes: readonly KnownNode[];
+  /** The hash of what a node said about the nodes when they were verified. The same words need no second look. */
+  readonly claim?: string | undefined;
+  readonly away?: Away | undefined;
+  /** When the page last went from one node to another. */
+  readonly switched?: Time | undefined;
 }
 
 export interface NetworkState {
@@ -141,6 +204,8 @@ export interface Chat {
   /** Set if the user was added to a group again. The user's records and read positions before this hlc accept nothing. */
   readonly rejoined?: string | undefined;
   readonly role?: 'member' | 'admin' | undefined;
+  /** Set if a former key of the user was in the group: `waiting` until the present key is in it too. */
+  readonly handover?: 'waiting' | 'done' | undefined;
   /** Who added the user to a group, whoever has changed the user's role since. */
   readonly addedBy?: Address | undefined;
   /** Whether the user came by a link; `addedBy` is then its maker. */
@@ -174,11 +239,14 @@ export interface Chat {
   readonly reads: { readonly [address: Address]: Reading };
   /** The local history is complete from this cursor on; valid only in this era. */
   readonly complete?: { readonly era: string; readonly from: string | null } | undefined;
+  readonly backlog?: Backlog | undefined;
   /** True for always, or until when. */
   readonly muted: boolean | Time;
   /** When the user pinned it. */
   readonly pinned?: Time | undefined;
   readonly archived?: boolean | undefined;
+  /** The hlc of its newest message when the user archived it. It stays when a later message brings the chat back. */
+  readonly archivedUpTo?: string | undefined;
   /** The messages that the user has deleted. They are never stored again. */
   readonly deleted?: Deleted | undefined;
   /** Set until the deleted messages are erased. */
@@ -190,7 +258,7 @@ export interface Chat {
   /** The user agreed to write here without encryption. */
   readonly plain: boolean;
   /** Message keys that others shared with this device, for this chat only, with their expiry times. */
-  readonly given?: readonly { readonly id: string; readonly key: string; readonly until: Time }[] | undefined;
+  readonly given?: readonly KeptKey[] | undefined;
   /** The unanswered requests for the keys of earlier messages. */
   readonly asking?: readonly KeyRequest[] | undefined;
   /** The people whom the user has asked for keys, and when. */
@@ -198,6 +266,37 @@ export interface Chat {
   readonly refused?: RefusedChange;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
+}
+
+/** A message key with its id, and when it is of no more use. */
+export interface KeptKey {
+  readonly id: string;
+  readonly key: string;
+  readonly until: Time;
+}
+
+/** What this device has yet to fetch of a chat. */
+export interface Backlog {
+  /** The newest first. */
+  readonly ranges: readonly Range[];
+  /** The era in which the node's list has last added to them, and the cursor above its newest message then. */
+  readonly era?: string | undefined;
+  readonly top?: string | undefined;
+  /** The membership for which they hold; see `Chat.joined`. */
+  readonly joined?: string | undefined;
+}
+
+/** The messages from an hlc on that are before a cursor. */
+export interface Range {
+  readonly from: string;
+  readonly before: string;
+}
+
+export interface Coverage {
+  /** The periods of which this device has all messages, oldest first. */
+  readonly periods: readonly Period[];
+  /** The user knows about the missing periods up to this time. */
+  readonly told?: Time | undefined;
 }
 
 /** How requests name a chat. */
@@ -226,6 +325,7 @@ export interface Deleting {
     | 'draftMentions'
     | 'pinned'
     | 'archived'
+    | 'archivedUpTo'
   >;
   /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
   readonly outgoing: readonly string[];
@@ -287,6 +387,8 @@ export interface Message {
    */
   readonly sealedFor?: readonly Address[] | undefined;
   readonly oldKey?: boolean | undefined;
+  /** Of a message of the type `SHARED`, which is never stored: whether it counts. */
+  readonly fromOwnDevice?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
   /** Its reactions, edits and deletes, without those that later ones have replaced. */
@@ -311,12 +413,94 @@ export interface Person {
   readonly asked: Time;
   readonly hadKey: boolean;
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
+  /** The user's own name for the person. */
+  readonly nickname?: string | undefined;
   readonly checked?: Time | undefined;
   readonly blocked?: boolean | undefined;
+  /** Whether the roster's signed ops say that the key is out of the network. */
+  readonly out?: boolean | undefined;
+  /** The user had this key before locking out a device. */
+  readonly formerSelf?: boolean | undefined;
+  /** What the roster's ops say about who has taken the place of this key. */
+  readonly succession?: Succession | undefined;
+  /** The new key that the user has accepted as this person's. It counts only while it is `succession.next`. */
+  readonly continuedAs?: Address | undefined;
   /** Whether the node has said that the person is not in its private network. */
   readonly outside?: boolean | undefined;
   /** Whether the person was in the user's private network when the node was asked; absent until then. */
   readonly colleague?: boolean | undefined;
+}
+
+export interface StoredEntry extends Entry {
+  /** The signed time of the newest message that had it; 0 if it has yet to be sent. */
+  readonly sent: Time;
+  /** The value that the documents of this device had when they were last compared with it. */
+  readonly local: string;
+  /** It has come from elsewhere, and has yet to be applied to the documents. */
+  readonly pending?: boolean | undefined;
+}
+
+export interface ThisDevice {
+  readonly id: string;
+  readonly name: string;
+  readonly added: Time;
+  /** The ids of the later devices whose notice the user has dismissed. */
+  readonly noticed: readonly string[];
+  /** When the user's own dialog was last searched for entries, in which era, and when the secret was last replaced. */
+  readonly read?: { readonly time: Time; readonly era: string; readonly line: Time } | undefined;
+}
+
+/** The history on its way from this device to a new one, or to this one. */
+export interface Transfer {
+  readonly role: 'old' | 'new';
+  /** Only the two devices have it. It is deleted when nothing is left to do. */
+  readonly secret?: string | undefined;
+  readonly began: Time;
+  /** When it last made progress. */
+  readonly active: Time;
+  /** How many parts this device has sent or stored, and which share of the whole they are. */
+  readonly count: number;
+  readonly share: number;
+  readonly outcome?: TransferOutcome | undefined;
+  /** The page no longer shows it. */
+  readonly dismissed?: boolean | undefined;
+
+  /** Only the old device has the rest. These are the parts that the new one has not confirmed yet. */
+  readonly parts?: readonly Part[] | undefined;
+  /** In a move, the base URL of the new page. */
+  readonly movesTo?: string | undefined;
+  readonly storedShare?: number | undefined;
+  /** The ids of the files of an unfinished part. */
+  readonly uploading?: readonly string[] | undefined;
+  /** The size of all parts so far, and where the next one begins. */
+  readonly bytes?: number | undefined;
+  readonly cursor?: TransferCursor | undefined;
+}
+
+export type PartFile = Pick<FileItem, 'id' | 'key' | 'size'>;
+
+export interface Part {
+  readonly files: readonly PartFile[];
+  /** How much of the history has been sent with it. It is 1 only for the last part. */
+  readonly share: number;
+}
+
+export interface TransferCursor {
+  /** The number of a chat's document. */
+  readonly chat: number;
+  /** Set once all messages are sent: the sort position of the message whose files are next. */
+  readonly message?: string;
+}
+
+export interface Succession {
+  /** Absent if no claim is believed. */
+  readonly next?: Address | undefined;
+  /** The admin who says so. Otherwise it is only the word of the old key. */
+  readonly confirmedBy?: Address | undefined;
+  /** The other keys that have claimed the place, and their successors. */
+  readonly rivals: readonly Address[];
+  /** When the old key went out of the roster. */
+  readonly time: Time;
 }
 
 export interface Group {

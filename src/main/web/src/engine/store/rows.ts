@@ -54,9 +54,9 @@ const waitingRow = (cipher: RowCipher, chat: number, waiting: Waiting, due: Time
   ...cipher.seal(cipher.slotOf(waiting.target), waiting),
 });
 
-/** The id is stored inside, because the tag may be a hash. Only chats and the outbox hold texts of messages. */
+/** The id is stored inside, because the tag may be a hash. Only chats, their keys and the outbox reveal messages. */
 export function documentRow(cipher: RowCipher, type: DocumentType, id: string, value: unknown): StoredDocument {
-  const slot = type === 'chat' ? cipher.slotOf(id) : type === 'outgoing' ? OUTBOX_SLOT : undefined;
+  const slot = type === 'chat' || type === 'keys' ? cipher.slotOf(id) : type === 'outgoing' ? OUTBOX_SLOT : undefined;
   const sealed = slot === undefined ? { data: cipher.vault.seal([id, value]) } : cipher.seal(slot, [id, value]);
   return { type, tag: cipher.tag(type, id), ...sealed };
 }

@@ -10,12 +10,15 @@ import type { Documents, DocumentType, Message } from './documents';
 const LOADED: readonly DocumentType[] = [
   'settings',
   'node',
+  'nodes',
   'network',
   'chat',
+  'coverage',
   'members',
   'person',
   'outgoing',
   'withdrawal',
+  'transfer',
 ];
 
 /** Documents after a change, by id; undefined for a deleted one. */
@@ -50,6 +53,8 @@ export type WriteNotice = {
   readonly check: true;
   /** Asks the leader tab to connect at once. */
   readonly connect: true;
+  /** A write has failed because the browser's storage is full. */
+  readonly full: true;
   /** A verified signal that somebody is typing. */
   readonly typing: { readonly chat: ChatId; readonly author: string; readonly ts: number };
   /** How many bytes of a message in the outbox the node has. */
@@ -156,14 +161,21 @@ export class Store {
       account: table('account'),
       settings: table('settings'),
       node: table('node'),
+      nodes: table('nodes'),
+      rosterOps: table('rosterOps'),
       network: table('network'),
       joining: table('joining'),
       chat: table('chat'),
+      coverage: table('coverage'),
+      keys: table('keys'),
       person: table('person'),
       group: table('group'),
       members: table('members'),
+      entry: table('entry'),
+      device: table('device'),
       outgoing: new Table('outgoing', db, tabs, changed => this.readWithdrawals(changed)),
       withdrawal: table('withdrawal'),
+      transfer: table('transfer'),
     };
     tabs.subscribe(({ documents, messages }) => {
       if (documents) this.tables[documents.type].putAll(documents.changed as never);

@@ -31,9 +31,14 @@ export class Transactions {
   private keys: Keys | undefined;
   /** Transactions start in the order of the calls, even if one has to read the keys first. */
   private queue: Promise<unknown> = Promise.resolve();
+  private readonly running = new Set<Promise<unknown>>();
   private renewal: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly db: IDBPDatabase<Schema>) {}
+  /** @param isReadOnly makes every write fail, also those that renew keys or clean up after lost ones */
+  constructor(
+    private readonly db: IDBPDatabase<Schema>,
+    private readonly isReadOnly = false,
+  ) {}
 
   use(vault: Vault): void {
     this.vault = vault;
@@ -45,7 +50,11 @@ export class Transactions {
   }
 
   /** Runs `work` again if another tab has renewed the keys. */
-  async read<T>(work: (cipher: RowCipher) => Promise<T>): Promise<T> {
+  read<T>(work: (cipher: RowCipher) => Promise<T>): Promise<T> {
+    return this.track(this.readWithCurrentKeys(work));
+  }
+
+  private async readWithCurrentKeys<T>(work: (cipher: RowCipher) => Promise<T>): Promise<T> {
     for (let keys = await this.enqueue(async keys => keys); ;) {
       try {
         return await work(keys.cipher);
@@ -60,7 +69,17 @@ export class Transactions {
   }
 
   write<T>(work: (write: Write) => Promise<T>): Promise<T> {
-    return this.enqueue(keys => this.transact(keys, work));
+    return this.track(this.enqueue(keys => this.transact(keys, work)));
+  }
+
+  private track<T>(work: Promise<T>): Promise<T> {
+    this.running.add(work);
+    return work.finally(() => this.running.delete(work));
+  }
+
+  /** Resolves when the reads and writes that are running now have ended. */
+  async settled(): Promise<void> {
+    await Promise.allSettled(this.running);
   }
 
   /** Encrypts everything again for another vault. */
@@ -166,6 +185,7 @@ export class Transactions {
     work: (write: Write) => Promise<T>,
     options?: IDBTransactionOptions,
   ): Promise<T> {
+    if (this.isReadOnly) throw new Error('the database is read-only');
     const tx = this.db.transaction(STORES, 'readwrite', options);
     try {
       const [lock, state] = await Promise.all([
@@ -188,7 +208,8 @@ export class Transactions {
       } catch {
         // The transaction has already ended.
       }
-      throw e;
+      // The requests of a transaction that the browser has aborted do not say why.
+      throw (e as Error | undefined)?.name === 'AbortError' ? (tx.error ?? e) : e;
     }
   }
 }
@@ -225,6 +246,6 @@ async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCiphe
 async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
   for (const name of ['messages', 'changes', 'files', 'held', 'pieces'] as const) await tx.objectStore(name).clear();
   const documents = tx.objectStore('documents');
-  for (const type of ['chat', 'outgoing', 'node'])
+  for (const type of ['chat', 'keys', 'coverage', 'outgoing', 'node', 'transfer'])
     for (const number of await documents.index('type').getAllKeys(type)) await documents.delete(number);
 }

@@ -5,6 +5,7 @@ import type {
   Chat,
   ChatFile,
   Conversation,
+  Copies,
   Delivery,
   Draft,
   KeyOffer,
@@ -19,6 +20,7 @@ import type {
 } from '../../model';
 import type { Search } from '../actions/search';
 import type { MessageActions, Target } from '../actions/messages';
+import { missingPeriods } from '../backfill/coverage';
 import { utf8 } from '../bytes';
 import { Cache } from '../cache';
 import { backInList, isClosedToNewcomer, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
@@ -32,12 +34,13 @@ import { attachmentOf } from '../files/item';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
 import { filesToSend, markupOf, newOutgoing } from '../messages/outgoing';
+import { copiesOf } from '../messages/replication';
 import { idOf } from '../messages/stored';
 import { changesOf, discard } from '../outbox';
 import { expiryMs } from '../network/state';
 import type { People } from '../people';
 import { compareHlc, timeOf } from '../records';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
 import type { Status } from '../node/status';
 import { orderAfter, orderOf } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
@@ -55,7 +58,7 @@ const ASKED_FOR_MS = 86_400_000;
 /** How many messages with files are remembered outside the window. */
 const LISTED = 5_000;
 
-interface Parts {
+export interface Parts {
   readonly session: Session;
   readonly people: People;
   readonly chats: Chats;
@@ -83,6 +86,7 @@ const missingBefore = ({ id, author, own, time }: Message): Message => ({
 export class ChatView implements Chat {
   readonly conversation: ReadonlySignal<Conversation>;
   readonly members: ReadonlySignal<readonly Member[]>;
+  readonly replacements: Chat['replacements'];
   readonly found: Chat['found'];
   readonly earlier: Chat['earlier'];
   readonly later: Chat['later'];
@@ -96,6 +100,10 @@ export class ChatView implements Chat {
   private readonly listed = new Cache<MessageId, Stored>(LISTED);
   /** The quoted messages outside the window; undefined for one that this device does not have. */
   private readonly quotes = signal<ReadonlyMap<MessageId, Stored | undefined>>(new Map());
+  private latestDraft: Pick<StoredChat, 'draft' | 'draftMentions'> = { draft: '' };
+  private isDraftQueued = false;
+  /** The messages that a second node has confirmed since the chat was opened. */
+  private readonly replicated = signal<ReadonlySet<MessageId>>(new Set());
 
   get isTooLarge(): boolean {
     return this.parts.group?.isTooLarge.value ?? false;
@@ -124,7 +132,8 @@ export class ChatView implements Chat {
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
       .filter(one => one.chat === this.id && isShown(one) && !sent.has(one.id) && !isHeld(chat, one));
-    const all = events.length > 0 ? [...past, ...events].sort((a, b) => a.time - b.time) : past;
+    const lines = [...events, ...this.expired(stored).filter(({ time }) => time > deletedAt)];
+    const all = lines.length > 0 ? [...past, ...lines].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
 
@@ -158,6 +167,7 @@ export class ChatView implements Chat {
     this.conversation = parts.conversation;
     this.found = finder.found;
     this.members = parts.group?.members ?? signal([]);
+    this.replacements = parts.group?.replacements ?? signal([]);
     this.earlier = this.window.earlier;
     this.later = this.window.later;
   }
@@ -175,7 +185,7 @@ export class ChatView implements Chat {
     if (chat.unread >= STEP) await this.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, read, 2 * STEP);
     const first = after.find(
-      message => isShown(message) && message.author !== session.self && !isDeleted(chat, message),
+      message => isShown(message) && !isOwn(session, message.author) && !isDeleted(chat, message),
     );
     // No line above the very first message of a short dialog. A group begins with its events.
     const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
@@ -324,7 +334,7 @@ export class ChatView implements Chat {
 
   private deliveryOf(message: Stored): Delivery {
     const { people, status } = this.parts;
-    const nodes = nodesWith(message.hlc, status.value);
+    const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
     const read = readingOf(this.chats.get(this.id)!, message, people, expiryMs(this.parts.session));
     return read ? { ...read, nodes } : storedOn(nodes);
   }
@@ -382,6 +392,26 @@ export class ChatView implements Chat {
   private list(messages: readonly Stored[]): Message[] {
     for (const message of messages) this.listed.set(idOf(message), message);
     return messages.map(message => this.parts.contents.message(this.id, message));
+  }
+
+  /** A line for each period that may be missing, if the chat is older than its end and the window includes that. */
+  private expired(stored: readonly Stored[]): Message[] {
+    const { session, people } = this.parts;
+    const { joined } = this.chats.at(this.id).peek()!;
+    const first = (this.earlier.value === 'end' ? [stored[0]?.hlc, joined] : [stored[0]?.hlc]).flatMap(
+      hlc => hlc ?? [],
+    );
+    const last = this.later.value ? timeOf(stored.at(-1)?.hlc ?? '0') : Infinity;
+    return missingPeriods(session.store)
+      .filter(({ to }) => first.some(hlc => timeOf(hlc) < to) && to <= last)
+      .map(period => ({
+        id: `expired-${period.to}`,
+        author: people.at(session.self).value,
+        own: false,
+        time: period.to,
+        content: { type: 'expired', ...period },
+        encrypted: false,
+      }));
   }
 
   private renaming(stored: readonly Stored[]): Message[] {
@@ -496,14 +526,19 @@ export class ChatView implements Chat {
     if (this.parts.status.peek().state === 'live') this.parts.typing.send(this.id);
   }
 
+  /** Keystrokes share a write that has not begun. With one write for each, a message would wait behind all of them. */
   saveDraft(draft: string, mentions?: Draft['mentions']): void {
-    const draftMentions = mentions?.length ? mentions : undefined;
-    // A text field that closes because its chat was deleted must not store the draft again.
-    this.change(old =>
-      (old.draft === draft && old.draftMentions === draftMentions) || old.unlisted
-        ? old
-        : { ...old, draft, draftMentions },
-    );
+    this.latestDraft = { draft, draftMentions: mentions?.length ? mentions : undefined };
+    if (this.isDraftQueued) return;
+    this.isDraftQueued = true;
+    const saved = this.chats.change(this.id, old => {
+      this.isDraftQueued = false;
+      const { draft, draftMentions } = this.latestDraft;
+      // A text field that closes because its chat was deleted must not store the draft again.
+      if (!old || old.unlisted || (old.draft === draft && old.draftMentions === draftMentions)) return old;
+      return { ...old, draft, draftMentions };
+    });
+    this.parts.session.background(saved.finally(() => (this.isDraftQueued = false)));
   }
 
   markRead(id: MessageId): void {
@@ -521,6 +556,16 @@ export class ChatView implements Chat {
       );
   }
 
+  async checkCopies(id: MessageId): Promise<Copies> {
+    const { session } = this.parts;
+    const message = this.window.messages.peek().find(one => idOf(one) === id);
+    if (message?.author !== session.self) return 'unknown';
+    const chat = this.chats.at(this.id).peek()!;
+    const copies = await copiesOf(session, chat, message.id, message.hlc).catch((): Copies => 'unknown');
+    if (copies === 'replicated') this.replicated.value = new Set(this.replicated.peek()).add(message.id);
+    return copies;
+  }
+
   async askForKeys(of: Address): Promise<void> {
     return (await this.parts.earlierKeys()).ask(this.id, of);
   }
@@ -531,9 +576,5 @@ export class ChatView implements Chat {
 
   async refuseKeys(to: Address): Promise<void> {
     return (await this.parts.earlierKeys()).refuse(this.id, to);
-  }
-
-  private change(edit: (old: StoredChat) => StoredChat): void {
-    this.parts.session.background(this.chats.change(this.id, old => old && edit(old)));
   }
 }

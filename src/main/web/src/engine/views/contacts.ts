@@ -7,7 +7,7 @@ import type { Address, ChatId } from '../../model';
 import { makesContacts } from '../chats';
 import { computedFor, computedList } from '../signals';
 import type { People } from '../people';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
 
 export class Contacts {
   private readonly acceptedPeer = computedFor(id =>
@@ -35,7 +35,7 @@ export class Contacts {
     const { compare } = new Intl.Collator();
     return [...new Set([...this.peers.value, ...this.fellows.value])]
       .map(address => this.people.at(address).value)
-      .filter(({ address, blocked }) => address !== this.session.self && !blocked)
+      .filter(({ address, blocked, replaced }) => !isOwn(this.session, address) && !blocked && !replaced)
       .sort((a, b) => Number(!a.name) - Number(!b.name) || compare(a.name, b.name) || (a.address < b.address ? -1 : 1));
   });
 

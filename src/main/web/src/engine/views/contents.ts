@@ -15,7 +15,7 @@ import { idOf, MENTION_MARK, viewOf } from '../messages/stored';
 import type { People } from '../people';
 import { timeOf } from '../records';
 import { append } from '../rules/graph';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
 import { computedList } from '../signals';
 import type { Outgoing, Preview, Message as Stored } from '../store/documents';
 
@@ -42,7 +42,7 @@ export class Contents {
   });
   private readonly rewrites = signal(0);
   private readonly reader: Reader = {
-    isSelf: user => user === this.session.self,
+    isSelf: user => isOwn(this.session, user),
     person: user => this.people.at(user).value,
   };
 
@@ -85,7 +85,7 @@ export class Contents {
     return {
       id: idOf(message),
       author: this.people.at(message.author).value,
-      own: message.author === this.session.self,
+      own: isOwn(this.session, message.author),
       time: timeOf(message.hlc),
       encrypted: message.encrypted,
       ...this.shown(message, view, quoteOf),
@@ -123,9 +123,13 @@ export class Contents {
     return textOf({ ...content, mentions }, this.reader);
   }
 
-  /** A text with the user's names for the people that it mentions. It keeps its markers unless `markdown` is set. */
-  withNames(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): string {
-    return plain(content, ({ user }) => `@${user === ALL ? 'all' : this.reader.person(user).name || '…'}`);
+  /**
+   * A text with the user's names for the people that it mentions. It keeps its markers unless `markdown` is set.
+   * @param forOthers leaves out the nicknames that the user has given
+   */
+  withNames(content: Pick<Text, 'text' | 'markdown' | 'mentions'>, forOthers = false): string {
+    const nameOf = ({ name, profileName = name }: Person): string => (forOthers ? profileName : name) || '…';
+    return plain(content, ({ user }) => `@${user === ALL ? 'all' : nameOf(this.reader.person(user))}`);
   }
 }
 

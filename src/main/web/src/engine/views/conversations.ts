@@ -1,6 +1,6 @@
 /** The conversations of the list, as signals that change one by one. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { ChatId, Conversation, Encryption, Line } from '../../model';
+import type { ChatId, Conversation, Encryption, Line, NewAccount } from '../../model';
 import { isBeforeJoining, isClosedToNewcomer, isHeld, isShown, mutedUntil, unreadAfter } from '../chat-state';
 import { TIMER } from '../content';
 import { computedFor } from '../signals';
@@ -15,8 +15,10 @@ import { expiryMs } from '../network/state';
 import type { Status } from '../node/status';
 import { identityOf, type People } from '../people';
 import { compareHlc, timeOf } from '../records';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
 import type { Chat, Outgoing } from '../store/documents';
+import { vacanciesIn } from '../succession/groups';
+import type { Successors } from '../succession/successors';
 import type { Typing } from '../typing';
 import type { Clock } from './clock';
 import type { Contacts } from './contacts';
@@ -92,6 +94,7 @@ export class Conversations {
     private readonly files: Files,
     private readonly status: ReadonlySignal<Status>,
     private readonly clock: Clock,
+    private readonly successors: Successors,
   ) {}
 
   private get chats() {
@@ -105,9 +108,13 @@ export class Conversations {
       .sort((a, b) => b.time - a.time);
   }
 
-  private chooseList({ id, peer, addedBy, accepted, unlisted, last, role }: Chat): List | undefined {
+  private chooseList({ id, peer, addedBy, accepted, unlisted, last, role, draft }: Chat): List | undefined {
     if (unlisted || this.deletions.beginning.value.includes(id)) return undefined;
-    if (!accepted && !last && !role) return undefined;
+    if (this.successors.continuedIn(id).value) return undefined;
+    const hasMessages = last || this.earlierOf(id).some(one => one.last);
+    // The map of the devices is in the same dialog as the user's notes.
+    if (peer === this.session.self) return hasMessages || draft || this.waitingIn(id).value ? 'accepted' : undefined;
+    if (!accepted && !hasMessages && !role) return undefined;
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
@@ -116,7 +123,10 @@ export class Conversations {
 
   private show(chat: Chat): Conversation {
     const { id, kind, peer, title, role, unread, unreadCapped, draft, joined, picture } = chat;
-    const line = this.lineOf(chat);
+    const earlier = this.earlierOf(id);
+    const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
+    const newAccount = peer && this.newAccountOf(peer);
+    const returning = role === 'admin' && this.returningTo(chat);
     const muted = this.clock.isBefore(mutedUntil(chat));
     const typing = this.typing.in(id).value;
     return {
@@ -127,9 +137,12 @@ export class Conversations {
       ...(picture && this.listOf(id).value === 'accepted' && { picture }),
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
       ...(role && { role }),
+      ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
+      ...(newAccount && { newAccount }),
+      ...(returning && { returning: this.people.at(returning).value }),
       ...(line && { last: line }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
-      unread,
+      unread: earlier.reduce((sum, one) => sum + one.unread, unread),
       unreadCapped,
       mentioned: this.isMentioned(chat),
       timer: this.timerToSend(id).value ?? timerOf(chat),
@@ -141,6 +154,35 @@ export class Conversations {
       draft,
       ...(chat.draftMentions && { draftMentions: chat.draftMentions }),
     };
+  }
+
+  /** The dialogs that a dialog continues, the newest first. */
+  private earlierOf(id: ChatId): Chat[] {
+    const all = this.successors.earlier(id).value.map(one => this.chats.get(one)!);
+    return all.sort((a, b) => b.time - a.time);
+  }
+
+  /** The change of a peer's key that the user has not accepted. The dialogs with both keys tell of it. */
+  private newAccountOf(peer: string): NewAccount | undefined {
+    const { successors, people } = this;
+    const old = successors.of(peer) ? peer : successors.before(peer).value;
+    if (!old || successors.isAccepted(old)) return undefined;
+    const { next, confirmedBy } = successors.of(old)!;
+    return {
+      before: people.at(old).value,
+      ...(next && { now: people.at(next).value }),
+      ...(confirmedBy && { confirmedBy: people.at(confirmedBy).value }),
+    };
+  }
+
+  /** A member who has changed to a new key since the group's last message. The old key's leave has loaded the ops. */
+  private returningTo({ id, last }: Chat): string | undefined {
+    const { successors } = this;
+    const isNews = (old: string): boolean => successors.of(old)!.time > timeOf(last?.hlc ?? '0');
+    const ops = successors.replaced.value.some(isNews) ? this.session.store.tables.group.get(id)?.ops : undefined;
+    const state = ops && this.groups.resolve(ops);
+    const vacancies = state ? vacanciesIn(state, ops, successors) : [];
+    return vacancies.find(({ old, next }) => isNews(old) && !this.people.at(next).value.outside)?.old;
   }
 
   private isMentioned(chat: Chat): boolean {
@@ -168,7 +210,7 @@ export class Conversations {
     if (last.disappears !== undefined && last.disappears <= Date.now()) return this.joiningOf(chat);
     if (!chat.peer && this.people.at(last.author).value.blocked) return this.joiningOf(chat);
     if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
-    const own = last.author === self;
+    const own = isOwn(this.session, last.author);
     return {
       author: this.people.at(last.author).value,
       own,
@@ -183,9 +225,11 @@ export class Conversations {
   }
 
   /** The line that says how the user came into a group. */
-  private joiningOf({ role, joined, rejoined, addedBy, byLink }: Chat): Line | undefined {
+  private joiningOf({ role, joined, rejoined, addedBy, byLink, handover }: Chat): Line | undefined {
     if (!role || !joined || !addedBy) return undefined;
     const { self } = this.session;
+    if (handover === 'done' && !rejoined)
+      return { author: this.people.at(self).value, own: true, content: { type: 'new_account' }, time: timeOf(joined) };
     if (byLink) {
       const content = { type: 'member', change: 'joined', whom: this.people.at(addedBy).value } as const;
       return { author: this.people.at(self).value, own: true, content, time: timeOf(joined) };

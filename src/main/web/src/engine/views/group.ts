@@ -1,6 +1,6 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, ChatId, Content, Member, Message } from '../../model';
+import type { Address, ChatId, Content, Member, Message, Replacement } from '../../model';
 import { timerIn } from '../conversation/chat-timer';
 import { MAX_READERS } from '../e2ee/sealed';
 import { entryOf, type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
@@ -10,7 +10,9 @@ import { clean } from '../names';
 import { identityOf, type People } from '../people';
 import { pictureChanges } from '../profile-picture';
 import { compareHlc, isLimited, timeOf } from '../records';
-import type { Session } from '../session';
+import { isOwn, type Session } from '../session';
+import { lastLeave, vacanciesIn } from '../succession/groups';
+import type { Successors } from '../succession/successors';
 
 const DAY = 86_400_000;
 const NO_RANK = Number.MAX_SAFE_INTEGER;
@@ -60,6 +62,19 @@ export class GroupView {
     return [...new Set([...members, ...latest])];
   });
 
+  readonly replacements: ReadonlySignal<readonly Replacement[]> = computed(() => {
+    const state = this.state.value;
+    if (!state?.admins.includes(this.session.self)) return [];
+    const person = (address: Address) => this.people.at(address).value;
+    return vacanciesIn(state, this.ops.value, this.successors)
+      .filter(({ next }) => !person(next).outside)
+      .map(({ old, next, confirmedBy }) => ({
+        before: person(old),
+        now: person(next),
+        ...(confirmedBy && { confirmedBy: person(confirmedBy) }),
+      }));
+  });
+
   private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
 
   /** Who let the user in, whoever has changed the user's role since. */
@@ -72,6 +87,7 @@ export class GroupView {
     private readonly session: Session,
     private readonly people: People,
     private readonly groups: Groups,
+    private readonly successors: Successors,
     private readonly chat: ChatId,
   ) {}
 
@@ -82,7 +98,7 @@ export class GroupView {
     const { person } = this.session.store.tables;
     const had = (user: Address): boolean => {
       const known = person.get(user);
-      return keyOf(identityOf(known)) !== undefined && known!.ts < timeOf(hlc) - DAY;
+      return keyOf(identityOf(known)) !== undefined && !known!.out && known!.ts < timeOf(hlc) - DAY;
     };
     const members = new Set([...state.byUser.keys()].filter(user => roleOf(state, user, BigInt(hlc))));
     return {
@@ -103,10 +119,33 @@ export class GroupView {
 
   private show(op: Op, state: GroupState): Message[] {
     if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
+    if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
     const seconds = timerIn(op);
     const lines: Message[] = this.keepsTitle(op, seconds) ? [] : [this.lineOf(op, state)];
     if (seconds === undefined || (op.op === 'create' && seconds === 0)) return lines;
     return [...lines, { ...this.lineOf(op, state), id: `timer-${op.op_id}`, content: { type: 'timer', seconds } }];
+  }
+
+  private mayBeReplaced(key: Address): boolean {
+    return this.successors.of(key) !== undefined || this.successors.former.value.includes(key);
+  }
+
+  /** Whether an op only takes out a key whose place a new key has taken. The add of that key has the line. */
+  private isHandedOver(removal: Op, state: GroupState): boolean {
+    const { target, author } = removal;
+    const isLast = author === target && lastLeave(state, this.ops.value, target) === removal;
+    if (isLast && target !== this.session.self && isOwn(this.session, target)) return true;
+    const later = this.successors.chain(target).slice(1);
+    return later.some(one =>
+      membershipsOf(state, one).some(({ addedBy }) => isLast || (addedBy === author && author !== target)),
+    );
+  }
+
+  /** The key in whose place an op has put its target. */
+  private replacedBy({ op, op_id, target }: Op, state: GroupState): Address | undefined {
+    if (op !== 'add' || membershipsOf(state, target)[0]?.add !== op_id) return undefined;
+    const { replaced } = this.successors;
+    return replaced.value.findLast(old => state.byUser.has(old) && this.successors.chain(old).indexOf(target) > 0);
   }
 
   /** An op that sets the timer repeats the title. */
@@ -116,13 +155,16 @@ export class GroupView {
   }
 
   private lineOf(op: Op, state: GroupState): Message {
+    const old = this.replacedBy(op, state);
     const join = membershipsOf(state, op.target).find(({ add, byLink }) => byLink && add === op.op_id);
-    const content: Content = join
-      ? { type: 'member', change: 'joined', whom: this.people.at(join.addedBy).value }
-      : this.contentOf(op, state);
-    const actor = join ? op.target : op.author;
+    const content: Content = old
+      ? { type: 'new_account', ...(op.author !== old && { addedBy: this.people.at(join?.addedBy ?? op.author).value }) }
+      : join
+        ? { type: 'member', change: 'joined', whom: this.people.at(join.addedBy).value }
+        : this.contentOf(op, state);
+    const actor = join || old ? op.target : op.author;
     const author = this.people.at(actor).value;
-    return { id: op.op_id, author, own: actor === this.session.self, time: timeOf(op.hlc), content, encrypted: false };
+    return { id: op.op_id, author, own: isOwn(this.session, actor), time: timeOf(op.hlc), content, encrypted: false };
   }
 
   private contentOf({ op, op_id, author, target, role, title, hlc }: Op, state: GroupState): Content {

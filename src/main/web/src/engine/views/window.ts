@@ -1,6 +1,7 @@
 /** The part of a chat's history that is on the page. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
+import { placeOf } from '../backfill/backlog';
 import type { History } from '../history';
 import type { Session } from '../session';
 import { orderAfter, LAST, orderOf } from '../store/database';
@@ -117,7 +118,7 @@ export class Window {
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const from = this.history.completeFrom(chat.at(this.chat).peek()!);
       if (from === null) return true;
-      if (from !== undefined && place(from) < (order ?? this.first)) return false;
+      if (from !== undefined && placeOf(from) < (order ?? this.first)) return false;
       try {
         await this.history.fetchEarlier(this.chat);
       } catch {
@@ -148,9 +149,6 @@ export class Window {
 
 /** The window has what a page from the database has. */
 const isKept = (message: Message): boolean => !isAside(message);
-
-/** Converts a cursor to a sort position. */
-const place = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
 
 /** Merges two lists in order; for duplicates, `others` wins. */
 function merge(messages: readonly Message[], others: readonly Message[]): Message[] {

@@ -12,6 +12,7 @@ import { bytes } from '../operator/figures';
 import { t } from '../operator/texts';
 import { Name, nameOf } from '../shared/person';
 import { change } from './changes';
+import { askToReplace } from './replace-account';
 
 const FIRST = 5;
 
@@ -88,6 +89,9 @@ function OutsiderRow({
       anchor,
       items: [
         { icon: 'addPerson', label: t('outsiders.add'), select: add },
+        ...(standing === 'former'
+          ? [{ icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) } as const]
+          : []),
         { icon: 'trash', label: t('outsiders.purge'), danger: true, select: purge },
       ],
     });

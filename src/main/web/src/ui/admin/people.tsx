@@ -24,6 +24,7 @@ import { useLoad } from '../shared/use-load';
 import { Cell } from './cell';
 import { change, changes, markChanged, showError } from './changes';
 import { askToRemovePerson } from './remove';
+import { askToReplace } from './replace-account';
 
 /** So many people are shown at first, and so many more after each press. */
 const FIRST = 5;
@@ -152,6 +153,7 @@ function PersonRow({ admin, colleague, quota, scale }: RowProps): JSX.Element {
         role === 'admin'
           ? { icon: 'person', label: t('people.demote'), select: demote }
           : { icon: 'shield', label: t('people.promote'), select: makeAdmin },
+        { icon: 'buoy', label: t('replace'), select: () => askToReplace(admin, person) },
         { icon: 'trash', label: t('people.remove'), danger: true, select: () => askToRemovePerson(admin, person) },
       ],
     });

@@ -20,6 +20,7 @@ import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
 const KeyRequestPrompt = lazy(async () => (await import('../details/earlier-keys')).KeyRequestPrompt);
+const NewAccountPrompt = lazy(async () => (await import('../lost/new-account')).NewAccountPrompt);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
 /** The chat that is open. Give it the chat's id as its key. */
@@ -38,6 +39,9 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />
+          {(chat.conversation.value.newAccount || chat.replacements.value.length > 0) && (
+            <NewAccountPrompt chat={chat} />
+          )}
           {asking && <KeyRequestPrompt key={asking.address} chat={chat} person={asking} />}
           {isRequest(parley, chat.id) ? (
             <RequestBar chat={chat} />

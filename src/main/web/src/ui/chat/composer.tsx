@@ -12,7 +12,7 @@ import { useFiles } from '../files/use-files';
 import { useShared } from '../incoming/incoming';
 import { useRecording } from '../media/use-recording';
 import { ErrorMessage } from '../shared/action';
-import { isOutside } from '../network/membership';
+import { isOutside, isReplaced } from '../network/membership';
 import { useParley } from '../shared/context';
 import { focusComposer, focusLastMessage } from '../shared/focus';
 import { lazy } from '../shared/lazy';
@@ -37,10 +37,12 @@ interface Props {
   onSend: () => void;
 }
 
-export function Composer({ chat, onSend }: Props): JSX.Element {
+export function Composer({ chat, onSend }: Props): JSX.Element | null {
   const parley = useParley();
   const conversation = chat.conversation.value;
-  const reason = isOutside(parley) ? 'outside' : whyReadOnly(conversation);
+  const reason = isReplaced(parley) ? 'replaced' : isOutside(parley) ? 'outside' : whyReadOnly(conversation);
+  // The notice about the new account stands here.
+  if (reason === 'peerOutside' && conversation.newAccount) return null;
   if (!reason) return <Form chat={chat} onSend={onSend} />;
   return (
     <p class="read-only centered quiet">

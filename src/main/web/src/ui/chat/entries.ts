@@ -34,7 +34,8 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
     const { id, content, time } = message;
     const row = { key: id, message, first: index, last: index };
     if (content.type !== 'closed') {
-      const day = midnight(time);
+      // The line of a missing period has its own dates.
+      const day = content.type === 'expired' ? lastDay : midnight(time);
       if (day !== lastDay) entries.push({ ...row, type: 'day', key: `day ${id}` });
       lastDay = day;
       // What was written before the user joined is one line, however often the group changed in that time.

@@ -43,7 +43,7 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
         isListed && muteAction(parley, conversation, anchor),
         isListed && pinAction(parley, conversation),
         isListed && archiveAction(parley, conversation),
-        conversation.peer !== undefined && blockAction(parley, conversation.peer),
+        conversation.peer !== undefined && !conversation.peer.isMe && blockAction(parley, conversation.peer),
         deleteAction(parley, conversation),
       ],
     });
@@ -99,7 +99,7 @@ function SecondLine({ conversation, members }: { conversation: Conversation; mem
   const counts = !isPlain && !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
-      {peer?.outside && <span>{describeOutside(peer)}</span>}
+      {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
       {isPlain && (
         <span class={kind === 'channel' ? undefined : 'warn'}>
           <Icon name="unlock" inline /> {t('message.plain')}

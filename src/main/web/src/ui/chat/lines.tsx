@@ -1,6 +1,6 @@
 /** What the log shows between the bubbles. */
 import type { ComponentChildren, JSX, TargetedMouseEvent } from 'preact';
-import type { Chat, Message } from '../../model';
+import type { Chat, Message, Period } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -10,6 +10,7 @@ import { event } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
 import { splitAtValues, t } from '../shared/texts';
+import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
@@ -19,7 +20,7 @@ import { ShareOffer } from './share-offer';
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   const { peer, encryption } = chat.conversation.value;
   if (encryption.state === 'unknown') return null;
-  const readers = peer ? t('log.onlyYou', { name: nameOf(peer) }) : t('log.onlyMembers');
+  const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : t('log.onlyMembers');
   return (
     <p class="log-end">
       <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}
@@ -88,16 +89,26 @@ export function EventLine({ context, message }: { context: MessageContext; messa
 /** A dashed line for a message that its author has named, and that this device cannot get. */
 export function MissingLine({ message: { id, author, own } }: { message: Message }): JSX.Element {
   const text = own ? t('missing.own') : t('missing.text', { name: nameOf(author) });
+  return <ExplainedLine id={id} line={t('missing.line')} text={text} />;
+}
+
+/** A dashed line for a period whose messages had expired before this device could fetch them. */
+export function ExpiredLine({ id, period: { from, to } }: { id: string; period: Period }): JSX.Element {
+  const line = t('missing.period', { from: date(from), to: date(to) });
+  return <ExplainedLine id={id} line={line} text={t('missing.period.text')} />;
+}
+
+function ExplainedLine({ id, line, text }: { id: string; line: string; text: string }): JSX.Element {
   const explain = (): void =>
     present(close => (
-      <Sheet title={t('missing.line')} text={text} onClose={close}>
+      <Sheet title={line} text={text} onClose={close}>
         <Button onClick={close}>{t('history.ok')}</Button>
       </Sheet>
     ));
   return (
     <li id={id} class="stretch-line">
       <div>
-        {t('missing.line')}{' '}
+        {line}{' '}
         <Button look="link" aria-haspopup="dialog" onClick={explain}>
           {t('missing.why')}
         </Button>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
-import type { Chat, Delivery, Message, Person } from '../../model';
+import { useEffect, useState } from 'preact/hooks';
+import type { Chat, Copies, Delivery, Message, Person } from '../../model';
 import { PersonFlag } from '../components/flag';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
@@ -22,13 +23,16 @@ export function MessageInfo({ chat, message, onClose }: Props): JSX.Element {
   const { author, time, delivery, encrypted, edited, disappears } =
     chat.messages.value.find(({ id }) => id === message.id) ?? message;
   const inGroup = chat.conversation.value.kind !== 'dialog';
+  const isSent = delivery !== undefined && serversWith(delivery) > 0;
+  const [copies, setCopies] = useState<Copies>('unknown');
+  useEffect(() => void (isSent && chat.checkCopies(message.id).then(setCopies)), [chat, message.id, isSent]);
   return (
     <Sheet title={t('info')} onClose={onClose}>
       <Card>
         <PersonRow person={author} detail={exact(time)} />
       </Card>
       <Card>
-        {delivery && <DeliveryRows delivery={delivery} />}
+        {delivery && <DeliveryRows delivery={delivery} isMissing={copies === 'missing'} />}
         {edited && <Row icon="edit" label={t('info.edited')} detail={exact(edited)} />}
         {disappears && <Row icon="timer" label={t('info.disappears')} detail={exact(disappears)} />}
         <Row icon={encrypted ? 'lock' : 'unlock'} label={t(encrypted ? 'encrypted' : 'message.plain')} />
@@ -50,11 +54,15 @@ function PersonRow({ person, detail }: { person: Person; detail?: string }): JSX
   );
 }
 
-function DeliveryRows({ delivery }: { delivery: Delivery }): JSX.Element {
+/** How many servers are known to have a message. */
+const serversWith = (delivery: Delivery): number =>
+  'nodes' in delivery ? (delivery.nodes ?? 0) : delivery.state === 'sent' ? 1 : 0;
+
+function DeliveryRows({ delivery, isMissing }: { delivery: Delivery; isMissing: boolean }): JSX.Element {
   const parley = useParley();
   const problem = delivery.state === 'failed' ? delivery.problem : undefined;
   const readAt = delivery.state === 'read' ? delivery.time : undefined;
-  const servers = 'nodes' in delivery ? (delivery.nodes ?? 0) : delivery.state === 'sent' ? 1 : 0;
+  const servers = serversWith(delivery);
   return (
     <>
       <Row
@@ -62,7 +70,7 @@ function DeliveryRows({ delivery }: { delivery: Delivery }): JSX.Element {
         label={describeDelivery(delivery, false)}
         detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
       />
-      {servers > 0 && <Row icon="disk" label={t('info.stored', { count: servers })} />}
+      {servers > 0 && <Row icon="disk" label={isMissing ? t('info.missing') : t('info.stored', { count: servers })} />}
       {problem?.code === 'refused' && (
         <Row
           icon="copy"

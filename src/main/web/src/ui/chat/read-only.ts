@@ -4,9 +4,10 @@ import type { Conversation } from '../../model';
 export function whyReadOnly({
   kind,
   role,
+  awaitsAdmin,
   peer,
-}: Conversation): 'blocked' | 'peerOutside' | 'left' | 'adminsOnly' | undefined {
+}: Conversation): 'blocked' | 'peerOutside' | 'left' | 'awaitsAdmin' | 'adminsOnly' | undefined {
   if (kind === 'dialog') return peer?.blocked ? 'blocked' : peer?.outside && 'peerOutside';
-  if (!role) return 'left';
+  if (!role) return awaitsAdmin ? 'awaitsAdmin' : 'left';
   return kind === 'channel' && role !== 'admin' ? 'adminsOnly' : undefined;
 }

@@ -15,7 +15,7 @@ const KEPT_MESSAGES = 200;
 
 /** A read position can only be at a message that the server has. */
 const isOnServer = ({ content, delivery }: Message): boolean =>
-  !['member', 'title', 'picture', 'renamed', 'missing', 'timer'].includes(content.type) &&
+  !['member', 'title', 'picture', 'renamed', 'missing', 'expired', 'timer'].includes(content.type) &&
   !['waiting', 'sending', 'failed'].includes(delivery?.state ?? '');
 
 /**

@@ -51,11 +51,13 @@ export function Confirm({
 interface RenameProps extends SheetProps {
   label: string;
   name: string;
+  /** The name may be empty. */
+  optional?: boolean;
   onRename: (name: string) => Promise<unknown>;
 }
 
 /** A sheet with one field for a name. */
-export function Rename({ label, name, onRename, ...sheet }: RenameProps): JSX.Element {
+export function Rename({ label, name, optional, onRename, ...sheet }: RenameProps): JSX.Element {
   const [typed, setTyped] = useState(name);
   const { busy, problem, run } = useAction();
   const next = typed.trim();
@@ -66,9 +68,9 @@ export function Rename({ label, name, onRename, ...sheet }: RenameProps): JSX.El
   return (
     <Sheet {...sheet}>
       <form class="stack" onSubmit={event => void submit(event)}>
-        <Field label={label} required autofocus maxLength={64} value={typed} onInput={setTyped} />
+        <Field label={label} required={!optional} autofocus maxLength={64} value={typed} onInput={setTyped} />
         <ErrorMessage of={problem} />
-        <Button type="submit" look="main" disabled={busy || !next}>
+        <Button type="submit" look="main" disabled={busy || (!next && !optional)}>
           {t('save')}
         </Button>
       </form>

@@ -167,6 +167,17 @@ export function FlagRow({ address, size = 20 }: Pick<Props, 'address' | 'size'>)
   );
 }
 
+/** The picture of the Note to self: a bookmark, which no person's flag has. */
+export function NoteFlag({ size = 48 }: { size?: number }): JSX.Element {
+  return (
+    <FlagSvg
+      flag={{ ground: BLUE, figure: WHITE, pattern: 'M3.8 2.8h4.4v6.6L6 7.7 3.8 9.4z' }}
+      shape="dialog"
+      size={size}
+    />
+  );
+}
+
 /** Parley's logo: the signal flag P, called the Blue Peter. */
 export function Logo({ size = 28 }: { size?: number }): JSX.Element {
   return <FlagSvg flag={{ ground: BLUE, figure: WHITE, pattern: PATTERNS[0] }} shape="dialog" size={size} />;

@@ -14,6 +14,7 @@ import { useParley } from '../shared/context';
 import { titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { AddPeople } from './add-people';
+import { ExportChat } from './export-chat';
 
 interface TileProps {
   icon: IconName;
@@ -52,8 +53,10 @@ export function Tiles({ chat }: { chat: Chat }): JSX.Element {
 }
 
 export function ActionRows({ chat }: { chat: Chat }): JSX.Element {
+  const showExport = (): void => present(close => <ExportChat chat={chat.conversation.value} onClose={close} />);
   return (
     <Card>
+      <Row icon="download" label={t('export')} onClick={showExport} />
       {actionsOf(useParley(), chat).map(({ icon, label, danger, select }) => (
         <Row key={icon} icon={icon} label={label} danger={danger} onClick={select} />
       ))}
@@ -67,7 +70,7 @@ function actionsOf(parley: Parley, chat: Chat): MenuItem[] {
   const isRequest = [parley.requests, parley.hidden].some(list => list.value.some(({ id }) => id === chat.id));
   return [
     ...(isRequest ? [] : [pinAction(parley, conversation), archiveAction(parley, conversation)]),
-    ...(peer ? [blockAction(parley, peer)] : []),
+    ...(peer && !peer.isMe ? [blockAction(parley, peer)] : []),
     ...(role ? [leaveAction(parley, chat)] : []),
     deleteAction(parley, conversation),
     ...moderateChat(parley, conversation),

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import type { Chat, Person } from '../../model';
 import { TimerRow } from '../changes/timer';
 import { Button } from '../components/button';
+import { Rename } from '../components/confirm';
 import { Digits } from '../components/digits';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
@@ -17,9 +18,23 @@ import { date } from '../shared/time';
 /** The cards about the other person of a private chat. */
 export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): JSX.Element {
   const groups = useParley().people.commonGroups(person.address);
+  if (person.isMe) {
+    return (
+      <Card>
+        <TimerRow chat={chat} />
+      </Card>
+    );
+  }
   return (
     <>
       <Card>
+        <Row
+          icon="edit"
+          label={t('nickname')}
+          detail={person.profileName && t('nickname.profile', { name: person.profileName })}
+          arrow
+          onClick={() => present(close => <Nickname person={person} onClose={close} />)}
+        />
         <Row
           icon="shield"
           label={t('safety.title')}
@@ -51,6 +66,21 @@ export function AboutPerson({ chat, person }: { chat: Chat; person: Person }): J
         </Card>
       )}
     </>
+  );
+}
+
+function Nickname({ person, onClose }: { person: Person; onClose: () => void }): JSX.Element {
+  const { people } = useParley();
+  return (
+    <Rename
+      title={t('nickname')}
+      text={t('nickname.text')}
+      label={t('nickname')}
+      name={person.profileName === undefined ? '' : person.name}
+      optional
+      onRename={name => people.setNickname(person.address, name)}
+      onClose={onClose}
+    />
   );
 }
 

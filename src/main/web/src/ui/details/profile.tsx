@@ -34,7 +34,7 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
         <h1 tabIndex={-1}>
           <bdi>{titleOf(conversation)}</bdi>
         </h1>
-        {peer && <Flags person={peer} />}
+        {peer && !peer.isMe && <Flags person={peer} />}
         {encryption.state !== 'unknown' && (
           <p class={encryption.state === 'plain' ? 'warn' : 'quiet'}>
             <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}

@@ -9,12 +9,10 @@ import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
+import { todayValue } from '../shared/time';
 
 /** So many people are named in the preview; the others are counted. */
 const MAX_NAMES = 30;
-
-/** Today, as the value of a date field. */
-const today = (): string => new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
 function listed(people: readonly Person[]): string {
   if (people.length <= MAX_NAMES) return names(people) || t('revert.nobody');
@@ -33,7 +31,7 @@ interface Props {
 /** Removes an admin and reverts the admin's changes since a day. A preview shows who is restored and who is removed. */
 export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
   const { groups } = useParley();
-  const [day, setDay] = useState(today);
+  const [day, setDay] = useState(todayValue);
   const [preview, setPreview] = useState<{ day: string; undo?: Undo; problem?: Problem }>();
   useEffect(() => {
     const since = new Date(`${day}T00:00`).getTime();
@@ -57,7 +55,7 @@ export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
       onConfirm={() => undo!.apply()}
       onClose={onClose}
     >
-      <Field type="date" label={t('revert.since')} max={today()} value={day} onInput={setDay} />
+      <Field type="date" label={t('revert.since')} max={todayValue()} value={day} onInput={setDay} />
       <div role="status">
         {undo && (
           <Card>

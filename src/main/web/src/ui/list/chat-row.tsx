@@ -58,7 +58,8 @@ export function ChatRow({ chat, isOpen, isSwiped }: Props): JSX.Element {
 }
 
 /** The author and the text are separate boxes, so that each has its own direction and the line has the page's. */
-function preview({ draft, last, kind, typing }: Conversation, me: Address | undefined): JSX.Element {
+function preview(chat: Conversation, me: Address | undefined): JSX.Element {
+  const { draft, last, kind, peer, typing, newAccount, returning } = chat;
   if (typing) {
     return (
       <span class="preview-text preview-typing">
@@ -71,6 +72,15 @@ function preview({ draft, last, kind, typing }: Conversation, me: Address | unde
       <>
         <span class="preview-author alarm">{t('list.draft')}</span>
         {userText(draft)}
+      </>
+    );
+  }
+  const replaced = newAccount?.now && peer?.replaced ? peer : returning;
+  if (replaced) {
+    return (
+      <>
+        <Icon name="buoy" inline />
+        <span class="preview-text">{t('they.newAccount', { author: nameOf(replaced) })}</span>
       </>
     );
   }
@@ -88,7 +98,7 @@ function preview({ draft, last, kind, typing }: Conversation, me: Address | unde
   if (content.type !== 'text') return <span class="preview-text">{text}</span>;
   return (
     <>
-      {(own || kind === 'group') && (
+      {(own || kind === 'group') && !peer?.isMe && (
         <span class="preview-author">
           <bdi class="truncated">{own ? t('list.you') : nameOf(author)}</bdi>:
         </span>

@@ -5,6 +5,8 @@ import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Strip } from '../components/strip';
 import { showPasteSheet } from '../links/show-sheets';
+import { ElsewhereStrip } from '../network/elsewhere';
+import { isOutside } from '../network/membership';
 import { NetworkStrips } from '../network/strips';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
@@ -13,13 +15,17 @@ import { putOffReminder } from '../shared/recovery-words';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { useConnectionTrouble } from '../shared/use-connection';
+import { FetchProgress, MissingStrip } from './backfill';
 
+const NewDevice = lazy(async () => (await import('./new-device')).NewDevice);
+const Transfers = lazy(async () => (await import('./transfers')).Transfers);
 const RenewKeys = lazy(async () => (await import('../settings/renew-keys')).RenewKeys);
 
 /** It is no live region: `ConnectionAnnouncer` tells of the connection, also while a chat covers the list. */
 export function ConnectionStrip(): JSX.Element | null {
   const trouble = useConnectionTrouble();
-  if (!trouble) return null;
+  const { elsewhere } = useParley().connection.value;
+  if (!trouble) return elsewhere ? <ElsewhereStrip of={elsewhere} /> : null;
   if (trouble === 'updating') return <Strip icon="refresh">{t('strip.updating')}</Strip>;
   return (
     <Strip icon="offline">
@@ -46,7 +52,8 @@ export function ConnectionAnnouncer(): JSX.Element {
 export function Notices(): JSX.Element {
   const parley = useParley();
   const update = parley.update.value;
-  const isDue = parley.me.value?.copyDue && parley.settings.value.remindAfter <= Date.now();
+  const newDevice = parley.devices.all.value.find(({ isNew }) => isNew);
+  const isDue = parley.me.value?.copyDue && !isOutside(parley) && parley.settings.value.remindAfter <= Date.now();
   const putOff = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     currentTarget.closest('.list')!.querySelector('h1')!.focus();
     putOffReminder(parley);
@@ -68,6 +75,10 @@ export function Notices(): JSX.Element {
           {describeProblem(problem)}
         </Strip>
       ))}
+      {newDevice && <NewDevice device={newDevice} />}
+      {parley.devices.transfers.value.length > 0 && <Transfers />}
+      <FetchProgress />
+      <MissingStrip />
       <NetworkStrips />
       {update && (
         <Strip

@@ -8,5 +8,9 @@ export const mayInvite = ({ role, settings }: Network): boolean => role === 'adm
 export const isNodeRemoved = ({ problems }: Parley): boolean =>
   problems.value.some(({ code }) => code === 'node_removed');
 
+/** Whether a new account has taken the place of this one. */
+export const isReplaced = ({ problems }: Parley): boolean =>
+  problems.value.some(problem => problem.code === 'not_invited' && problem.replaced);
+
 /** Whether the server has a private network that this account is not, or no longer, in. */
 export const isOutside = ({ problems }: Parley): boolean => problems.value.some(({ code }) => code === 'not_invited');

@@ -2,6 +2,7 @@ import type { JSX, TargetedMouseEvent } from 'preact';
 import { Button } from '../components/button';
 import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
+import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { describeStorage, isNearlyFull } from './storage';
 
@@ -10,6 +11,7 @@ export function NetworkStrips(): JSX.Element | null {
   const parley = useParley();
   const network = parley.network.value;
   if (!network) return null;
+  const lockOut = parley.me.value?.lockOut;
   const { stored, settings, shortened } = network;
   const dismiss = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
     currentTarget.closest('.list')!.querySelector('h1')!.focus();
@@ -22,6 +24,18 @@ export function NetworkStrips(): JSX.Element | null {
   );
   return (
     <>
+      {lockOut && (
+        <Strip
+          icon="lock"
+          actions={
+            <Button look="link" onClick={() => go({ at: 'settings', page: 'lost' })}>
+              {t('lost.show')}
+            </Button>
+          }
+        >
+          {t(lockOut === 'done' ? 'lost.strip' : 'lost.running')}
+        </Strip>
+      )}
       {isNearlyFull(stored, settings.quota) && (
         <Strip icon="disk">
           {t(stored < settings.quota ? 'network.nearlyFull' : 'network.full', { storage: describeStorage(network) })}

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import { SearchField } from '../components/field';
-import { PersonFlag } from '../components/flag';
+import { NoteFlag, PersonFlag } from '../components/flag';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showInviteSheet } from '../links/show-sheets';
@@ -10,6 +10,7 @@ import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { filterPeople } from '../shared/filter-people';
+import { findsNotes } from '../shared/note-to-self';
 import { Name } from '../shared/person';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
@@ -26,6 +27,8 @@ export function NewChat(): JSX.Element {
   const [shown, end] = usePaging(useMemo(() => filterPeople(contacts, text), [contacts, text]));
   const colleagues = useColleagues(text);
   const all = [...shown, ...colleagues.people];
+  const me = parley.me.value!;
+  const showsNotes = findsNotes(text, me);
   const { problem, start } = useStartChat();
   const press = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && !event.isComposing && text && !colleagues.searching && all.length === 1)
@@ -65,6 +68,15 @@ export function NewChat(): JSX.Element {
         </>
       )}
       <ErrorMessage of={problem} />
+      {showsNotes && (
+        <Card>
+          <Row
+            picture={<NoteFlag size={36} />}
+            label={<span class="name">{t('self')}</span>}
+            onClick={() => start(me.address)}
+          />
+        </Card>
+      )}
       {shown.length > 0 && (
         <Card label={t('contacts')}>
           {shown.map(row)}
@@ -80,7 +92,7 @@ export function NewChat(): JSX.Element {
         </div>
       )}
       <p class="no-match quiet centered" role="status">
-        {text && all.length === 0 && !colleagues.searching && t('search.nothing', { text })}
+        {text && all.length === 0 && !showsNotes && !colleagues.searching && t('search.nothing', { text })}
       </p>
     </Page>
   );

@@ -4,6 +4,8 @@ import { Logo } from '../components/flag';
 import { Icon } from '../components/icon';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
+import { Strip } from '../components/strip';
+import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 
@@ -14,6 +16,12 @@ const number = (step: number): JSX.Element => <span class="step-number">{step}</
  * links it to the account like any other device.
  */
 export function HomeScreenSheet({ onClose }: { onClose: () => void }): JSX.Element {
+  const isSaved = useParley().me.value?.saved;
+  const saveWords = (
+    <Button look="link" onClick={() => go({ at: 'settings', page: 'words' })}>
+      {t('strip.words.save')}
+    </Button>
+  );
   return (
     <Sheet title={t('install.title')} picture={<Logo size={56} />} text={t('install.why')} onClose={onClose}>
       <Card>
@@ -25,7 +33,12 @@ export function HomeScreenSheet({ onClose }: { onClose: () => void }): JSX.Eleme
         </Row>
         <Row picture={number(3)} label={t('install.link')} detail={t('install.linkHow')} />
       </Card>
-      <Button look="main" onClick={() => go({ at: 'settings', page: 'devices' })}>
+      {!isSaved && (
+        <Strip icon="buoy" actions={saveWords}>
+          {t('move.words')}
+        </Strip>
+      )}
+      <Button look="main" onClick={() => go({ at: 'settings', page: 'link' })}>
         {t('install.code')}
       </Button>
       <Button onClick={onClose}>{t('notifications.later')}</Button>

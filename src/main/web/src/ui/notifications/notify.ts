@@ -1,10 +1,8 @@
 /** System notifications while the page is open. A chat has at most one, whose tag is the chat's id. */
 import { notificationIcons, pageBase } from '../../base-url';
 import type { Arrival, ChatId, MessageId, Parley } from '../../model';
-import { line } from '../shared/descriptions';
-import { nameOf, titleOf } from '../shared/person';
 import { go } from '../shared/route';
-import { t } from '../shared/texts';
+import { wordingOf } from './wording';
 
 /** The notifications that were shown without a service worker. */
 const shown = new Map<ChatId, Notification>();
@@ -24,19 +22,23 @@ async function show(title: string, body: string, chat: ChatId, message: MessageI
   };
 }
 
-/**
- * Shows a notification while the page is in the background: the chat's name, and the text only if the user wants it. The
- * text of a disappearing message is left out, since a closed page could not take it back.
- */
+/** Shows a notification while the page is in the background. */
 export function notify(parley: Parley, { chat, message }: Arrival): void {
   const { notify: wanted, notifyWithText } = parley.settings.value;
-  const { id, content, disappears } = message;
+  const { id, content } = message;
   const isMentioned = !chat.peer && content.type === 'text' && content.mentions?.some(({ me }) => me);
   if (!wanted || (chat.muted && !isMentioned) || document.visibilityState === 'visible') return;
   if (!('Notification' in window) || Notification.permission !== 'granted') return;
-  const author = nameOf(message.author);
-  const text = notifyWithText && !disappears ? line(content, author, false) : t('notifications.body');
-  void show(titleOf(chat), chat.peer ? text : `${author}: ${text}`, chat.id, id);
+  const { title, body } = wordingOf({ chat, message }, notifyWithText);
+  void show(title, body, chat.id, id);
+}
+
+/** The list of chats tells the same, and knows what was read or deleted while the page was closed. */
+export async function closeAllNotifications(): Promise<void> {
+  const worker = await navigator.serviceWorker?.getRegistration();
+  const byWorker = (worker?.scope === pageBase().href && (await worker.getNotifications?.())) || [];
+  for (const one of [...byWorker, ...shown.values()]) one.close();
+  shown.clear();
 }
 
 /** Closes a chat's notification if it is about one of these messages; without them, in any case. */

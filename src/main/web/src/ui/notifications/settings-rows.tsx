@@ -60,7 +60,7 @@ function Switches(): JSX.Element {
         <SwitchRow
           icon="eye"
           label={t('notifications.previews')}
-          detail={pushes && t('notifications.previewsWhen')}
+          detail={t(pushes && parley.me.value?.locked ? 'notifications.previewsLocked' : 'notifications.previewsKept')}
           checked={notifyWithText}
           onChange={on => parley.change({ notifyWithText: on })}
         />

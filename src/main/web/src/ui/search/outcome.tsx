@@ -10,6 +10,14 @@ export function Outcome({ found }: { found: Found | undefined }): JSX.Element {
   const count = found.conversations.length + found.people.length + found.messages.length;
   return (
     <div role="status">
+      {found.unfetched && (
+        <small class="card-hint">
+          {t('search.unfetched', {
+            count: found.unfetched.of - found.unfetched.done,
+            date: date(found.unfetched.reached),
+          })}
+        </small>
+      )}
       {found.capped ? (
         <small class="card-hint">{t('search.capped', { number: found.messages.length })}</small>
       ) : count > 0 ? (
@@ -18,7 +26,9 @@ export function Outcome({ found }: { found: Found | undefined }): JSX.Element {
         <div class="no-results stack centered">
           <Icon name="search" />
           <p>{found.text.trim() ? t('search.nothing', { text: found.text }) : t('search.noMessages')}</p>
-          {found.since !== undefined && <small>{t('search.since', { date: date(found.since) })}</small>}
+          {found.since !== undefined && !found.unfetched && (
+            <small>{t('search.since', { date: date(found.since) })}</small>
+          )}
         </div>
       )}
     </div>

@@ -1,11 +1,12 @@
 import type { JSX } from 'preact';
 import type { Conversation, Found, Message, Person } from '../../model';
-import { PersonFlag } from '../components/flag';
+import { NoteFlag, PersonFlag } from '../components/flag';
 import { ChatList } from '../list/chat-list';
 import { useColleagues } from '../network/use-colleagues';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { focusHit } from '../shared/focus';
+import { findsNotes } from '../shared/note-to-self';
 import { openChat } from '../shared/open-chat';
 import { ChatFlag, Name, nameOf, TitleOf } from '../shared/person';
 import { go } from '../shared/route';
@@ -21,14 +22,17 @@ const MAX_ROWS = 20;
 /** What a search found on this device: chats, people without a chat, and messages. Colleagues come from the server. */
 export function Results({ found }: { found: Found }): JSX.Element {
   const parley = useParley();
+  const me = parley.me.value!;
+  const showsNotes = !found.filter.author && !found.filter.chat && findsNotes(found.text, me);
   // The results are a snapshot, but the menu of a row changes or deletes its chat.
   const ids = new Set(found.conversations.map(({ id }) => id));
   const chats = [parley.conversations, parley.archived, parley.requests].flatMap(list =>
-    list.value.filter(({ id }) => ids.has(id)),
+    list.value.filter(({ id, peer }) => (peer?.isMe ? showsNotes : ids.has(id))),
   );
   const colleagues = useColleagues(found.filter.author || found.filter.chat ? undefined : found.text);
   const peers = new Set(chats.map(({ peer }) => peer?.address));
-  const people = [...found.people, ...colleagues.people.filter(({ address }) => !peers.has(address))];
+  const notes: Person[] = showsNotes ? [{ address: me.address, name: me.name, isMe: true }] : [];
+  const people = [...found.people, ...[...notes, ...colleagues.people].filter(({ address }) => !peers.has(address))];
   return (
     <div class="search-results">
       {chats.length > 0 && <h2 class="card-label">{t('search.chats')}</h2>}
@@ -46,7 +50,7 @@ export function Results({ found }: { found: Found }): JSX.Element {
           <Hit key={message.id} chat={chat} message={message} wanted={found.text} />
         ))}
       </ul>
-      <Outcome found={{ ...found, people, searching: found.searching || colleagues.searching }} />
+      <Outcome found={{ ...found, conversations: chats, people, searching: found.searching || colleagues.searching }} />
     </div>
   );
 }
@@ -65,13 +69,13 @@ function People({ people }: { people: readonly Person[] }): JSX.Element {
       <h2 class="card-label">{t('search.people')}</h2>
       <ul>
         {people.map(person => {
-          const groups = parley.people.commonGroups(person.address).map(({ title }) => title);
+          const groups = (person.isMe ? [] : parley.people.commonGroups(person.address)).map(({ title }) => title);
           return (
             <li key={person.address}>
               <button type="button" class="chat-row search-hit" onClick={() => void run(() => open(person))}>
-                <PersonFlag person={person} />
+                {person.isMe ? <NoteFlag /> : <PersonFlag person={person} />}
                 <span class="chat-row-title">
-                  <Name person={person} marks />
+                  {person.isMe ? <span class="name">{t('self')}</span> : <Name person={person} marks />}
                 </span>
                 <span class="chat-row-preview">
                   <span class="preview-text">{groups[0] && t('search.memberOf', { group: groups[0] })}</span>

@@ -6,6 +6,7 @@ import { present } from '../components/modal';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { Strip } from '../components/strip';
+import { isReplaced } from '../network/membership';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { go } from '../shared/route';
@@ -78,14 +79,14 @@ function LogOut({ me, onClose }: { me: Me; onClose: () => void }): JSX.Element {
   return (
     <Confirm
       title={t('logOut.title')}
-      text={t('logOut.text')}
+      text={t(isReplaced(parley) ? 'logOut.replaced' : 'logOut.text')}
       action={t('logOut.go')}
       danger
       onConfirm={() => parley.account.remove()}
       onClose={onClose}
     >
       <Card label={t('logOut.save')}>
-        <WordsRow me={me} />
+        {!isReplaced(parley) && <WordsRow me={me} />}
         <BackupRow />
       </Card>
     </Confirm>

@@ -18,16 +18,40 @@ import { clock } from '../shared/time';
 
 /** Links another device of the user: shows a one-time code, and asks the user to confirm. */
 export function LinkDevice(): JSX.Element {
-  const [attempt, setAttempt] = useState(0);
-  return <Attempt key={attempt} onRetry={() => setAttempt(attempt + 1)} />;
+  return (
+    <Page title={t('device')}>
+      <Offering purpose="link">
+        {offer => (
+          <>
+            <p class="page-intro quiet">{t(offer.link ? 'device.scan' : 'device.type')}</p>
+            <CodeCard offer={offer} link={offer.link} />
+            <small class="page-intro">{t('device.hint')}</small>
+            <ConfirmDevice offer={offer} />
+          </>
+        )}
+      </Offering>
+    </Page>
+  );
 }
 
-function Attempt({ onRetry }: { onRetry: () => void }): JSX.Element {
+interface Props {
+  purpose: 'link' | 'move';
+  /** What is shown while the code is valid. */
+  children: (offer: DeviceOffer) => JSX.Element;
+}
+
+/** Makes a code, offers a new one if it ends, and goes back when a device is linked. */
+export function Offering(props: Props): JSX.Element {
+  const [attempt, setAttempt] = useState(0);
+  return <Attempt key={attempt} {...props} onRetry={() => setAttempt(attempt + 1)} />;
+}
+
+function Attempt({ purpose, children, onRetry }: Props & { onRetry: () => void }): JSX.Element | null {
   const parley = useParley();
   const [offer, setOffer] = useState<DeviceOffer>();
   const [failure, setFailure] = useState<Problem>();
   useEffect(() => {
-    const made = parley.account.offerDevice();
+    const made = parley.account.offerDevice(purpose);
     made.then(setOffer, error => setFailure(problemOf(error)));
     return () =>
       void made.then(
@@ -38,36 +62,36 @@ function Attempt({ onRetry }: { onRetry: () => void }): JSX.Element {
   const state = offer?.state.value;
   useEffect(() => {
     if (state?.step !== 'done') return;
-    showToast(t('device.done'));
+    if (purpose === 'link') showToast(t('device.done'));
     back();
   }, [state?.step]);
   const problem = state?.step === 'ended' ? state.problem : failure;
+  if (!problem) return offer ? children(offer) : null;
   return (
-    <Page title={t('device')}>
-      {problem ? (
-        <>
-          <Strip urgent>{problem.code === 'code_declined' ? t('device.declined') : describeProblem(problem)}</Strip>
-          {problem.code !== 'exposed' && (
-            <Button look="main" onClick={onRetry}>
-              {t('device.retry')}
-            </Button>
-          )}
-        </>
-      ) : (
-        offer && <Code offer={offer} />
+    <>
+      <Strip urgent>{problem.code === 'code_declined' ? t('device.declined') : describeProblem(problem)}</Strip>
+      {problem.code !== 'exposed' && (
+        <Button look="main" onClick={onRetry}>
+          {t('device.retry')}
+        </Button>
       )}
-      {offer && state?.step === 'asking' && (
-        <Confirm
-          title={t('device.asks')}
-          text={t('device.asks.text')}
-          action={t('device.confirm')}
-          onConfirm={() => offer.confirm()}
-          onClose={() => decline(offer)}
-        >
-          <Digits of={state.digits} />
-        </Confirm>
-      )}
-    </Page>
+    </>
+  );
+}
+
+export function ConfirmDevice({ offer }: { offer: DeviceOffer }): JSX.Element | null {
+  const state = offer.state.value;
+  if (state.step !== 'asking') return null;
+  return (
+    <Confirm
+      title={t('device.asks')}
+      text={t('device.asks.text')}
+      action={t('device.confirm')}
+      onConfirm={() => offer.confirm()}
+      onClose={() => decline(offer)}
+    >
+      <Digits of={state.digits} />
+    </Confirm>
   );
 }
 
@@ -77,12 +101,11 @@ function decline(offer: DeviceOffer): void {
   if (offer.state.peek().step === 'asking') back();
 }
 
-function Code({ offer }: { offer: DeviceOffer }): JSX.Element {
+export function CodeCard({ offer, link }: { offer: DeviceOffer; link?: string }): JSX.Element {
   return (
     <>
-      <p class="page-intro quiet">{t(offer.link ? 'device.scan' : 'device.type')}</p>
       <div class="card device-code stack centered">
-        {offer.link && <QrCode text={offer.link} label={t('device.qr')} />}
+        {link && <QrCode text={link} label={t('device.qr')} />}
         <p class="secret" dir="ltr" translate={false}>
           {offer.code}
         </p>
@@ -92,7 +115,6 @@ function Code({ offer }: { offer: DeviceOffer }): JSX.Element {
         <small>{t('device.until', { time: clock(offer.expires) })}</small>
       </div>
       <ErrorMessage of={offer.problem.value} />
-      <small class="page-intro">{t('device.hint')}</small>
     </>
   );
 }

@@ -1,79 +1,99 @@
 import { type JSX, render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Me } from '../../model';
+import { type Me, Refusal } from '../../model';
+import { isWord, wordsIn } from '../../word-list';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { Page } from '../components/page';
-import { Card } from '../components/row';
+import { Card, Row } from '../components/row';
+import { Sheet } from '../components/sheet';
 import { Strip } from '../components/strip';
-import { ErrorMessage, useAction } from '../shared/action';
+import { showToast } from '../components/toast';
+import { ErrorMessage } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
-import { putOffReminder, WORDS_PER_KEY } from '../shared/recovery-words';
+import { putOffReminder } from '../shared/recovery-words';
 import { back } from '../shared/route';
 import { t } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
+import { WordsForm } from '../shared/words-form';
 import { BackupRow } from './page-rows';
 
 interface Words {
   readonly all: readonly string[];
-  /** An account that came from a backup file lacks the words of its signing key. */
-  readonly isPartial: boolean;
+  readonly isSecond: boolean;
 }
 
-/** The keys as words to write down. They hide when the window loses the focus. */
+/** Shows the words until the user has typed them back. After that, they can only be checked. */
 export function RecoveryWords({ me }: { me: Me }): JSX.Element {
   const parley = useParley();
-  const [words, setWords] = useState<Words>();
-  const [seen, setSeen] = useState(false);
-  const { problem, run } = useAction();
-  useEffect(() => {
-    void run(async () => {
-      const { address, encryption } = await parley.account.words();
-      setWords({ all: [...address, ...encryption], isPartial: address.length === 0 });
-    });
-  }, []);
-  const markSaved = async (): Promise<void> => {
-    if (await run(() => parley.account.markSaved())) back();
+  const { value: unsaved, problem, reload } = useLoad(() => parley.account.words(), [me.saved]);
+  const [seen, setSeen] = useState<string>();
+  const [checking, setChecking] = useState(false);
+  const text = unsaved?.first ?? unsaved?.second;
+  const words = text ? { all: wordsIn(text), isSecond: !unsaved!.first } : undefined;
+  const check = async (typed: string): Promise<void> => {
+    if (words) requireSame(wordsIn(typed), words.all);
+    await parley.account.confirmWords(typed);
+    setChecking(false);
+    showToast(t('words.right'));
+    reload();
   };
   const remindLater = (): void => {
     putOffReminder(parley);
     back();
   };
-  // They follow the list: fixed below it, they would make a list that is cut off look complete.
-  const buttons = !me.saved && words?.isPartial === false && (
-    <div class="words-buttons stack">
-      <Button look="main" disabled={!seen} onClick={() => void markSaved()}>
-        {t('words.written')}
-      </Button>
-      <Button onClick={remindLater}>{t('words.later')}</Button>
-    </div>
-  );
   return (
     <Page title={t('words')}>
       <ErrorMessage of={problem} />
       {words && (
         <>
-          <p class="page-intro quiet">
-            {words.isPartial ? t('words.partial') : t('words.text', { count: words.all.length })}
-          </p>
-          {words.isPartial && (
-            <Card>
-              <BackupRow />
-            </Card>
-          )}
-          {words.all.length > 0 && <CoveredWords words={words} onShow={() => setSeen(true)} />}
+          <p class="page-intro quiet">{t(words.isSecond ? 'words.second' : 'words.text')}</p>
+          {/* The key covers them again during the check. */}
+          <CoveredWords key={`${words.isSecond} ${checking}`} words={words} onShow={() => setSeen(text)} />
           <Strip>
             <b>{t('words.never')}</b> {t('words.warning')}
           </Strip>
-          {me.key === 'wallet' && <small class="page-intro">{t('words.wallet')}</small>}
-          {buttons}
+          {/* They follow the list: fixed below it, they would make a list that is cut off look complete. */}
+          <div class="words-buttons stack">
+            <Button look="main" disabled={seen !== text} onClick={() => setChecking(true)}>
+              {t('words.written')}
+            </Button>
+            <Button onClick={remindLater}>{t('words.later')}</Button>
+          </div>
         </>
+      )}
+      {unsaved && !words && (
+        <>
+          <p class="page-intro quiet">{t('words.gone')}</p>
+          <Card hint={t('words.gone.hint')}>
+            <Row icon="buoy" label={t('words.check')} arrow onClick={() => setChecking(true)} />
+            <BackupRow />
+          </Card>
+        </>
+      )}
+      {me.key === 'wallet' && <small class="page-intro">{t('words.wallet')}</small>}
+      {checking && (
+        <Sheet
+          title={t('words.check')}
+          text={t(words ? 'words.check.text' : 'signIn.words.text')}
+          onClose={() => setChecking(false)}
+        >
+          <WordsForm action={t('words.check.go')} onSubmit={check} />
+        </Sheet>
       )}
     </Page>
   );
 }
 
+/** Says which word was copied wrongly. The checksum could only say that one was. */
+function requireSame(typed: readonly string[], shown: readonly string[]): void {
+  const wrong = shown.findIndex((word, index) => word !== typed[index]);
+  if (isWord(typed[wrong] ?? '')) throw new Refusal({ code: 'word_differs', position: wrong + 1 });
+}
+
+/** The words hide when the window loses the focus. */
 function CoveredWords({ words, onShow }: { words: Words; onShow: () => void }): JSX.Element {
   const clickable = useClickGuard();
   const [shown, setShown] = useState(false);
@@ -121,12 +141,12 @@ function CoveredWords({ words, onShow }: { words: Words; onShow: () => void }): 
   );
 }
 
-function WordList({ words: { all, isPartial } }: { words: Words }): JSX.Element {
+function WordList({ words: { all } }: { words: Words }): JSX.Element {
   return (
     <ol class="word-list" lang="en" dir="ltr" translate={false}>
       {all.map((word, index) => (
         <li>
-          <small>{index + 1 + (isPartial ? WORDS_PER_KEY : 0)}</small> <span class="name">{word}</span>
+          <small>{index + 1}</small> <span class="name">{word}</span>
         </li>
       ))}
     </ol>
@@ -136,7 +156,7 @@ function WordList({ words: { all, isPartial } }: { words: Words }): JSX.Element 
 function Printout({ words }: { words: Words }): JSX.Element {
   return (
     <>
-      <h1>{t('words.printTitle')}</h1>
+      <h1>{t(words.isSecond ? 'words.printSecond' : 'words.printTitle')}</h1>
       <WordList words={words} />
     </>
   );

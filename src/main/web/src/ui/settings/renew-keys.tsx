@@ -1,13 +1,19 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Parley } from '../../model';
 import { Button } from '../components/button';
 import { Confirm } from '../components/confirm';
-import { Field } from '../components/field';
-import { Form } from '../components/form';
 import { Sheet } from '../components/sheet';
 import { useParley } from '../shared/context';
-import { WORDS_PER_KEY, wordsIn } from '../shared/recovery-words';
+import { go } from '../shared/route';
 import { t } from '../shared/texts';
+import { WordsForm } from '../shared/words-form';
+
+/** A new key comes with words to write down. */
+async function reset({ account }: Parley): Promise<void> {
+  await account.resetEncryptionKey();
+  if ((await account.words()).second) go({ at: 'settings', page: 'words' });
+}
 
 /** Mends the problems `keys_unknown` and `keys_replaced`. */
 export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
@@ -20,7 +26,7 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
       title={t('renew.announce.title')}
       text={t('renew.announce.text')}
       action={t('renew.announce')}
-      onConfirm={() => parley.account.resetEncryptionKey()}
+      onConfirm={() => reset(parley)}
       onClose={onClose}
     />
   );
@@ -29,18 +35,11 @@ export function RenewKeys({ onClose }: { onClose: () => void }): JSX.Element {
 /** Takes the user's current encryption key from the recovery words, or resets the key. */
 function ImportKey({ onClose }: { onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const [text, setText] = useState('');
   const [resetting, setResetting] = useState(false);
-  const enter = async (): Promise<void> => {
-    await parley.account.useWords(wordsIn(text).slice(-WORDS_PER_KEY).join(' '));
-    onClose();
-  };
   return (
     <>
       <Sheet title={t('renew.title')} text={t('renew.text')} onClose={onClose}>
-        <Form action={t('renew.use')} onSubmit={enter}>
-          <Field label={t('words')} required verbatim rows={4} value={text} onInput={setText} />
-        </Form>
+        <WordsForm action={t('renew.use')} onSubmit={words => parley.account.useWords(words).then(onClose)} />
         <Button onClick={() => setResetting(true)}>{t('renew.reset')}</Button>
       </Sheet>
       {resetting && (
@@ -49,7 +48,7 @@ function ImportKey({ onClose }: { onClose: () => void }): JSX.Element {
           text={t('renew.reset.text')}
           action={t('renew.reset')}
           danger
-          onConfirm={() => parley.account.resetEncryptionKey().then(onClose)}
+          onConfirm={() => reset(parley).then(onClose)}
           onClose={() => setResetting(false)}
         />
       )}

@@ -8,6 +8,7 @@ import { present } from '../components/modal';
 import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showInviteSheet } from '../links/show-sheets';
+import { LostDevice } from '../lost/lost-device';
 import { NetworkCard } from '../network/settings-card';
 import { InstallRow } from '../notifications/install-row';
 import { NotificationRows } from '../notifications/settings-rows';
@@ -19,7 +20,9 @@ import { hasMouse } from '../shared/viewport';
 import { Advanced } from './advanced';
 import { Backup } from './backup';
 import { Blocked } from './blocked';
+import { Devices } from './devices';
 import { LinkDevice } from './link-device';
+import { Move } from './move';
 import { BackupRow, PageRow, WordsRow } from './page-rows';
 import { Appearance, Keyboard, SettingSwitch } from './preferences';
 import { RecoveryWords } from './recovery-words';
@@ -27,12 +30,15 @@ import { Storage, StorageRow } from './storage';
 
 const PAGES = {
   words: RecoveryWords,
-  devices: LinkDevice,
+  devices: Devices,
+  link: LinkDevice,
+  move: Move,
   blocked: Blocked,
   storage: Storage,
   backup: Backup,
   advanced: Advanced,
   help: Help,
+  lost: LostDevice,
 };
 
 export function Settings({ page }: { page?: SettingsPage }): JSX.Element | null {
@@ -42,6 +48,7 @@ export function Settings({ page }: { page?: SettingsPage }): JSX.Element | null 
 }
 
 function Overview({ me }: { me: Me }): JSX.Element {
+  const devices = useParley().devices.all.value.length;
   const blocked = useParley().blocked.value.length;
   return (
     <Page title={t('settings')}>
@@ -52,7 +59,9 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <SettingSwitch icon="checks" setting="tellReads" detail={t('settings.tellReads.typing')} />
       </Card>
       <Card>
-        <PageRow page="devices" icon="laptop" label={t('device')} />
+        <PageRow page="devices" icon="laptop" label={t('devices')}>
+          {devices > 1 && devices}
+        </PageRow>
         <WordsRow me={me} />
         <PageRow page="blocked" icon="ban" label={t('blocked')}>
           {blocked > 0 && blocked}

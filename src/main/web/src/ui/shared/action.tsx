@@ -10,8 +10,11 @@ export interface Action {
   run(work: () => Promise<unknown>): Promise<boolean>;
 }
 
-export const problemOf = (error: unknown): Problem =>
-  error instanceof Refusal ? error.problem : { code: 'refused', detail: String(error) };
+export function problemOf(error: unknown): Problem {
+  if (error instanceof Refusal) return error.problem;
+  const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
+  return isFull ? { code: 'storage_full' } : { code: 'refused', detail: String(error) };
+}
 
 /** The state of an async action that may fail. Only one runs at a time. */
 export function useAction(): Action {

@@ -53,11 +53,26 @@ export function event(content: Content, author: string, own: boolean, { me, kind
       return t(`${who}.${content.change}Keys`, { author });
     case 'moved':
       return t(`${who}.moved`, { author });
+    case 'new_account':
+      if (content.addedBy) {
+        const by = content.addedBy.address === me ? 'byMe' : 'by';
+        return own
+          ? t('you.newAccount.by', { name: nameOf(content.addedBy) })
+          : t(`they.newAccount.${by}`, { author, name: nameOf(content.addedBy) });
+      }
+      if (!content.confirmedBy || own) return t(`${who}.newAccount`, { author });
+      return `${t('they.newAccount', { author })} ${describeConfirmation(content.confirmedBy, me)}`;
     case 'renamed':
       return t('they.renamed', { from: content.from, to: content.to });
     default:
       return '';
   }
+}
+
+/** Who says that a new account is a person's. */
+export function describeConfirmation(admin: Person | undefined, me: Address | undefined): string {
+  if (!admin) return t('newAccount.unconfirmed');
+  return admin.address === me ? t('newAccount.confirmedByYou') : t('newAccount.confirmed', { name: nameOf(admin) });
 }
 
 /** A message in one line, for the list and for notifications. */
@@ -119,10 +134,19 @@ export function describeProblem(problem: Problem): string {
       return t('problem.too_many_files', { limit: problem.limit });
     case 'keys_replaced':
       return t('problem.keys_replaced', { date: date(problem.time) });
+    case 'word_unknown': {
+      const { position, suggestions } = problem;
+      const advice = suggestions.length > 0 ? t('words.suggestion', { words: suggestions.join(' / ') }) : '';
+      return `${t('problem.word_unknown', { position })} ${advice}`.trim();
+    }
+    case 'word_differs':
+      return t('problem.word_differs', { position: problem.position });
+    case 'word_count':
+      return t('problem.word_count', { typed: problem.count });
     case 'link_ended':
       return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
     case 'not_invited':
-      return t(problem.removed ? 'problem.removed' : 'problem.not_invited');
+      return t(problem.replaced ? 'problem.replaced' : problem.removed ? 'problem.removed' : 'problem.not_invited');
     case 'many_joins':
       return t('problem.many_joins', { count: problem.count });
     case 'quota_exceeded':

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import type { Conversation, Person } from '../../model';
-import { FlagOf, FlagRow } from '../components/flag';
+import { FlagOf, FlagRow, NoteFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { t } from './texts';
 
@@ -14,7 +14,8 @@ export const nameOf = (person: Person): string =>
 export const describeOutside = ({ outside, name }: Person): string | undefined =>
   outside && t(name ? 'person.left' : 'person.outside');
 
-export const titleOf = (chat: Conversation): string => (chat.peer ? nameOf(chat.peer) : chat.title);
+export const titleOf = (chat: Pick<Conversation, 'peer' | 'title'>): string =>
+  chat.peer?.isMe ? t('self') : chat.peer ? nameOf(chat.peer) : chat.title;
 
 const COLOURS = 8;
 
@@ -42,11 +43,12 @@ export function Name({ person, marks }: { person: Person; marks?: boolean }): JS
 }
 
 export function TitleOf({ chat }: { chat: Conversation }): JSX.Element {
-  return chat.peer ? <Name person={chat.peer} marks /> : <bdi class="name">{chat.title}</bdi>;
+  return chat.peer && !chat.peer.isMe ? <Name person={chat.peer} marks /> : <bdi class="name">{titleOf(chat)}</bdi>;
 }
 
 export const flagOf = (chat: Conversation): string => chat.peer?.address ?? chat.id;
 
 export function ChatFlag({ chat, size }: { chat: Conversation; size?: number }): JSX.Element {
+  if (chat.peer?.isMe) return <NoteFlag size={size} />;
   return <FlagOf address={flagOf(chat)} shape={chat.kind} picture={(chat.peer ?? chat).picture} size={size} />;
 }

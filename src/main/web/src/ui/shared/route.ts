@@ -16,11 +16,14 @@ export type Route =
   /** The page of admins and operators. `purge` is a reported message, which the page offers to remove. */
   | { readonly at: 'operator'; readonly purge?: MessageId }
   /** The link that another device of the user shows. */
-  | { readonly at: 'joining'; readonly link: string };
+  | { readonly at: 'joining'; readonly link: string }
+  /** The link with which the user's page at another server has opened this one. */
+  | { readonly at: 'arriving'; readonly link: string };
 
 export type ListView = 'requests' | 'archived' | 'search';
 
-export type SettingsPage = 'words' | 'devices' | 'blocked' | 'storage' | 'backup' | 'advanced' | 'help';
+export type SettingsPage =
+  'words' | 'devices' | 'link' | 'move' | 'lost' | 'blocked' | 'storage' | 'backup' | 'advanced' | 'help';
 
 /** An entry of the browser's history. */
 interface Place {

@@ -39,7 +39,8 @@ export function preferred(wanted: readonly string[]): Language {
 export async function setLanguage(next: Language): Promise<void> {
   texts.value = await LANGUAGES[next].load();
   language.value = next;
-  document.documentElement.lang = next;
+  // The service worker has no document.
+  if (globalThis.document) document.documentElement.lang = next;
 }
 
 /** Bidi isolation: an inserted value keeps its own direction, and cannot reverse the text around it. */

@@ -31,9 +31,12 @@ export const midnight = (time: number): number => new Date(time).setHours(0, 0, 
 /** A signal, so that "Today" becomes "Yesterday" on a page that stays open. */
 const today = signal(midnight(Date.now()));
 const updateToday = (): void => void (today.value = midnight(Date.now()));
-setInterval(updateToday, 60_000);
-// Timers rest while a phone sleeps.
-document.addEventListener('visibilitychange', updateToday);
+// The service worker has no document, and shows no dates.
+if (globalThis.document) {
+  setInterval(updateToday, 60_000);
+  // Timers rest while a phone sleeps.
+  document.addEventListener('visibilitychange', updateToday);
+}
 
 /** Whole days between then and now, as calendars count them. */
 const daysAgo = (time: number): number => Math.round((today.value - midnight(time)) / DAY);
@@ -65,3 +68,7 @@ export const month = (time: number): string => format(time, 'month');
 export const isSameDay = (a: number, b: number): boolean => midnight(a) === midnight(b);
 
 export const exact = (time: number): string => format(time, 'exact');
+
+/** Today, as the value of a date field. */
+export const todayValue = (): string =>
+  new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);

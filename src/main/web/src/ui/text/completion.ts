@@ -39,6 +39,10 @@ function startOfMention({ text, mentions }: Written, caret: number): number {
   return canStart ? start : -1;
 }
 
+/** The words of a mention are sent, so they never have the user's nickname for the person. */
+const publicNameOf = (person: Person): string =>
+  nameOf(person.profileName === undefined ? person : { address: person.address, name: person.profileName });
+
 const isAdmin = (chat: Chat): boolean => chat.conversation.peek().role === 'admin';
 
 export function completionAt(
@@ -55,7 +59,7 @@ export function completionAt(
   const people: Completion['options'][number][] = [];
   for (const person of filterPeople(others, typed)) {
     if (people.length + all.length === MAX_OPTIONS) break;
-    if (` ${fold(person.name)}`.includes(` ${typed}`)) people.push({ text: `@${nameOf(person)}`, person });
+    if (` ${fold(person.name)}`.includes(` ${typed}`)) people.push({ text: `@${publicNameOf(person)}`, person });
   }
   // Enter must not notify everybody by accident.
   const options = `@${typed}` === ALL ? [...all, ...people] : [...people, ...all];

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Digits } from '../components/digits';
 import { Field } from '../components/field';
@@ -17,11 +17,6 @@ interface Props {
 export function FromDevice({ link, onBack }: Props): JSX.Element {
   const parley = useParley();
   const [code, setCode] = useState('');
-  const [digits, setDigits] = useState('');
-  const leaving = useMemo(() => new AbortController(), []);
-  useEffect(() => () => leaving.abort(), []);
-  const join = (): Promise<void> =>
-    parley.account.joinDevice(link ?? code, setDigits, leaving.signal).finally(() => setDigits(''));
   return (
     <Step
       icon="laptop"
@@ -29,17 +24,41 @@ export function FromDevice({ link, onBack }: Props): JSX.Element {
       text={t(link ? 'signIn.device.scanned' : 'signIn.device.text')}
       onBack={onBack}
     >
-      <Form action={t(digits ? 'signIn.device.waiting' : 'welcome.continue')} onSubmit={join}>
+      <JoinForm
+        waiting={t('signIn.device.waiting')}
+        hint={t('signIn.device.compare')}
+        onJoin={(show, signal) => parley.account.joinDevice(link ?? code, show, signal)}
+      >
         {!link && <Field label={t('signIn.device.code')} required autofocus verbatim value={code} onInput={setCode} />}
-        <div class="device-digits stack centered" role="status">
-          {digits && (
-            <>
-              <p>{t('signIn.device.compare')}</p>
-              <Digits of={digits} />
-            </>
-          )}
-        </div>
-      </Form>
+      </JoinForm>
     </Step>
+  );
+}
+
+interface FormProps {
+  /** The label of the button, and the text above the digits, until the other device has agreed. */
+  waiting: string;
+  hint: string;
+  onJoin: (show: (digits: string) => void, signal: AbortSignal) => Promise<void>;
+  children?: ComponentChildren;
+}
+
+export function JoinForm({ waiting, hint, onJoin, children }: FormProps): JSX.Element {
+  const [digits, setDigits] = useState('');
+  const leaving = useMemo(() => new AbortController(), []);
+  useEffect(() => () => leaving.abort(), []);
+  const join = (): Promise<void> => onJoin(setDigits, leaving.signal).finally(() => setDigits(''));
+  return (
+    <Form action={digits ? waiting : t('welcome.continue')} onSubmit={join}>
+      {children}
+      <div class="device-digits stack centered" role="status">
+        {digits && (
+          <>
+            <p>{hint}</p>
+            <Digits of={digits} />
+          </>
+        )}
+      </div>
+    </Form>
   );
 }

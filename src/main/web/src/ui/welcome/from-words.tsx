@@ -1,37 +1,43 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { Confirm } from '../components/confirm';
-import { Field } from '../components/field';
-import { Form } from '../components/form';
+import { Button } from '../components/button';
+import { Sheet } from '../components/sheet';
+import { ErrorMessage, problemOf, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
 import { useParley } from '../shared/context';
-import { splitWords, WORDS_PER_KEY, wordsIn } from '../shared/recovery-words';
 import { t } from '../shared/texts';
+import { WordsForm } from '../shared/words-form';
 import { Step } from './frame';
 
 export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
-  const parley = useParley();
-  const [text, setText] = useState('');
-  const [asking, setAsking] = useState(false);
-  const words = wordsIn(text);
-  const count = words.length;
-  const restore = (): Promise<void> => parley.account.startWithWords(...splitWords(words));
-  // The words of one key are valid by themselves, but they open an account without its encryption key, or a wrong one.
-  const isOneKey = count === WORDS_PER_KEY || count === WORDS_PER_KEY / 2;
+  const { account } = useParley();
+  const [unknown, setUnknown] = useState('');
+  const restore = (words: string): Promise<void> =>
+    account
+      .startWithWords(words)
+      .catch(e => (problemOf(e).code === 'words_no_account' ? setUnknown(words) : Promise.reject(e)));
   return (
     <Step icon="buoy" title={t('words')} text={t('signIn.words.text')} onBack={onBack}>
-      <Form action={t('signIn.restore')} onSubmit={async () => (isOneKey ? setAsking(true) : restore())}>
-        <Field label={t('words')} required autofocus verbatim rows={5} value={text} onInput={setText} />
-        <small class="centered">{t('words.count', { count })}</small>
-      </Form>
-      {asking && (
-        <Confirm
-          title={t('signIn.words.few', { count })}
-          text={t('signIn.words.few.text')}
-          action={t('signIn.words.few.go')}
-          onConfirm={restore}
-          onClose={() => setAsking(false)}
-        />
-      )}
+      <WordsForm action={t('signIn.restore')} onSubmit={restore} />
+      {unknown && <NoAccount words={unknown} onClose={() => setUnknown('')} />}
     </Step>
+  );
+}
+
+/** The words may still be right: their owner was removed, or comes from another network. */
+function NoAccount({ words, onClose }: { words: string; onClose: () => void }): JSX.Element {
+  const { account } = useParley();
+  const { problem, run } = useAction();
+  const clickable = useClickGuard();
+  return (
+    <Sheet title={t('signIn.words.unknown')} text={t('problem.words_no_account')} onClose={onClose}>
+      <ErrorMessage of={problem} />
+      <Button look="main" onClick={onClose}>
+        {t('words.check')}
+      </Button>
+      <Button disabled={!clickable} onClick={() => void run(() => account.startWithWords(words, { anyway: true }))}>
+        {t('signIn.words.anyway')}
+      </Button>
+    </Sheet>
   );
 }

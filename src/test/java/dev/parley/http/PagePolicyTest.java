@@ -3,6 +3,10 @@ package dev.parley.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser.Reply;
+import dev.parley.protocol.Access;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -27,8 +31,26 @@ class PagePolicyTest {
     assertThat(page.header("content-security-policy"))
         .contains("default-src 'none'", "script-src 'self'", "frame-ancestors 'none'")
         .contains("require-trusted-types-for 'script'")
-        .doesNotContain("unsafe", "sandbox", "http:", "https:");
+        .doesNotContain("unsafe", "sandbox");
     assertThat(page.body()).doesNotContainPattern("<script(?![^>]* src=)").doesNotContain("style=");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/", "/worker.js"})
+  void the_client_may_connect_to_other_nodes_without_tls_only_on_loopback(String path)
+      throws Exception {
+    assertThat(get(path, Map.of()).header("content-security-policy"))
+        .contains("connect-src 'self' https: http://127.0.0.1:*");
+
+    try (TestNode open =
+            TestNode.with(new FaultyStore(), TestNode.options().withAccess(Access.OPEN));
+        Socket socket = new Socket("127.0.0.1", URI.create(open.url("/")).getPort())) {
+      String request = "HEAD " + path + " HTTP/1.1\r\nHost: a.example\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+          .contains("connect-src 'self' https:")
+          .doesNotContain("http://127.0.0.1");
+    }
   }
 
   @Test

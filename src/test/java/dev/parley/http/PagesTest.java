@@ -226,6 +226,7 @@ class PagesTest {
             "version",
             "access",
             "limits",
+            "other_nodes",
             "warnings",
             "peers",
             "network");

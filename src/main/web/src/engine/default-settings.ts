@@ -1,0 +1,17 @@
+import { DEFAULT_FILE_BUDGET, type Settings } from '../model';
+
+export const DEFAULT_SETTINGS: Settings = {
+  language: '',
+  theme: 'system',
+  enterSends: true,
+  singleKeys: true,
+  notify: false,
+  notifyWithText: false,
+  tellReads: true,
+  notificationsOffered: false,
+  remindAfter: 0,
+  recentEmoji: [],
+  skinTone: 0,
+  serverCopyExplained: false,
+  fileBudget: DEFAULT_FILE_BUDGET,
+};

@@ -1,0 +1,174 @@
+/** Finds out what a push is about, without a page. The node only says where to look; the message is verified as ever. */
+import type { Address, ChatId, Conversation, Message, MessageId } from '../../model';
+import { Tabs } from '../browser/tabs';
+import { unhex } from '../bytes';
+import { isUnread, mutedUntil } from '../chat-state';
+import { newChat, withMembership } from '../chats';
+import { follow } from '../e2ee/keyring';
+import { Opener } from '../e2ee/opener';
+import { Groups } from '../groups';
+import { keyOf } from '../identity';
+import { postedOf, viewOf } from '../messages/stored';
+import { clean } from '../names';
+import { NetworkState } from '../network/state';
+import { Api } from '../node/api';
+import { identityOf, People } from '../people';
+import { Reader } from '../reader';
+import { dialogId, pathOf, timeOf } from '../records';
+import { isOwn, type Session } from '../session';
+import { keySigner } from '../signing';
+import type { Chat } from '../store/documents';
+import { Store } from '../store/store';
+import { Contacts } from '../views/contacts';
+import { contentOf } from '../views/contents';
+import { isAddress, isHash, isHlc, require, type WireMessage } from '../wire';
+import { OverlayDatabase } from './overlay-database';
+
+const MAX_CHATS = 16;
+/** A message is fetched with those that follow it, which may edit or delete it. */
+const MAX_MESSAGES = 100;
+/** A message may take a day to reach the node, and its push another. */
+const MAX_AGE_MS = 2 * 86_400_000;
+
+/** Without `msg_id`, the user was added to a group. */
+export interface WireNews {
+  readonly chat_id: ChatId;
+  readonly hlc: string;
+  readonly peer?: Address;
+  readonly msg_id?: MessageId;
+}
+
+/** What a notification needs to know. */
+export interface News {
+  readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
+  readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
+}
+
+export class NewsReader {
+  private readonly people: People;
+  private readonly groups: Groups;
+
+  private constructor(private readonly session: Session) {
+    this.people = new People(session, () => false);
+    this.groups = new Groups(session);
+  }
+
+  /**
+   * Runs `work` for the user of a database. Fails if there is none, or the database has a passphrase.
+   * @param end aborts all requests
+   */
+  static async use<T>(name: string, base: URL, end: AbortSignal, work: (reader: NewsReader) => Promise<T>): Promise<T> {
+    // No tab listens to this channel: they must not hear of changes that were not stored.
+    const store = new Store(await OverlayDatabase.over(name), new Tabs(`${name}-worker`));
+    try {
+      await store.load();
+      const account = store.tables.account.get('me');
+      require(account !== undefined, 'an account');
+      const api = new Api(base.href, keySigner(unhex(account.key)), () => store.tables.nodes.get('current')?.away, end);
+      const background = (task: Promise<unknown>): void => void task.catch(() => undefined);
+      return await work(new NewsReader({ self: account.address, store, api, background }));
+    } finally {
+      store.db.close();
+      store.tabs.close();
+    }
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  get showsText(): boolean {
+    return this.tables.settings.get('settings')?.notifyWithText === true;
+  }
+
+  /** What the node has sent pushes for, the latest first. */
+  async list(): Promise<WireNews[]> {
+    const [{ news }] = await Promise.all([this.session.api.get<{ news: WireNews[] }>('/push'), this.followKey()]);
+    return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
+  }
+
+  /** Another device may have announced the next key since the page was closed. */
+  private async followKey(): Promise<void> {
+    const { self } = this.session;
+    await this.people.askAll([self], 0);
+    const known = this.tables.person.get(self)!;
+    const identity = identityOf(known);
+    await this.tables.account.change('me', old => {
+      const line = old!.secrets.at(-1);
+      const followed = line && keyOf(identity) && follow(line, identity!, known.ts);
+      return followed ? { ...old!, secrets: [...old!.secrets.slice(0, -1), followed] } : old;
+    });
+  }
+
+  /**
+   * Undefined if it is no news to the user: read, old, muted, or from a blocked person. Fails if it cannot be verified,
+   * or is a stranger's.
+   */
+  async read(news: WireNews): Promise<News | undefined> {
+    if (Date.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
+    // This comes before any request, since a failure rings.
+    const known = this.tables.chat.get(news.chat_id);
+    if (known && mutedUntil(known) > Date.now()) return undefined;
+    const chat = await this.chatOf(news);
+    const starter = chat.accepted ? undefined : (chat.peer ?? chat.addedBy);
+    if (!chat.peer && !chat.role) return undefined;
+    if (starter && this.people.isBlocked(starter)) return undefined;
+    require(!starter || (await this.isKnown(starter)), 'a stranger');
+    const message = await (news.msg_id ? this.messageIn(chat, news) : this.invitationTo(chat));
+    const peer = chat.peer && this.people.show(chat.peer);
+    return message && { chat: { id: chat.id, title: chat.title, ...(peer && { peer }) }, message };
+  }
+
+  private async chatOf({ chat_id: id, peer }: WireNews): Promise<Chat> {
+    const { self } = this.session;
+    if (peer !== undefined) {
+      require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
+      return (await this.tables.chat.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
+    }
+    const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
+    const { kind } = state.create;
+    require(kind !== 'network', 'a chat');
+    const update = (old = newChat(id, { kind })) => withMembership({ ...old, title: clean(state.title) }, state, self);
+    return (await this.tables.chat.change(id, update))!;
+  }
+
+  private async isKnown(user: Address): Promise<boolean> {
+    if (new Contacts(this.session, this.people).has(user)) return true;
+    await new NetworkState(this.session, this.people).findColleagues([user]);
+    return this.tables.person.get(user)?.colleague === true;
+  }
+
+  private async invitationTo({ id, accepted, addedBy, byLink }: Chat): Promise<News['message'] | undefined> {
+    if (accepted || byLink || !addedBy) return undefined;
+    await this.people.askAll([addedBy]);
+    const content = { type: 'member', change: 'added', whom: this.people.show(this.session.self) } as const;
+    return { id, author: this.people.show(addedBy), content };
+  }
+
+  private async messageIn(chat: Chat, { msg_id: id, hlc }: WireNews): Promise<News['message'] | undefined> {
+    const { session, people, groups } = this;
+    const { self, store, api } = session;
+    const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
+    const page = await api.get<{ messages: WireMessage[] }>(path);
+    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
+    const all = await new Reader(session, groups, new Opener(session)).read(chat.id, wanted);
+    const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
+    require(fetched !== undefined, 'the message');
+    // The page may know of a delete that the node leaves out.
+    const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
+    const message = stored && !stored.closed ? stored : fetched;
+    if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
+
+    const group = chat.peer ? undefined : await groups.state(chat.id);
+    const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
+    const view = viewOf(message, facts, Date.now(), all.map(postedOf));
+    if (view.state === 'disappeared') return undefined;
+    await people.askAll([message.author]);
+    return {
+      id: message.id,
+      author: people.show(message.author),
+      content: contentOf(message, view, { isSelf: user => isOwn(session, user), person: user => people.show(user) }),
+      ...(view.disappearsAt !== undefined && { disappears: view.disappearsAt }),
+    };
+  }
+}

@@ -1,0 +1,46 @@
+/** Knows whether the browser's storage is full, and finds out when it has room again. */
+import { signal } from '@preact/signals';
+import type { Store } from './store';
+
+const PROBE_EVERY_MS = 5_000;
+/** More than a page of ordinary messages takes. */
+const PROBE_BYTES = 512 * 1024;
+/** No file has this number. */
+const PROBE: [number, number] = [-1, 0];
+
+export const isStorageFull = (e: unknown): boolean => (e as Error | undefined)?.name === 'QuotaExceededError';
+
+export class Room {
+  readonly isFull = signal(false);
+  private timer: ReturnType<typeof setInterval> | undefined;
+
+  constructor(
+    private readonly store: Store,
+    private readonly end: AbortSignal,
+  ) {
+    end.addEventListener('abort', () => clearInterval(this.timer));
+    store.tabs.subscribe(({ full }) => full && this.watch());
+  }
+
+  /** Tells all tabs that a write has failed for lack of room. */
+  ranOut(): void {
+    if (this.end.aborted) return;
+    this.store.tabs.broadcast({ full: true });
+    this.watch();
+  }
+
+  private watch(): void {
+    if (this.isFull.peek() || this.end.aborted) return;
+    this.isFull.value = true;
+    this.timer = setInterval(() => this.probe().catch(() => undefined), PROBE_EVERY_MS);
+  }
+
+  private async probe(): Promise<void> {
+    await this.store.db.write(async ({ tx }) => {
+      await tx.objectStore('pieces').put(new Uint8Array(PROBE_BYTES), PROBE);
+      await tx.objectStore('pieces').delete(PROBE);
+    });
+    clearInterval(this.timer);
+    this.isFull.value = false;
+  }
+}

@@ -1,0 +1,42 @@
+/** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
+import type { Address, Conversation } from '../../model';
+import type { Added } from '../../succession';
+import type { Grant, GroupState } from '../group';
+import { timeOf } from '../records';
+import { append } from '../rules/graph';
+import type { User } from '../user';
+
+const RECENT_MS = 30 * 86_400_000;
+const MAX_LISTED = 256;
+
+/** The recent grants of some keys, of those who got these, and so on. */
+function grantsThrough(state: GroupState, keys: readonly Address[], self: Address): Grant[] {
+  const byGiver = new Map<Address, Grant[]>();
+  for (const grant of state.grants) {
+    const isOwn = grant.user === self || keys.includes(grant.user);
+    if (!isOwn && Date.now() - timeOf(String(grant.from)) < RECENT_MS) append(byGiver, grant.addedBy, grant);
+  }
+  // The loop also visits what it adds.
+  const givers = new Set(keys);
+  for (const giver of givers) byGiver.get(giver)?.forEach(({ user }) => givers.add(user));
+  return [...givers].flatMap(giver => byGiver.get(giver) ?? []);
+}
+
+export async function addedByFormerKeys(user: User, chats: readonly Conversation[]): Promise<Added[]> {
+  const { session, groups, network, people, successors } = user;
+  const roster = network.roster?.id;
+  if (!roster) return [];
+  // Without a connection, the ops on this device are the best that it has.
+  await groups.fetchRoster(roster).catch(() => undefined);
+  const found = [];
+  for (const chat of [undefined, ...chats]) {
+    const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
+    const grants = state ? grantsThrough(state, successors.former.peek(), session.self) : [];
+    for (const { user: address, role, from, until } of grants)
+      if (until === undefined && role !== 'invitation')
+        found.push({ address, role, chat, since: timeOf(String(from)) });
+  }
+  const listed = found.sort((a, b) => b.since - a.since).slice(0, MAX_LISTED);
+  await people.askAll(listed.map(({ address }) => address)).catch(() => undefined);
+  return listed.map(({ address, ...rest }) => ({ person: people.at(address).peek(), ...rest }));
+}

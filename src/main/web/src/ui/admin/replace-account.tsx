@@ -1,0 +1,119 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Address, Person } from '../../model';
+import type { Admin } from '../../network';
+import { Confirm } from '../components/confirm';
+import { Field } from '../components/field';
+import { PersonFlag } from '../components/flag';
+import { present } from '../components/modal';
+import { QrCode } from '../components/qr-code';
+import { Card } from '../components/row';
+import { Sheet } from '../components/sheet';
+import { CheckRow, RadioRow } from '../components/switch';
+import { opensElsewhere, ShareButtons } from '../links/share-link';
+import { useManyJoins } from '../links/use-many-joins';
+import { t } from '../operator/texts';
+import { ErrorMessage } from '../shared/action';
+import { someNames } from '../shared/descriptions';
+import { Name, nameOf } from '../shared/person';
+import { clock, date, todayValue } from '../shared/time';
+import { useLoad } from '../shared/use-load';
+import { markChanged } from './changes';
+
+export const askToReplace = (admin: Admin, person: Person): void =>
+  present(close => <ReplaceAccount admin={admin} person={person} onClose={close} />);
+
+const when = (time: number) => ({ date: date(time), time: clock(time) });
+
+/** Locks out a lost account and whatever a thief has made of it, and makes the link by which its owner comes back. */
+function ReplaceAccount({
+  admin,
+  person,
+  onClose,
+}: {
+  admin: Admin;
+  person: Person;
+  onClose: () => void;
+}): JSX.Element {
+  const { value: own } = useLoad(() => admin.lostAccount(person.address), []);
+  const earlier = own?.earlier ?? [];
+  // Only the admin can find out whether an earlier change was the owner's, so nothing is chosen for them.
+  const [chosen, setChosen] = useState<Person>();
+  const lost = chosen ?? (own && earlier.length === 0 ? person : undefined);
+  const { value, problem } = useLoad(() => admin.lostAccount((chosen ?? person).address), [chosen]);
+  const [remove, setRemove] = useState<readonly Address[]>([]);
+  const [undoes, setUndoes] = useState(false);
+  const [day, setDay] = useState(todayValue);
+  const undoSince = undoes && value?.wasAdmin ? new Date(`${day}T00:00`).getTime() : undefined;
+  const { confirmed, attempt } = useManyJoins();
+  const name = nameOf(lost ?? person);
+
+  const replace = async (): Promise<void> => {
+    const shown = remove.filter(one => value!.letIn.some(({ person }) => person.address === one));
+    const replacing = admin.replace(lost!.address, { remove: shown, undoSince, confirmed });
+    await attempt(replacing).finally(markChanged);
+    const url = (await replacing).url!;
+    present(close => (
+      <Sheet title={t('replace.link.title', { name })} text={t('replace.link.text', { name })} onClose={close}>
+        {opensElsewhere(url) && <QrCode text={url} label={t('replace.link.title', { name })} />}
+        <ShareButtons text={url} />
+      </Sheet>
+    ));
+  };
+  const option = (one: Person, detail: string): JSX.Element => (
+    <RadioRow
+      key={one.address}
+      group="lost"
+      picture={<PersonFlag person={one} size={36} />}
+      label={<Name person={one} />}
+      detail={detail}
+      checked={one.address === chosen?.address}
+      onChange={() => setChosen(one)}
+    />
+  );
+
+  return (
+    <Confirm
+      title={t('replace.title', { name })}
+      picture={<PersonFlag person={person} />}
+      text={t('replace.text', { name })}
+      action={t('replace.action')}
+      danger
+      disabled={!lost || !value || (undoSince !== undefined && !(undoSince > 0))}
+      onConfirm={replace}
+      onClose={onClose}
+    >
+      {earlier.length > 0 && (
+        <Card label={t('replace.which')} hint={t('replace.which.hint')}>
+          {option(person, t('replace.since', when(earlier[0]!.until)))}
+          {earlier.map(({ person: one, until }) => option(one, t('replace.until', when(until))))}
+        </Card>
+      )}
+      {lost && value && value.followers.length > 0 && (
+        <small>{t('replace.followers', { names: someNames(value.followers) })}</small>
+      )}
+      {lost && value?.wasAdmin && (
+        <Card hint={t('replace.undo.hint')}>
+          <CheckRow label={t('replace.undo')} checked={undoes} onChange={setUndoes} />
+        </Card>
+      )}
+      {undoSince !== undefined && (
+        <Field type="date" label={t('replace.undo.since')} max={todayValue()} value={day} onInput={setDay} />
+      )}
+      {lost && value && value.letIn.length > 0 && (
+        <Card label={t('replace.letIn')} hint={t('replace.letIn.hint')}>
+          {value.letIn.map(({ person: one, since }) => (
+            <CheckRow
+              key={one.address}
+              label={<Name person={one} />}
+              detail={t('replace.since', when(since))}
+              checked={remove.includes(one.address)}
+              onChange={on => setRemove(on ? [...remove, one.address] : remove.filter(other => other !== one.address))}
+            />
+          ))}
+        </Card>
+      )}
+      <ErrorMessage of={problem} />
+    </Confirm>
+  );
+}

@@ -1,0 +1,133 @@
+import type { JSX } from 'preact';
+import type { Conversation, Me } from '../../model';
+import { Button } from '../components/button';
+import { Confirm } from '../components/confirm';
+import { PersonFlag } from '../components/flag';
+import { present } from '../components/modal';
+import { Page } from '../components/page';
+import { Card, Row } from '../components/row';
+import { isOutside } from '../network/membership';
+import { BackupRow, WordsRow } from '../settings/page-rows';
+import { ErrorMessage, useAction } from '../shared/action';
+import { useClickGuard } from '../shared/click-guard';
+import { useParley } from '../shared/context';
+import { ChatFlag, Name, TitleOf } from '../shared/person';
+import { go, startOver } from '../shared/route';
+import { t } from '../shared/texts';
+import { clock, date } from '../shared/time';
+import { useLoad } from '../shared/use-load';
+
+/** "I lost a device": what locking it out does, and afterwards what is left to do. */
+export function LostDevice({ me }: { me: Me }): JSX.Element {
+  const parley = useParley();
+  if (me.lockOut === 'done') return <LeftToDo me={me} />;
+  if (me.lockOut || (parley.access.value === 'private' && !isOutside(parley))) return <LockOut me={me} />;
+  const where = parley.access.value === 'private' ? 'outside' : 'open';
+  return (
+    <Page title={t('lost')}>
+      <Card>
+        <Row icon="alert" label={t(`lost.${where}`)} />
+        <Row icon="person" label={t(`lost.${where}.instead`)} />
+      </Card>
+    </Page>
+  );
+}
+
+function LockOut({ me }: { me: Me }): JSX.Element {
+  const { lostDevice } = useParley();
+  const { busy, problem, run } = useAction();
+  const clickable = useClickGuard();
+  const isRunning = busy || (me.lockOut === 'running' && !problem);
+  const footer = (
+    <>
+      <ErrorMessage of={problem} />
+      <p class={isRunning ? 'centered quiet' : 'visually-hidden'} role="status">
+        {isRunning && t('lost.running')}
+      </p>
+      <Button look="danger" disabled={busy || !clickable} onClick={() => void run(() => lostDevice.lockOut())}>
+        {t(me.lockOut && !busy ? 'history.retry' : 'lost.action')}
+      </Button>
+    </>
+  );
+  return (
+    <Page title={t('lost')} footer={footer}>
+      <p class="page-intro quiet">{t('lost.intro')}</p>
+      <Card>
+        <Row icon="lock" label={t('lost.locked')} />
+        <Row icon="eye" label={t('lost.readable')} />
+        <Row icon="buoy" label={t('lost.words')} />
+        <Row icon="laptop" label={t('lost.devices')} />
+        <Row icon="group" label={t('lost.others')} />
+      </Card>
+    </Page>
+  );
+}
+
+function LeftToDo({ me }: { me: Me }): JSX.Element {
+  const { lostDevice, groups, conversations, network } = useParley();
+  const { value, reload } = useLoad(() => lostDevice.leftToDo(), [conversations.value]);
+  const recreate = ({ id, title }: Conversation): void =>
+    present(close => (
+      <Confirm
+        title={t('lost.recreate.title', { title })}
+        text={t('lost.recreate.text')}
+        action={t('lost.recreate')}
+        onConfirm={() => groups.recreate(id, []).then(reload)}
+        onClose={close}
+      />
+    ));
+  const row = (chat: Conversation, select: () => void): JSX.Element => (
+    <Row
+      key={chat.id}
+      picture={<ChatFlag chat={chat} size={36} />}
+      label={<TitleOf chat={chat} />}
+      arrow
+      onClick={select}
+    />
+  );
+  const finish = (): void => {
+    startOver({ at: 'list' });
+    void lostDevice.dismiss();
+  };
+  const footer = (
+    <Button look={me.saved ? 'main' : 'plain'} onClick={finish}>
+      {t('lost.finish')}
+    </Button>
+  );
+  return (
+    <Page title={t('lost.done')} footer={footer}>
+      <p class="page-intro quiet">{t('lost.done.text')}</p>
+      <Card hint={t('lost.backup')}>
+        <WordsRow me={me} />
+        <BackupRow />
+      </Card>
+      {value && value.waiting.length > 0 && (
+        <Card label={t('lost.waiting')} hint={t('lost.waiting.hint')}>
+          {value.waiting.map(chat => row(chat, () => go({ at: 'chat', chat: chat.id })))}
+        </Card>
+      )}
+      {value && value.created.length > 0 && (
+        <Card label={t('lost.created')} hint={t('lost.created.hint')}>
+          {value.created.map(chat => row(chat, () => recreate(chat)))}
+        </Card>
+      )}
+      {value && value.added.length > 0 && (
+        <Card label={t('lost.added')} hint={t('lost.added.hint')}>
+          {value.added.map(({ person, role, chat, since }, index) => (
+            <Row
+              key={index}
+              picture={<PersonFlag person={person} size={36} />}
+              label={<Name person={person} />}
+              detail={
+                <>
+                  {t(`lost.added.${role}`, { date: date(since), time: clock(since) })} ·{' '}
+                  {chat ? <TitleOf chat={chat} /> : network.value?.name}
+                </>
+              }
+            />
+          ))}
+        </Card>
+      )}
+    </Page>
+  );
+}

@@ -1,0 +1,128 @@
+/** Turns pushes into notifications, in the service worker. Every push shows something, or Safari ends the subscription. */
+import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
+import { NewsReader, type WireNews } from '../../engine/push/news';
+import { preferred, setLanguage, t } from '../shared/texts';
+import { wordingOf } from './wording';
+
+/** Browsers give a worker little time for a push. */
+const PATIENCE_MS = 8_000;
+/** The key of the ids that were announced, so that a dismissed notification does not come back. */
+const ANNOUNCED_KEY = 'announced';
+
+const idOf = ({ msg_id, hlc }: WireNews): string => msg_id ?? hlc;
+
+/** What one push has come to. */
+interface Outcome {
+  hasShown: boolean;
+  hasRung: boolean;
+  /** Set when it is certain that nothing new was left out. */
+  isComplete: boolean;
+}
+
+export class PushHandler {
+  /** The tag of "New messages", which belongs to no chat. */
+  readonly generalTag: string;
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly registration: Pick<ServiceWorkerRegistration, 'showNotification' | 'getNotifications'>,
+    private readonly base: URL,
+    private readonly isPageVisible: () => Promise<boolean>,
+    private readonly database = scopedName('parley', base),
+  ) {
+    this.generalTag = scopedName('new', base);
+  }
+
+  /** Pushes are handled one at a time, so that an older message never replaces a newer one. */
+  handle(end = AbortSignal.timeout(PATIENCE_MS)): Promise<void> {
+    const late = new Promise(resolve => end.addEventListener('abort', resolve));
+    const handled = this.queue.then(async () => {
+      const language = await this.recall(LANGUAGE_KEY);
+      await setLanguage(preferred(language ? [language] : navigator.languages));
+      const outcome = { hasShown: false, hasRung: false, isComplete: false };
+      const work = NewsReader.use(this.database, this.base, end, reader => this.showNews(reader, outcome));
+      await Promise.race([work.catch(() => undefined), late]);
+      if (!outcome.hasShown || !outcome.isComplete) await this.showGeneral(outcome);
+    });
+    this.queue = handled.catch(() => undefined);
+    return handled;
+  }
+
+  /** Shows what is new, and corrects the notifications that are still there. */
+  private async showNews(reader: NewsReader, outcome: Outcome): Promise<void> {
+    const list = await reader.list();
+    const announced = (await this.recall(ANNOUNCED_KEY)).split(' ');
+    const present = await this.registration.getNotifications();
+    const isNew = (one: WireNews): boolean => !announced.includes(idOf(one));
+    const shownFor = ({ chat_id, msg_id = chat_id }: WireNews) => present.find(({ data }) => data === msg_id);
+    await this.remember(ANNOUNCED_KEY, list.map(idOf).join(' '));
+    // These were read on another device, or can no longer be checked for a delete.
+    for (const one of present)
+      if (one.data && announced.includes(one.data) && !list.some(({ chat_id }) => chat_id === one.tag)) one.close();
+
+    let failures = 0;
+    for (const one of list.filter(isNew))
+      await this.showOne(reader, one, shownFor(one), true, outcome).catch(() => failures++);
+    outcome.isComplete = list.length > 0 && failures === 0;
+    for (const one of list.filter(one => !isNew(one))) {
+      // If nothing is new, the push is about the first of the list.
+      if (shownFor(one) || (one === list[0] && !outcome.hasShown))
+        await this.showOne(reader, one, shownFor(one), false, outcome).catch(() => undefined);
+    }
+  }
+
+  private async showOne(
+    reader: NewsReader,
+    wire: WireNews,
+    old: Notification | undefined,
+    isNew: boolean,
+    outcome: Outcome,
+  ): Promise<void> {
+    const news = await reader.read(wire);
+    const isDeleted = news?.message.content.type === 'deleted';
+    if (!news || (isDeleted && outcome.hasShown)) return old?.close();
+    const { title, body } = wordingOf(news, reader.showsText);
+    if (old?.body === body && outcome.hasShown) return;
+    // A page in the background has rung for what it shows.
+    const rings = isNew && !old && !isDeleted && !outcome.hasRung;
+    await this.show(title, { body, tag: news.chat.id, data: news.message.id }, rings);
+    outcome.hasShown = true;
+    outcome.hasRung ||= rings;
+  }
+
+  private async showGeneral({ isComplete, hasRung }: Outcome): Promise<void> {
+    const tag = this.generalTag;
+    await this.show(t('notifications.pushed'), { body: '', tag, data: null }, !isComplete && !hasRung);
+    // Without read receipts, the node does not know what the user has just read in the page.
+    if (isComplete && (await this.isPageVisible()))
+      for (const one of await this.registration.getNotifications({ tag })) one.close();
+  }
+
+  private async show(
+    title: string,
+    about: { body: string; tag: string; data: string | null },
+    rings: boolean,
+  ): Promise<void> {
+    const options = { ...about, ...(rings ? { renotify: true } : { silent: true }), ...notificationIcons(this.base) };
+    await this.registration.showNotification(title, options);
+    // Not every browser replaces a notification that has the same tag.
+    const all = await this.registration.getNotifications({ tag: about.tag });
+    const newest = all.findLast(({ body, data }) => body === about.body && data === about.data);
+    for (const one of all) if (newest && one !== newest) one.close();
+  }
+
+  private recall(key: string): Promise<string> {
+    return caches
+      .match(key, { cacheName: pushCache(this.base) })
+      .then(found => found?.text() ?? '')
+      .catch(() => '');
+  }
+
+  /** With a full storage, notifications are repeated. */
+  private remember(key: string, text: string): Promise<void> {
+    return caches
+      .open(pushCache(this.base))
+      .then(cache => cache.put(key, new Response(text)))
+      .catch(() => undefined);
+  }
+}

@@ -1,0 +1,23 @@
+/** What a notification says, whether the page or the service worker shows it. */
+import { clean } from '../../engine/names';
+import type { News } from '../../engine/push/news';
+import { line } from '../shared/descriptions';
+import { nameOf, titleOf } from '../shared/person';
+import { t } from '../shared/texts';
+
+const MAX_CHARACTERS = 300;
+
+/**
+ * Who wrote, and what only if the user wants it. The text of a disappearing message is left out, since a closed page
+ * could not take it back. The body is a single line: a second one could pass for the words of somebody else.
+ */
+export function wordingOf({ chat, message }: News, withText: boolean): { title: string; body: string } {
+  const { content, disappears } = message;
+  const [title, author] = [titleOf(chat), nameOf(message.author)];
+  if (content.type === 'member') return { title, body: t('me.added', { author }) };
+  const isShown = content.type === 'deleted' || (withText && !disappears && content.type !== 'closed');
+  const characters = isShown ? [...clean(line(content, author, false))] : [];
+  if (characters.length > MAX_CHARACTERS) characters.splice(MAX_CHARACTERS, Infinity, '…');
+  const text = characters.join('') || t('notifications.body');
+  return { title, body: chat.peer ? text : `${author}: ${text}` };
+}

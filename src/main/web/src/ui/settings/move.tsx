@@ -1,0 +1,91 @@
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { DeviceOffer, Me } from '../../model';
+import { Button } from '../components/button';
+import { Page } from '../components/page';
+import { Strip } from '../components/strip';
+import { serverNames } from '../network/elsewhere';
+import { isHomeScreenApp } from '../notifications/install';
+import { ErrorMessage, useAction } from '../shared/action';
+import { copyText } from '../shared/clipboard';
+import { useParley } from '../shared/context';
+import { go } from '../shared/route';
+import { t } from '../shared/texts';
+import { CodeCard, ConfirmDevice, Offering } from './link-device';
+
+/** Moves the account to the page of the server in use, which is linked as a new device. */
+export function Move({ me }: { me: Me }): JSX.Element {
+  const { elsewhere } = useParley().connection.value;
+  if (!elsewhere)
+    return (
+      <Page title={t('move')}>
+        <p class="page-intro quiet">{t('move.needless')}</p>
+      </Page>
+    );
+  const names = serverNames(elsewhere);
+  const Way = isHomeScreenApp() ? ToApp : ToTab;
+  return (
+    <Page title={t('move')}>
+      <p class="page-intro quiet">{t('move.text', names)}</p>
+      {me.saved ? (
+        <Offering key={elsewhere.url} purpose="move">
+          {offer => <Way offer={offer} url={elsewhere.url} other={names.other} />}
+        </Offering>
+      ) : (
+        <>
+          <Strip icon="buoy">{t('move.words')}</Strip>
+          <Button look="main" onClick={() => go({ at: 'settings', page: 'words' })}>
+            {t('strip.words.save')}
+          </Button>
+        </>
+      )}
+      <small class="page-intro">{t('move.hint')}</small>
+    </Page>
+  );
+}
+
+interface Props {
+  offer: DeviceOffer;
+  url: string;
+  other: string;
+}
+
+/** The tab that this page opens reports its digits, and the browser proves who reports. So nobody has to compare them. */
+function ToTab({ offer, url, other }: Props): JSX.Element {
+  const tab = useRef<Window | null>(null);
+  const [reported, setReported] = useState<unknown>();
+  const { problem, run } = useAction();
+  useEffect(() => {
+    const listen = ({ source, origin, data }: MessageEvent): void => {
+      if (tab.current && source === tab.current && origin === new URL(url).origin) setReported(data?.digits);
+    };
+    addEventListener('message', listen);
+    return () => removeEventListener('message', listen);
+  }, []);
+  const state = offer.state.value;
+  const isProven = state.step === 'asking' && state.digits === reported;
+  useEffect(() => void (isProven && run(() => offer.confirm())), [isProven]);
+  return (
+    <>
+      <Button look="main" onClick={() => (tab.current = open(offer.link))}>
+        {t('move.open', { other })}
+      </Button>
+      <ErrorMessage of={problem ?? offer.problem.value} />
+      {(!isProven || problem) && <ConfirmDevice offer={offer} />}
+    </>
+  );
+}
+
+/** An app on an iPhone's Home Screen would open the other page inside itself, where it could not be found again. */
+function ToApp({ offer, url, other }: Props): JSX.Element {
+  return (
+    <>
+      <p class="page-intro">{t('move.app', { other })}</p>
+      <Button look="soft" icon="copy" onClick={() => void copyText(url)}>
+        {t('welcome.copyLink')}
+      </Button>
+      <CodeCard offer={offer} />
+      <ConfirmDevice offer={offer} />
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { unbase64 } from 'engine/bytes';
+import { type Parley, Refusal } from 'model';
+import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
+import { browser, closeAll, dialog, nodes, person, rowOf, say, storedIn, texts, until } from './people';
+import { vectors } from './vectors';
+
+after(closeAll);
+
+const { archive, passphrase, damaged, records } = vectors('archive');
+const skip = nodes.length === 0;
+const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
+const open = (one: Parley, text: string, words = passphrase) =>
+  one.account.readCopy(new Blob([unbase64(text) as BlobPart]), words);
+const offline = () => browser('http://127.0.0.1:1');
+
+test('an archive restores its chats without a node', async () => {
+  const device = await offline();
+  await (await open(device, archive)).use();
+  await until(() => rowOf(device, records[5].json.chat_id)?.title === 'Rowing club', 'the group');
+  await device.open(records[3].json.chat_id);
+  assert.deepEqual(texts(device.opened.value!).slice(0, 2), ['Ten o’clock?', '**Yes**']);
+  assert.equal((await device.files.usage()).chats.length, 1);
+});
+
+test('a wrong passphrase and damaged archives are refused', async () => {
+  const device = await offline();
+  await assert.rejects(open(device, archive, 'other'), refuses('wrong_passphrase'));
+  for (const one of damaged) await assert.rejects(open(device, one.archive), refuses('archive_damaged'), one.about);
+  assert.equal(device.phase.value, 'welcome');
+});
+
+test('a storage that runs full in the middle keeps nothing', async context => {
+  const device = await offline();
+  const copy = await open(device, archive);
+  const { put } = IDBObjectStore.prototype;
+  context.mock.method(IDBObjectStore.prototype, 'put', function (this: IDBObjectStore, ...args: [unknown]) {
+    if (this.name === 'pieces' && Array.isArray((args as unknown[])[1]))
+      throw new DOMException('', 'QuotaExceededError');
+    return put.apply(this, args);
+  });
+  await assert.rejects(copy.use(), refuses('archive_no_space'));
+  context.mock.restoreAll();
+  assert.equal(await storedIn(device), '');
+});
+
+test('a saved archive has the history, and brings back no deleted chat', { skip }, async () => {
+  const [ada, ben] = [await person('Ada'), await person('Ben')];
+  const chat = await dialog(ada, ben);
+  await say(chat, 'a secret plan');
+  const file = await ada.account.saveCopy('six words');
+  const device = await offline();
+  await (await device.account.readCopy(file, 'six words')).use();
+  assert.match(await storedIn(device), /a secret plan/);
+  await assert.rejects((await open(ben, archive)).use(), refuses('other_user'));
+  await ada.chats.delete(chat.id).commit();
+  await (await ada.account.readCopy(file, 'six words')).use();
+  assert.doesNotMatch(await storedIn(ada), /a secret plan/);
+});
+
+test('a file that the node no longer has is shown once an archive has brought it', { skip }, async context => {
+  const link = await fileProxy(context);
+  const { ben, atAda, atBen } = await talk(undefined, link.url);
+  await atAda.send({ text: 'the plan', files: [newFile('ten o’clock')] });
+  const file = await fileWith(atBen, 'the plan');
+  await loaded(file);
+  const backup = await ben.account.saveCopy('six words');
+  file.cancel();
+  await ben.files.clear(atBen.id);
+  link.answer = (request, response) => request.url!.startsWith('/files/') && refuse(response, 404, 'not_found');
+  assert.deepEqual(await settled(file), { state: 'failed', reason: 'gone' });
+
+  await (await ben.account.readCopy(backup, 'six words')).use();
+
+  await until(() => file.state.value.state === 'here', 'the file');
+});

@@ -1,0 +1,202 @@
+import assert from 'node:assert/strict';
+import { after, before, describe, test, type TestContext } from 'node:test';
+import { signal } from '@preact/signals';
+import { rangesOf, withEarlier, withFetched, withMissed } from 'engine/backfill/backlog';
+import { newChat } from 'engine/chats';
+import { hlcAt } from 'engine/records';
+import type { Chat } from 'engine/store/documents';
+import type { Parley } from 'model';
+import { fill, sender } from './dialogs';
+import {
+  afterLongAbsence,
+  arrivalsAt,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  mockIntervals,
+  nodes,
+  texts,
+  until,
+} from './people';
+
+after(closeAll);
+
+const DAY = 86_400_000;
+
+describe('the backlog of a chat', () => {
+  const empty = newChat('', { kind: 'dm' });
+  const shown = (chat: Chat): string[] => rangesOf(chat).map(({ from, before }) => `${from}..${before}`);
+
+  test('shrinks by pages from any place, and leaves out what is deleted', () => {
+    const all = withMissed(empty, 'first', '999');
+    assert.deepEqual(shown(all), ['0..1000']);
+    assert.deepEqual(shown(withFetched(all, '800-0000abcd', '1000')), ['0..800-0000abcd']);
+    assert.deepEqual(shown(withFetched(all, '90', '200-0000abcd')), ['200..1000', '0..90']);
+    assert.deepEqual(shown(withFetched(all, '0', '5000')), []);
+    assert.deepEqual(shown({ ...all, deleted: { upTo: '500', also: [], time: 1 } }), ['501..1000']);
+    assert.equal(withMissed(all, 'first', '2000'), all);
+  });
+
+  test('grows by what was missed, and stays small without losing a range', () => {
+    let chat = withFetched(withMissed(empty, 'first', '999'), '500', '1000');
+    for (let era = 1; era <= 20; era++)
+      chat = withMissed(chat, `${era}`, hlcAt(era * 10 * DAY), hlcAt((era * 10 - 2) * DAY));
+    const ranges = rangesOf(chat);
+    assert.deepEqual([ranges.length, ranges[0]!.from, ranges.at(-1)!.from], [8, hlcAt(197 * DAY), '0']);
+  });
+
+  test('has the time before the user joined a group, once for each membership', () => {
+    const first = withFetched(withEarlier({ ...empty, joined: '700' }, DAY), '0', '700');
+    assert.equal(withEarlier(first, DAY), first);
+    assert.deepEqual(shown(withEarlier({ ...first, joined: '900' }, DAY)), ['0..900']);
+  });
+});
+
+describe('a new device', { skip: nodes.length === 0 }, () => {
+  /** The newest dialog needs the list's page and two more. */
+  const [DIALOGS, MESSAGES, LONG] = [3, 22, 275];
+  let filled: Awaited<ReturnType<typeof fill>>;
+  const isLong = (url: string): boolean => url.includes(filled.friends.at(-1)!.api.signer.address);
+
+  before(async () => {
+    filled = await fill(nodes[0]!, DIALOGS, MESSAGES);
+    const send = sender(filled.friends.at(-1)!, filled.user);
+    for (let i = MESSAGES; i < LONG; i++) await send(`Later ${i + 1}`);
+  });
+
+  /** Records the pages that are fetched in the background. `answer` may reply in place of the node. */
+  function watchPages(context: TestContext, answer: (url: string) => Promise<Response> | undefined = () => undefined) {
+    const pages = signal<readonly string[]>([]);
+    const { fetch } = globalThis;
+    context.mock.method(globalThis, 'fetch', (url: string, init: RequestInit) => {
+      if (!url.includes('/messages?limit=250')) return fetch(url, init);
+      pages.value = [...pages.peek(), url];
+      return answer(url) ?? fetch(url, init);
+    });
+    return pages;
+  }
+
+  async function signIn(context: TestContext): Promise<Parley> {
+    const device = await browser();
+    context.after(() => device.account.remove());
+    await device.account.startWithWords(filled.words);
+    await until(() => device.conversations.value.length === DIALOGS, 'the list');
+    return device;
+  }
+
+  const fetched = (device: Parley) => until(() => !device.backfill.fetching.value, 'all messages');
+
+  async function search(device: Parley, text: string): Promise<number> {
+    device.search(text);
+    await until(() => device.found.value?.searching === false, 'the end of the search');
+    return device.found.value!.messages.length;
+  }
+
+  test('fetches all chats past one that fails, quietly, and the search says what it has not seen', async context => {
+    let fails = true;
+    const pages = watchPages(context, url =>
+      fails && isLong(url) ? Promise.resolve(Response.json({ code: 'internal' }, { status: 500 })) : undefined,
+    );
+    const device = await signIn(context);
+    const arrivals = arrivalsAt(device);
+    const unread = () => device.conversations.value.map(({ unread }) => unread);
+    const counts = unread();
+
+    await until(() => device.backfill.fetching.value?.done === DIALOGS - 1, 'the other chats');
+    assert.ok(isLong(pages.value[0]!), 'the newest comes first');
+    assert.equal(await search(device, 'Message 1 of'), DIALOGS - 1);
+    assert.deepEqual(device.found.value!.unfetched, device.backfill.fetching.value);
+
+    fails = false;
+    await until(() => device.found.value!.messages.length === DIALOGS, 'that the search is repeated');
+    assert.equal(device.found.value!.unfetched, undefined);
+    assert.deepEqual([unread(), arrivals.value], [counts, []]);
+  });
+
+  test('resumes where it was closed, also without its cursor', async context => {
+    let hangs = true;
+    const pages = watchPages(context, () =>
+      hangs && pages.peek().length > 1 ? new Promise(() => undefined) : undefined,
+    );
+    const device = await signIn(context);
+    await until(() => pages.value.length > 1, 'the second page');
+    await closeTabs(device);
+    const [first] = pages.value;
+    hangs = false;
+    pages.value = [];
+
+    const again = await browser(nodes[0], databaseOf(device));
+    await until(() => again.backfill.fetching.value, 'the progress');
+    await fetched(again);
+    assert.equal(pages.value.length, DIALOGS);
+    assert.ok(!pages.value.includes(first!));
+
+    await closeTabs(again);
+    const send = sender(filled.friends[0]!, filled.user);
+    for (let i = 0; i < 22; i++) await send(`Missed ${i}`);
+    const later = await afterLongAbsence(again);
+    context.after(() => later.account.remove());
+    assert.deepEqual([await search(later, 'Missed'), await search(later, 'Message 1 of')], [22, DIALOGS]);
+  });
+
+  test('says when the storage is full, loses no message, and goes on when there is room', async context => {
+    await mockIntervals(context);
+    let isFull = false;
+    let hasBeenFull = false;
+    watchPages(context, () => void (isFull ||= !hasBeenFull));
+    const { put } = IDBObjectStore.prototype;
+    context.mock.method(IDBObjectStore.prototype, 'put', function (this: IDBObjectStore, ...args: [unknown]) {
+      if (isFull && this.name !== 'documents') throw new DOMException('full', 'QuotaExceededError');
+      return put.apply(this, args);
+    });
+    const device = await signIn(context);
+
+    await until(() => device.problems.value.length > 0, 'the problem');
+    assert.deepEqual(device.problems.value, [{ code: 'storage_full' }]);
+    await sender(filled.friends[1]!, filled.user)('While it was full');
+    await until(() => device.connection.value.state === 'offline', 'that the event is put off');
+    assert.equal(device.backfill.fetching.value!.done, 0);
+    [isFull, hasBeenFull] = [false, true];
+    context.mock.timers.tick(5_000);
+
+    await fetched(device);
+    assert.deepEqual(device.problems.value, []);
+    assert.deepEqual([await search(device, 'While it was full'), await search(device, 'Message 1 of')], [1, DIALOGS]);
+  });
+
+  test('is not kept busy by a node whose pages do not advance', async context => {
+    const pages = watchPages(context, url =>
+      isLong(url)
+        ? Promise.resolve(Response.json({ messages: [], next: new URL(url).searchParams.get('after') }))
+        : undefined,
+    );
+    const device = await signIn(context);
+
+    await until(() => device.backfill.fetching.value?.done === DIALOGS - 1, 'the other chats');
+    assert.equal(pages.value.filter(isLong).length, 1);
+  });
+
+  // It comes last, since the user's other devices delete the chat too.
+  test('does not bring back a chat that was deleted meanwhile', async context => {
+    let release = (): void => undefined;
+    const released = new Promise<void>(resolve => (release = resolve));
+    const { fetch } = globalThis;
+    const pages = signal(0);
+    context.mock.method(globalThis, 'fetch', async (url: string, init: RequestInit) => {
+      const response = await fetch(url, init);
+      if (url.includes('limit=250') && isLong(url) && ++pages.value) await released;
+      return response;
+    });
+    const device = await signIn(context);
+    await until(() => pages.value > 0, 'the page');
+    const { id } = device.conversations.value.find(({ peer }) => isLong(peer!.address))!;
+
+    await device.chats.delete(id).commit();
+    release();
+
+    await fetched(device);
+    await device.open(id);
+    assert.deepEqual([texts(device.opened.value!), pages.value], [[], 1]);
+  });
+});

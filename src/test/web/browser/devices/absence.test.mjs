@@ -1,0 +1,99 @@
+// A tablet lies in a drawer while its owner uses a laptop. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { chatRow, press, sees, write } from '../user.mjs';
+import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, parley, texts } from './harness.mjs';
+
+const WITH_GAP = ['Day 0', 'Day 50', 'Day 100', 'Day 200', 'Day 300'];
+
+let a, laptop, tablet, ben, backup, passphrase;
+let today = 0;
+
+async function talkOnDay(day) {
+  await Promise.all([laptop.close(), ben.close()]);
+  await moveClocks((day - today) * DAY);
+  today = day;
+  await chatRow(await laptop.open(), 'Ben').click();
+  await chatRow(await ben.open(), 'Ada').click();
+  await write(ben.page, `Day ${day}`);
+  await sees(laptop.page, `Day ${day}`);
+}
+
+async function assertChat(expected) {
+  await tablet.page.goto(a.url);
+  await chatRow(tablet.page, 'Ben').click();
+  for (const text of expected) await sees(tablet.page, text);
+  assert.deepEqual(await texts(tablet.page), expected);
+}
+
+async function openBackups({ page }) {
+  await press(page, 'Settings');
+  await press(page, /^Backup file/);
+}
+
+async function restore(buffer, outcome) {
+  await openBackups(tablet);
+  await press(tablet.page, 'Restore chats from a file');
+  const sheet = tablet.page.getByRole('dialog');
+  await sheet.locator('input[type=file]').setInputFiles({ name: 'backup', mimeType: 'text/plain', buffer });
+  await sheet.getByLabel('Passphrase', { exact: true }).fill(passphrase);
+  await press(sheet, /^Restore/);
+  await tablet.page.getByText(outcome).first().waitFor();
+}
+
+test('after 100 days the tablet catches up, and finds a message in a chat that it has not opened', async () => {
+  [a] = await network('a');
+  laptop = await firstAdmin(a, 'Ada');
+  await parley('network', 'set', '--message-days', '150', '--data', a.data, '--node', a.plainUrl);
+  ben = await join(await inviteFriend(laptop.page), 'Ben');
+  await write(ben.page, 'Day 0');
+  await chatRow(laptop.page, 'Day 0').click();
+  tablet = await copyOf(laptop);
+  await tablet.close();
+  for (const day of [50, 100]) await talkOnDay(day);
+
+  const page = await tablet.open();
+  await chatRow(page, 'Day 100').waitFor();
+  await page.getByRole('searchbox').fill('50');
+  await page.getByText('Day 50').waitFor();
+  await assertChat(['Day 0', 'Day 50', 'Day 100']);
+  assert.equal(await page.getByText('may be missing').count(), 0);
+  await tablet.close();
+});
+
+test('after longer than the node keeps messages, it says which period is missing', async () => {
+  for (const day of [120, 200, 300]) await talkOnDay(day);
+  await ben.close();
+  await a.expire();
+  const page = await tablet.open();
+  await page.getByText(/Messages from .+ to .+ may be missing/).waitFor();
+  await assertChat(WITH_GAP);
+});
+
+test('a damaged backup changes nothing', async () => {
+  await openBackups(laptop);
+  const [download] = await Promise.all([laptop.page.waitForEvent('download'), press(laptop.page, 'Save backup file')]);
+  backup = readFileSync(await download.path());
+  passphrase = await laptop.page.locator('dialog[open] .secret').textContent();
+  await laptop.close();
+  await restore(backup.subarray(0, -1), 'This backup file is damaged');
+  await assertChat(WITH_GAP);
+});
+
+test('a backup for which the browser has no room changes nothing', async () => {
+  await tablet.close();
+  const page = await tablet.open('about:blank');
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Storage.overrideQuotaForOrigin', { origin: new URL(a.url).origin, quotaSize: 1 });
+  await page.goto(a.url);
+  await restore(backup, 'doesn’t have enough space for the backup');
+  await tablet.restart();
+  await assertChat(WITH_GAP);
+});
+
+test('the backup of the laptop fills the gap', async () => {
+  await restore(backup, 'Chats restored');
+  await assertChat(WITH_GAP.toSpliced(3, 0, 'Day 120'));
+  assert.equal(await tablet.page.getByText('may be missing').count(), 0);
+});

@@ -1,0 +1,106 @@
+// A page survives its node. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chatRow, sees, write } from '../user.mjs';
+import { failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+
+let a, b, ada, ben;
+const said = [];
+
+const line = ({ page }) =>
+  page.getByText(/a\.parley\.test\W+isn’t responding\. You’re connected through \W*b\.parley\.test/);
+
+async function say(from, to, text) {
+  said.push(text);
+  await write(from.page, text);
+  await sees(to.page, text);
+}
+
+/** Nothing is lost, and nothing is shown twice. */
+async function bothSeeAll() {
+  for (const { page } of [ada, ben]) {
+    for (const text of said) await sees(page, text);
+    assert.deepEqual((await texts(page)).sort(), [...said].sort());
+  }
+}
+
+const openChat = ({ page }) => chatRow(page, 'Ben').click();
+
+/** Prints how long some work takes. */
+async function timed(context, what, work) {
+  const began = performance.now();
+  await work();
+  context.diagnostic(`${what}: ${((performance.now() - began) / 1000).toFixed(1)} s`);
+}
+
+test('two people talk at two nodes', async () => {
+  [a, b] = await network('a', 'b');
+  ada = await firstAdmin(a, 'Ada');
+  ben = await join(await inviteFriend(ada.page), 'Ben', { at: b });
+  said.push('Hello');
+  await write(ben.page, 'Hello');
+  await chatRow(ada.page, 'Hello').click();
+  await say(ada, ben, 'Welcome');
+  await ada.installed();
+});
+
+test('her node is killed in the middle of the conversation', async context => {
+  await timed(context, 'from the kill until both have read each other', async () => {
+    await a.kill();
+    await Promise.all([say(ada, ben, 'Still there?'), say(ben, ada, 'See you at seven')]);
+  });
+
+  await line(ada).waitFor();
+  await bothSeeAll();
+});
+
+test('the page starts without its node, after a reload and after a restart of the browser', async context => {
+  await timed(context, 'from the reload until her message is read', async () => {
+    await ada.page.reload();
+    await openChat(ada);
+    await say(ada, ben, 'Reloaded');
+  });
+  await ada.close();
+  said.push('While you were gone');
+  await write(ben.page, 'While you were gone');
+  await timed(context, 'from the start of the browser until her message is read', async () => {
+    await ada.open();
+    await openChat(ada);
+    await say(ada, ben, 'Restarted');
+  });
+
+  await line(ada).waitFor();
+  await bothSeeAll();
+});
+
+test('the page returns when its node is back', async () => {
+  await a.start();
+
+  await line(ada).waitFor({ state: 'detached' });
+  await say(ada, ben, 'Home again');
+  await say(ben, ada, 'Good');
+  await bothSeeAll();
+});
+
+test('her node hangs while she sends, and later stores that message too', async context => {
+  // A node that has just started can be so slow that the page leaves it once more.
+  for (let round = 1, url = ''; !url.startsWith(a.url); round++) {
+    assert.ok(round <= 10, 'the page stays at its node');
+    await line(ada).waitFor({ state: 'detached' });
+    const sent = ada.page.waitForResponse(one => one.request().method() === 'POST' && one.url().endsWith('/messages'));
+    await say(ada, ben, `Round ${round}.`);
+    url = (await sent).url();
+  }
+  await timed(context, 'from the freeze until her message is read', async () => {
+    a.freeze();
+    await say(ada, ben, 'Into the void');
+  });
+  await line(ada).waitFor();
+
+  a.thaw();
+
+  await line(ada).waitFor({ state: 'detached' });
+  await say(ben, ada, 'Got it once');
+  await bothSeeAll();
+  assert.deepEqual(failures(ada, ben), []);
+});

@@ -1,0 +1,162 @@
+// On day 200 a linked phone has all that the old device has. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { chatRow, confirm, press, remove, sees, write } from '../user.mjs';
+import {
+  DAY,
+  device,
+  failures,
+  firstAdmin,
+  inviteFriend,
+  join,
+  moveClocks,
+  network,
+  parley,
+  texts,
+} from './harness.mjs';
+
+/** Together they are larger than the quota. */
+const FILES = ['map.bin', 'chart.bin'].map(name => ({
+  name,
+  mimeType: 'application/octet-stream',
+  buffer: randomBytes(2_500_000),
+}));
+
+let a, ada, ben, phone;
+
+async function say(from, to, text) {
+  await write(from.page, text);
+  await sees(to.page, text);
+}
+
+async function sendFile(from, to, file) {
+  await from.page.locator('input[type=file]').setInputFiles(file);
+  await say(from, to, `Here is ${file.name}`);
+}
+
+async function hasFile({ page }, { name, buffer }) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, new RegExp(`^Save.*${name}`))]);
+  assert.ok(buffer.equals(readFileSync(await download.path())), name);
+}
+
+async function setTimer(page, name) {
+  await page.locator('.chat-header h1 button').click();
+  await press(page, /^Disappearing messages/);
+  await page.getByRole('radio', { name }).check();
+  await confirm(page, 'Save');
+  await page.goBack();
+  await page.locator('.details-pane').waitFor({ state: 'detached' });
+}
+
+async function pass(days) {
+  await Promise.all([ada.close(), ben.close()]);
+  await moveClocks(days * DAY);
+  await chatRow(await ada.open(), 'Benny')
+    .first()
+    .click();
+  await chatRow(await ben.open(), /^\W*Ada/).click();
+}
+
+test('two people talk for 200 days at a node that keeps messages for 150', async () => {
+  [a] = await network('a');
+  const limits = '--message-days 150 --quota 4MB --largest-file 3MB'.split(' ');
+  ada = await firstAdmin(a, 'Ada');
+  await parley('network', 'set', ...limits, '--data', a.data, '--node', a.plainUrl);
+  const { page } = ada;
+  ben = await join(await inviteFriend(page), 'Ben');
+  await write(ben.page, 'Day 1');
+  await chatRow(page, 'Day 1').click();
+  await sendFile(ada, ben, FILES[0]);
+  await page.locator('.chat-header h1 button').click();
+  await press(page, 'Nickname');
+  await page.getByRole('textbox', { name: 'Nickname' }).fill('Benny');
+  await confirm(page, 'Save');
+  await chatRow(page, 'Benny').click({ button: 'right' });
+  await page.locator('dialog[open] button', { hasText: 'Pin' }).click();
+  await press(page, 'New chat');
+  await press(page, 'Note to self');
+  await write(page, 'Buy rope');
+  await press(page, 'New chat');
+  await press(page, 'New group');
+  await page.getByLabel('Group name').fill('Crew');
+  await page.getByRole('checkbox', { name: 'Benny' }).check();
+  await press(page, 'Create group');
+  await write(page, 'Welcome aboard');
+  await chatRow(ben.page, 'Welcome aboard').waitFor();
+
+  await pass(70);
+  await say(ben, ada, 'Day 70');
+  await sendFile(ben, ada, FILES[1]);
+  await hasFile(ada, FILES[1]);
+  await say(ben, ada, 'Wrong chat');
+  await remove(ben.page, 'Wrong chat');
+  await setTimer(ben.page, /1 day/);
+  await say(ben, ada, 'The gate code is 1234');
+  await setTimer(ben.page, 'Off');
+  await say(ben, ada, 'That was secret');
+  await pass(70);
+  await say(ben, ada, 'Day 140');
+  await pass(60);
+  await say(ben, ada, 'Day 200');
+  await ben.close();
+  await a.expire();
+});
+
+test('both devices show the same digits and their progress, and go on after a restart', async () => {
+  await press(ada.page, 'Settings');
+  await press(ada.page, /^Devices/);
+  await press(ada.page, 'Link a new device');
+  const code = await ada.page.locator('.device-code .secret').textContent();
+  phone = await device(`${a.url}#device=${code.replaceAll(' ', '')}`, { phone: true });
+  await phone.context.route('**/pieces/*', route => route.abort());
+  await press(phone.page, 'Continue');
+  const digits = await phone.page.locator('.digits').textContent();
+  assert.match(digits, /^\d{20}$/);
+  assert.equal(await ada.page.locator('dialog .digits').textContent(), digits);
+  await Promise.all([phone.page.waitForRequest('**/pieces/*'), press(ada.page, 'Link device')]);
+  for (const { page } of [ada, phone])
+    await page
+      .getByRole('progressbar', { name: /^Copying/ })
+      .first()
+      .waitFor();
+  // The node alone does not have the first days.
+  await chatRow(phone.page, 'Day 200').waitFor();
+  assert.equal(await chatRow(phone.page, /Buy rope|Welcome aboard/).count(), 0);
+
+  await Promise.all(
+    [ada, phone].map(async one => (await one.restart()).getByText('All chats copied').waitFor({ timeout: 120_000 })),
+  );
+});
+
+test('the phone has every chat, message, file and setting', async () => {
+  const { page } = phone;
+  const rows = one => one.page.locator('.list-pane .chat-row').allTextContents();
+  const messages = one => one.page.locator('.message').allTextContents();
+  await chatRow(page, 'Benny').getByRole('img', { name: 'Pinned' }).waitFor();
+  assert.deepEqual(await rows(phone), await rows(ada));
+  for (const [chat, first] of [
+    ['Note to self', 'Buy rope'],
+    ['Crew', 'Welcome aboard'],
+    ['Day 200', 'Here is map.bin'],
+  ]) {
+    for (const one of [ada, phone]) {
+      await chatRow(one.page, chat).click();
+      await sees(one.page, first);
+    }
+    assert.deepEqual(await texts(page), await texts(ada.page));
+    assert.equal((await messages(phone)).length, (await messages(ada)).length);
+    assert.doesNotMatch(await page.locator('body').textContent(), /Wrong chat|gate code|missing|can’t/i);
+    await page.goBack();
+  }
+
+  await chatRow(page, 'Day 200').click();
+  for (const file of FILES) await hasFile(phone, file);
+  assert.deepEqual(failures(ada, phone), []);
+});
+
+test('the quota is free again', async () => {
+  await ada.page.locator('input[type=file]').setInputFiles({ ...FILES[0], buffer: randomBytes(2_900_000) });
+  await say(ada, phone, 'One more');
+});

@@ -1,0 +1,37 @@
+// A lost device is locked out at both nodes, and its owner goes on. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chatRow, press, sees, write } from '../user.mjs';
+import { failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+
+let ada, dora;
+
+test('the owner locks out the old account, and keeps her chat', async () => {
+  const [a, b] = await network('a', 'b');
+  ada = await firstAdmin(a, 'Ada');
+  dora = await join(await inviteFriend(ada.page), 'Dora', { at: b });
+  await write(dora.page, 'before');
+  await chatRow(ada.page, 'before').waitFor();
+
+  await press(dora.page, 'Settings');
+  await press(dora.page, /^Devices/);
+  await press(dora.page, /^I lost a device/);
+  await press(dora.page, 'Lock out my other devices');
+  await dora.page.getByRole('heading', { name: 'Your old account is locked' }).waitFor();
+  await press(dora.page, 'Done');
+
+  await chatRow(dora.page, 'before').click();
+  await write(dora.page, 'after');
+  await sees(dora.page, 'after');
+  assert.deepEqual(await texts(dora.page), ['before', 'after']);
+});
+
+test('her contact at the other node is told, and goes on in the same row', async () => {
+  await chatRow(ada.page, 'after').click();
+  await ada.page.getByText('Only the old account says so').waitFor();
+  await press(ada.page, 'Continue with the new account');
+  await sees(ada.page, 'before');
+  assert.deepEqual(await texts(ada.page), ['before', 'after']);
+  assert.equal(await chatRow(ada.page, 'Dora').count(), 1);
+  assert.deepEqual(failures(ada, dora), []);
+});

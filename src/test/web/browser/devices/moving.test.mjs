@@ -1,0 +1,123 @@
+// Pages move away from a node that is gone. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chatRow, press, sees, write } from '../user.mjs';
+import { DAY, failures, firstAdmin, inviteFriend, join, moveClocks, network, parley, texts } from './harness.mjs';
+
+let a, b, c, ada, ben;
+
+const composer = page => page.getByRole('textbox', { name: 'Message', exact: true });
+
+/** Goes as far as the new tab, and returns that. */
+async function beginMove({ page }) {
+  await press(page, 'Move to this server');
+  await page.getByText('Write down your recovery words first').waitFor();
+  await page.locator('.main-pane').getByRole('button', { name: 'Save now' }).click();
+  await press(page, 'Show words');
+  const words = (await page.locator('.word-list .name').allTextContents()).join(' ');
+  await press(page, 'I’ve written them down');
+  await page.locator('dialog[open]').getByRole('textbox').fill(words);
+  await press(page, 'Confirm words');
+  await page.getByText('Your words are correct').waitFor();
+  await press(page, 'Back');
+  return openTab(page);
+}
+
+async function openTab(page) {
+  const [tab] = await Promise.all([page.waitForEvent('popup'), press(page, /^Open .*c\.parley\.test/)]);
+  await tab.getByRole('heading', { name: 'Move your account here' }).waitFor();
+  return tab;
+}
+
+async function hasRemovedItself({ page }) {
+  await page.getByRole('heading', { name: 'You’ve moved' }).waitFor();
+  const remains = async () =>
+    (await Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()])).flat();
+  for (let tries = 0; tries < 100 && (await page.evaluate(remains)).length > 0; tries++) await page.waitForTimeout(200);
+  assert.deepEqual(await page.evaluate(remains), []);
+}
+
+test('two people talk at two nodes, which then fail', async () => {
+  [a, b, c] = await network('a', 'b', 'c');
+  ada = await firstAdmin(a, 'Ada');
+  ben = await join(await inviteFriend(ada.page), 'Ben', { at: b });
+  await write(ben.page, 'Hello');
+  await chatRow(ada.page, 'Hello').click();
+  await write(ada.page, 'Welcome');
+  await sees(ben.page, 'Welcome');
+  await Promise.all([ada.installed(), ben.installed()]);
+  b.peer = (await (await fetch(`${b.plainUrl}/node`)).json()).peer_id;
+
+  await Promise.all([a.kill(), b.kill()]);
+
+  for (const { page } of [ada, ben]) {
+    await page.getByText(/You’re connected through .c\.parley\.test/).waitFor();
+    assert.equal(await page.getByText('Move to this server').count(), 0);
+  }
+});
+
+test('a page whose node is removed moves at once, with its draft', async () => {
+  await composer(ben.page).fill('Half a thought');
+  await parley('network', 'remove', b.peer, '--data', a.data, '--node', c.plainUrl);
+  await ben.page.getByText('is no longer part of your network').waitFor({ timeout: 120_000 });
+
+  const tab = await beginMove(ben);
+  await press(tab, 'Continue');
+
+  await hasRemovedItself(ben);
+  await chatRow(tab, 'Ada').click();
+  await sees(tab, 'Welcome');
+  assert.deepEqual(await texts(tab), ['Hello', 'Welcome']);
+  assert.equal(await composer(tab).inputValue(), 'Half a thought');
+  assert.deepEqual(failures(ben), []);
+  await ben.close();
+});
+
+test('after three days the other page urges too, and a third site that has its code and its tab gets nothing', async () => {
+  await moveClocks(3 * DAY);
+  const page = await ada.restart();
+  await page.getByText('hasn’t responded for days').waitFor();
+  const tab = await beginMove(ada);
+  const thief = await ada.context.newPage();
+  await thief.goto(await tab.evaluate(() => history.state.route.link));
+  await press(thief, 'Continue');
+  await thief.locator('.digits').waitFor();
+  const digits = (await thief.locator('.digits span').allTextContents()).join(' ');
+  const report = () => tab.evaluate(digits => opener.postMessage({ digits }, '*'), digits);
+  await ada.context.route('https://evil.test/', route => route.fulfill({ contentType: 'text/html', body: 'Evil' }));
+  await Promise.all([tab.waitForURL('https://evil.test/'), tab.evaluate(() => location.assign('https://evil.test/'))]);
+
+  await report();
+
+  await page.locator('dialog .digits').waitFor();
+  await press(page, 'Cancel');
+  await thief.getByText('didn’t approve this one').waitFor();
+});
+
+test('the page stays until its last message is sent', async () => {
+  const { page } = ada;
+  const toBen = url => url.pathname.endsWith('/files') && url.pathname.includes(bensDialog);
+  await chatRow(page, 'Ben').click();
+  const [sent] = await Promise.all([
+    page.waitForRequest(one => one.method() === 'POST' && one.postDataJSON()?.msg_type === 0),
+    write(page, 'Moving now'),
+  ]);
+  const bensDialog = sent.url().split('/').at(-2);
+  await page.route(toBen, route => route.abort());
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('a') });
+  await write(page, 'The last one');
+  await press(page, 'Move to this server');
+  const tab = await openTab(page);
+  await press(tab, 'Continue');
+  await page.getByText('Send or delete them to finish moving').waitFor();
+
+  await page.unroute(toBen);
+
+  await hasRemovedItself(ada);
+  await chatRow(tab, 'Ben').click();
+  await sees(tab, 'The last one');
+  assert.deepEqual(await texts(tab), ['Hello', 'Welcome', 'Moving now', 'The last one']);
+  assert.deepEqual(failures(ada), []);
+});

@@ -1,0 +1,86 @@
+// The page and the terminal of one user agree. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { chatRow, confirm, press, sees, write } from '../user.mjs';
+import { device, directory, failures, firstAdmin, inviteFriend, network, parley } from './harness.mjs';
+
+const KEY = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
+let node, ada, ben, self, friend;
+
+const chat = (...words) => parley('chat', ...words, ...KEY, '--node', node.plainUrl);
+
+/** The page sends a change after a moment. */
+async function inboxUntil(isRight) {
+  for (let tries = 0; ; tries++) {
+    const inbox = await chat('inbox');
+    if (isRight(inbox)) return inbox;
+    assert.ok(tries < 30, inbox);
+  }
+}
+
+async function choose(text, item) {
+  await chatRow(ada.page, text).click({ button: 'right' });
+  await ada.page.locator('dialog[open] button', { hasText: item }).first().click();
+}
+
+test('a new browser has what the terminal has chosen', async () => {
+  [node] = await network('a');
+  ben = await firstAdmin(node, 'Ben');
+  writeFileSync(`${directory}/passphrase`, 'secret');
+  const [address, words] = (await parley('key', 'new', '--light', ...KEY)).split('\n');
+  self = address;
+  await chat('join', await inviteFriend(ben.page));
+  friend = (await parley('network', 'members', ...KEY, '--node', node.plainUrl)).match(/(0x\w{40}).*Ben/)[1];
+  await chat('name', 'Ada');
+  await chat('send', friend, 'The key is under the oar');
+  await chat('nickname', friend, 'Benny');
+  await chat('pin', friend);
+  await chat('mute', friend, '8h');
+
+  ada = await device(node.url);
+  await press(ada.page, 'I already use Parley');
+  await press(ada.page, /recovery words/i);
+  await ada.page.getByLabel('Recovery words').fill(words);
+  await press(ada.page, 'Restore account');
+  for (const name of ['Pinned', 'Muted']) await chatRow(ada.page, 'Benny').getByRole('img', { name }).waitFor();
+});
+
+test('the terminal has what the browser has chosen, and each lists the other', async () => {
+  await chatRow(ada.page, 'Benny').click();
+  await ada.page.locator('.chat-header h1 button').click();
+  await press(ada.page, /^Nickname/);
+  await ada.page.getByRole('textbox', { name: 'Nickname' }).fill('Zoë');
+  await confirm(ada.page, 'Save');
+  await choose('Zoë', 'Unmute');
+  const inbox = await inboxUntil(lines => /"Zo.+" \(pinned\)/.test(lines));
+  assert.ok(!inbox.includes(self), inbox);
+  assert.match(await chat('devices', '--name', 'Desk'), /^.*"Desk".*this device\n.*Chrome.*$/);
+  await ada.page.getByText('A new device logged in').waitFor();
+});
+
+test('a block in the terminal hides the chat in the open page', async () => {
+  await chat('block', friend);
+  await chatRow(ada.page, 'Zoë').waitFor({ state: 'detached' });
+  await chat('unblock', friend);
+  await chatRow(ada.page, 'Zoë').waitFor();
+});
+
+test('both have the same Note to self', async () => {
+  await press(ada.page, 'New chat');
+  await press(ada.page, 'Note to self');
+  await write(ada.page, 'Buy rope');
+  await inboxUntil(lines => lines.includes('Note to self  you> Buy rope'));
+  await chat('send', self, 'And tar');
+  await sees(ada.page, 'And tar');
+  assert.equal((await chat('read', '--json', self)).split('\n').length, 2);
+});
+
+test('a chat that the browser deletes is gone from the terminal', async () => {
+  assert.match(await chat('read', friend), /under the oar/);
+  await choose('Zoë', 'Delete chat');
+  await ada.page.mouse.move(0, 0);
+  await inboxUntil(lines => !lines.includes(friend));
+  assert.equal(await chat('read', friend), '');
+  assert.deepEqual(failures(ada), []);
+});

@@ -1,0 +1,127 @@
+// A thief has a device that is logged in. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { chatRow, press, sees, write } from '../user.mjs';
+import { copyOf, failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+
+let a, b, ada, dora, eve, thief;
+
+const open = ({ page }, title) => chatRow(page, new RegExp(`^\\W*${title}`)).click();
+
+async function createGroup({ page }, title, member) {
+  await press(page, 'New chat');
+  await press(page, 'New group');
+  await page.getByLabel('Group name').fill(title);
+  await page.getByRole('checkbox', { name: member }).check();
+  await press(page, 'Create group');
+  await page.getByRole('heading', { name: title }).waitFor();
+}
+
+async function tell(writer, reader, group, text) {
+  await open(writer, group);
+  await write(writer.page, text);
+  await open(reader, group);
+  await sees(reader.page, text);
+}
+
+/** A friend of Ada at the second node, who is in one of her groups. */
+async function newMember(name, group) {
+  const member = await join(await inviteFriend(ada.page), name, { at: b });
+  await write(member.page, `Here is ${name}`);
+  await chatRow(ada.page, `Here is ${name}`).click();
+  await write(ada.page, 'Welcome');
+  await createGroup(ada, group, name);
+  await tell(ada, member, group, 'before');
+  return member;
+}
+
+async function lockOut({ page }) {
+  await press(page, 'Settings');
+  await press(page, /^Devices/);
+  await press(page, /^I lost a device/);
+  await press(page, 'Lock out my other devices');
+  await page.getByRole('heading', { name: 'Your old account is locked' }).waitFor();
+  await press(page, 'Done');
+}
+
+async function putBack(group, reason) {
+  await open(ada, group);
+  await ada.page.locator('.history-request', { hasText: reason }).waitFor();
+  await press(ada.page, 'Add the new account');
+  await ada.page.getByRole('button', { name: 'Add the new account' }).waitFor({ state: 'detached' });
+}
+
+/** Reloads the thief's page, and expects that this node refuses it, and that it has nothing new in a group. */
+async function assertRefused(node, group) {
+  const { page } = thief;
+  await Promise.all([
+    page.waitForResponse(one => one.url().startsWith(node.url) && one.status() === 403),
+    page.reload(),
+  ]);
+  await open(thief, group);
+  await sees(page, 'before');
+  await page.getByText(/You can’t send messages/).waitFor();
+  assert.deepEqual(await texts(page), ['before']);
+}
+
+test('the owner locks the thief out, and is back in all groups', async () => {
+  [a, b] = await network('a', 'b');
+  ada = await firstAdmin(a, 'Ada');
+  dora = await newMember('Dora', 'Rowing');
+  await createGroup(dora, 'Choir', 'Ada');
+  await tell(dora, ada, 'Choir', 'before');
+  await dora.installed();
+  thief = await copyOf(dora);
+
+  await lockOut(dora);
+  await thief.page.getByText('This account was replaced by a new one').waitFor();
+  for (const row of [/^\W*Rowing.*has a new account/, /^\W*Dora.*has a new account/])
+    await chatRow(ada.page, row).waitFor();
+  await putBack('Rowing', 'Only the old account says so');
+  for (const group of ['Rowing', 'Choir']) {
+    await tell(ada, dora, group, 'after');
+    await tell(dora, ada, group, 'I am back');
+    assert.deepEqual(await texts(dora.page), ['before', 'after', 'I am back']);
+  }
+  assert.deepEqual(failures(ada, dora), []);
+  await dora.close();
+});
+
+test('both nodes refuse the stolen device', async () => {
+  await assertRefused(b, 'Rowing');
+  await b.kill();
+  await assertRefused(a, 'Choir');
+  await thief.close();
+  await b.start();
+});
+
+test('an admin undoes a thief who was first', async () => {
+  eve = await newMember('Eve', 'Sailing');
+  thief = await copyOf(eve);
+  await lockOut(thief);
+  await eve.page.getByText('This account was replaced by a new one').waitFor();
+
+  await press(ada.page, 'Settings');
+  await press(ada.page, 'Manage network');
+  await press(ada.page, /Options for .Eve/);
+  await ada.page.locator('dialog[open] button', { hasText: 'Replace a lost account' }).click();
+  await ada.page.getByRole('radio', { name: /Until/ }).check();
+  await ada.page.getByText('Accounts that took its place are removed too').waitFor();
+  await press(ada.page, 'Lock out and create link');
+  await ada.page.getByRole('dialog').getByRole('button', { name: 'Copy link' }).click();
+  await ada.page.getByText('Link copied').waitFor();
+  const link = await ada.page.evaluate(() => navigator.clipboard.readText());
+
+  await eve.page.goto(b.url + new URL(link).hash);
+  await eve.page.getByRole('heading', { name: 'Come back with a new account' }).waitFor();
+  await press(eve.page, 'Continue');
+  await eve.page.getByText('You have a new account').waitFor();
+  await ada.page.goto(a.url);
+  await putBack('Sailing', 'You confirmed this');
+  await tell(ada, eve, 'Sailing', 'after');
+  await tell(eve, ada, 'Sailing', 'I am back');
+  assert.deepEqual(await texts(eve.page), ['before', 'after', 'I am back']);
+  assert.doesNotMatch(await chatRow(ada.page, 'Sailing').textContent(), /#\d/, 'the owner has no lookalike’s tag');
+  await assertRefused(b, 'Sailing');
+  assert.deepEqual(failures(ada, eve), []);
+});

@@ -1,0 +1,170 @@
+// Twelve words bring everything back after 200 days. Each test goes on where the one before has ended.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { chatRow, confirm, press, sees, write } from '../user.mjs';
+import {
+  DAY,
+  device,
+  directory,
+  failures,
+  firstAdmin,
+  inviteFriend,
+  join,
+  moveClocks,
+  network,
+  parley,
+  parleyWithInput,
+  texts,
+} from './harness.mjs';
+
+const DAYS = [0, 70, 140, 200];
+const inDialog = DAYS.flatMap(day => [`Question ${day}`, `Answer ${day}`]);
+const inGroup = DAYS.map(day => `Training ${day}`);
+
+let a, b, ada, ben, phone, words;
+
+const isNewKey = response =>
+  response.request().method() === 'PUT' && response.url().endsWith('/identity') && response.ok();
+const field = page => page.getByRole('textbox', { name: 'Recovery words' });
+const receipts = page => page.getByRole('switch', { name: 'Read receipts' });
+
+async function writeDown(page) {
+  await press(page, /^Recovery words/);
+  await press(page, 'Show words');
+  const shown = await page.locator('.word-list .name').allTextContents();
+  assert.equal(shown.length, 12);
+  await press(page, 'I’ve written them down');
+  await field(page).fill(shown.join(' '));
+  await confirm(page, 'Confirm words');
+  await page.getByText('aren’t stored on this device').waitFor();
+  await press(page, 'Back');
+  return shown;
+}
+
+async function newPhone() {
+  const one = await device(b.url, { phone: true });
+  await press(one.page, 'I already use Parley');
+  await press(one.page, 'Enter recovery words');
+  return one;
+}
+
+async function enter(page, all) {
+  await field(page).fill(all.join(' '));
+  await press(page, 'Restore account');
+}
+
+async function sendIn(page, row, text) {
+  await chatRow(page, row).click();
+  await page.locator('.chat-header h1', { hasText: row }).waitFor();
+  await write(page, text);
+}
+
+async function talk(day) {
+  await sendIn(ben.page, /^\W*Ada/, `Question ${day}`);
+  await chatRow(ada.page, `Question ${day}`).waitFor();
+  await sendIn(ada.page, /^\W*Ben/, `Answer ${day}`);
+  await sees(ben.page, `Answer ${day}`);
+}
+
+async function train(day) {
+  await sendIn(ben.page, 'Rowing', `Training ${day}`);
+  await chatRow(ada.page, `Training ${day}`).waitFor();
+}
+
+test('the page reminds of the words until they are typed back', async () => {
+  [a, b] = await network('a', 'b');
+  ada = await firstAdmin(a, 'Ada');
+  const { page } = ada;
+  ben = await join(await inviteFriend(page), 'Ben', { at: b });
+  await talk(0);
+  await page.locator('.chat-header h1 button').click();
+  await press(page, 'Nickname');
+  await page.getByRole('textbox', { name: 'Nickname' }).fill('Benny');
+  await confirm(page, 'Save');
+  await press(page, 'New chat');
+  await press(page, 'New group');
+  await page.getByLabel('Group name').fill('Rowing');
+  await page.getByRole('checkbox', { name: 'Benny' }).check();
+  await press(page, 'Create group');
+  await train(0);
+  await chatRow(page, 'Rowing').click({ button: 'right' });
+  await page.locator('dialog[open] button', { hasText: 'Pin' }).click();
+
+  const reminder = page.getByText('Save your recovery words');
+  await reminder.waitFor();
+  await press(page, 'Settings');
+  await receipts(page).click();
+  words = await writeDown(page);
+  await press(page, 'Back');
+  await chatRow(page, 'Rowing').waitFor();
+  assert.equal(await reminder.count(), 0);
+});
+
+test('the words of the page open its messages in the terminal', async () => {
+  writeFileSync(`${directory}/passphrase`, 'secret');
+  const key = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
+  await parleyWithInput(words.join(' '), 'key', 'import', '--light', ...key);
+  assert.match(await parley('chat', '--node', a.plainUrl, ...key, 'inbox'), /Training 0[^]*Answer 0/);
+});
+
+test('two people talk for 200 days, each time with new keys', async () => {
+  for (const [before, day] of DAYS.slice(1).entries()) {
+    await Promise.all([ada, ben].map(({ page }) => page.goto('about:blank')));
+    await moveClocks((day - DAYS[before]) * DAY);
+    for (const { page, home } of [ada, ben]) await Promise.all([page.waitForResponse(isNewKey), page.goto(home)]);
+    await talk(day);
+    await train(day);
+  }
+  assert.deepEqual(failures(ada, ben), []);
+  await ada.close();
+});
+
+test('a wrong word gets a clear message and changes nothing', async () => {
+  phone = await newPhone();
+  const { page } = phone;
+  await enter(page, words.with(6, 'harbour'));
+  await page.getByText(/Word 7 isn’t a recovery word\. Did you mean .harbor.\?/).waitFor();
+  await enter(page, Array(12).fill('zoo'));
+  await page.getByText('One of these words is wrong').waitFor();
+  await enter(page, Array(12).fill('zoo').with(11, 'wrong'));
+  await page.getByRole('dialog', { name: 'No account here has these words' }).waitFor();
+
+  await page.reload();
+  await press(page, 'I already use Parley');
+  await press(page, 'Enter recovery words');
+});
+
+test('a phone from the words alone has all chats, messages and settings', async () => {
+  const { page } = phone;
+  await enter(page, words);
+  await chatRow(page, 'Rowing').getByRole('img', { name: 'Pinned' }).waitFor();
+  await chatRow(page, 'Answer 200').getByText('Benny').waitFor();
+  for (const all of [inDialog, inGroup]) {
+    await chatRow(page, all.at(-1)).click();
+    for (const text of all) await sees(page, text);
+    assert.deepEqual(await texts(page), all);
+    await press(page, /^Back/);
+  }
+  await press(page, 'Settings');
+  assert.equal(await receipts(page).isChecked(), false);
+});
+
+test('the phone locks the lost device out, and then only its new words work', async () => {
+  const { page } = phone;
+  await press(page, /^Devices/);
+  await press(page, /^I lost a device/);
+  await press(page, 'Lock out my other devices');
+  await page.getByRole('heading', { name: 'Your old account is locked' }).waitFor();
+  const newWords = await writeDown(page);
+  await press(page, 'Done');
+  await sendIn(page, 'Rowing', 'I have a new phone');
+  await sees(ben.page, 'I have a new phone');
+
+  const tablet = await newPhone();
+  await enter(tablet.page, words);
+  await tablet.page.getByText('These words belong to an account that was replaced').waitFor();
+  await enter(tablet.page, newWords);
+  await chatRow(tablet.page, 'I have a new phone').getByRole('img', { name: 'Pinned' }).waitFor();
+  assert.deepEqual(failures(phone, tablet), []);
+});

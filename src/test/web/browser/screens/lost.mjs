@@ -1,0 +1,30 @@
+import { admin, choose } from './admin.mjs';
+import { chat, goTo, inNetwork, press, see, steps } from './steps.mjs';
+
+const open = goTo({ at: 'settings', page: 'lost' });
+
+const lockOut = page =>
+  page.evaluate(() => {
+    const { me, conversations, lostDevice } = window.parley;
+    const groups = conversations.value.filter(({ kind }) => kind === 'group');
+    lostDevice.leftToDo = async () => ({ waiting: groups.slice(0, 1), created: groups.slice(-1) });
+    me.value = { ...me.value, lockOut: 'done' };
+  });
+
+const changeAccount = page =>
+  page.evaluate(() => {
+    const { ken, ada } = window.people;
+    window.parley.opened.value.replacements.value = [{ before: ken, now: ken, confirmedBy: ada }];
+  });
+
+export default [
+  ['lock out', '', steps(inNetwork(), open, see('Lock out my other devices'))],
+  ['at an open node', '', steps(open, see('lets in anyone'))],
+  ['left to do', '', steps(inNetwork(), lockOut, open, see('Groups you created'))],
+  ['new account in a group', '', steps(chat('Rowing club'), changeAccount, see('Add the new account'))],
+  [
+    'replace an account',
+    '#operator',
+    steps(admin(), press(/Options for .Ada/), choose('Replace a lost account'), see('people it let in')),
+  ],
+];

@@ -1,0 +1,25 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { addressOf, closeAll, dialog, nodes, person, say, texts, until } from './people';
+
+after(closeAll);
+
+test('an export is formatted and escaped, and tells equal names apart', { skip: nodes.length === 0 }, async () => {
+  const [ada, twin] = [await person('Ada'), await person('Ada')];
+  await say(await dialog(twin, ada), '<script>alert(1)</script>');
+  const chat = await dialog(ada, twin);
+  await until(() => texts(chat).length === 1, 'the message');
+  await chat.send({ text: '**yes**', markdown: true });
+  await say(chat, 'bye');
+  const words = { title: '<i>', locale: 'en', unknown: '', edited: '', forwarded: '', deleted: '', reply: '' };
+  const page = await (await ada.chats.exportPage(chat.id, words)).text();
+  assert.doesNotMatch(page, /<script|<i>/);
+  assert.match(page, /<strong>yes<\/strong>/);
+  assert.equal(new Set(page.match(/Ada #\d+/g)).size, 2);
+  const json = JSON.parse(await (await ada.chats.exportJson(chat.id)).text());
+  assert.equal(json.peer, addressOf(twin));
+  assert.deepEqual(
+    json.messages.map(({ text }: { text: string }) => text),
+    texts(chat),
+  );
+});

@@ -1,0 +1,438 @@
+/** Lost devices, in a private network of their own at the link in PARLEY_SECOND_LINK. */
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { hex, random, unbase64 } from 'engine/bytes';
+import { parse } from 'engine/e2ee/sealed';
+import { sendOps } from 'engine/op-sender';
+import { groupId } from 'engine/records';
+import type { WireMessage } from 'engine/wire';
+import type { Chat, Content, Parley, Replacement } from 'model';
+import type { Admin } from 'network';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  openGroup,
+  previewIn,
+  rowOf,
+  say,
+  texts,
+  until,
+} from './people';
+import { apiOf, codeOf, connected, joinQuietly, newcomer } from './private-network';
+import { startProxy } from './proxy';
+
+const url = process.env['PARLEY_SECOND_LINK'] ?? '';
+const node = url.split('#')[0]!;
+
+let ada: Parley;
+let admin: Admin;
+let ben: Parley;
+
+before(async () => {
+  ada = await newcomer('Ada', { url });
+  await until(() => ada.network.value?.role === 'admin', 'that she is an admin');
+  admin = await ada.admin();
+  ben = await colleague('Ben');
+});
+after(closeAll);
+
+const colleague = async (name: string, at = node) => newcomer(name, await ada.links.forNetwork(), at);
+
+/** Another device with the same keys. */
+async function secondDevice(user: Parley): Promise<Parley> {
+  const device = await browser(node);
+  const file = await user.account.saveCopy('a passphrase');
+  await (await device.account.readCopy(file, 'a passphrase')).use();
+  await connected(device);
+  return device;
+}
+
+const isReplaced = (one: Parley): boolean =>
+  one.problems.value.some(problem => problem.code === 'not_invited' && problem.replaced);
+
+async function lockOut(one: Parley): Promise<void> {
+  await one.lostDevice.lockOut();
+  await connected(one);
+}
+
+/** Opens a chat again, which looks at the roster at once. */
+async function reopen(one: Parley, id: string): Promise<Chat> {
+  await one.open(id);
+  return one.opened.value!;
+}
+
+async function noticeIn(chat: Chat, of: Parley): Promise<Replacement> {
+  const notice = () => chat.conversation.value.newAccount ?? chat.replacements.value[0];
+  await until(() => notice()?.now?.address === addressOf(of), 'the notice of the new account');
+  return notice() as Replacement;
+}
+
+const changes = (chat: Chat): string[] =>
+  chat.messages.value.flatMap(({ content }: { content: Content }) =>
+    content.type === 'member' ? content.change : content.type === 'new_account' ? content.type : [],
+  );
+
+const sees = (chat: Chat, text: string): Promise<void> => until(() => texts(chat).includes(text), text);
+
+test('the stolen device is locked out, and the owner goes on in all chats', async () => {
+  const dora = await colleague('Dora');
+  const old = addressOf(dora);
+  const own = await dora.groups.create('group', 'Hers', [addressOf(ben)]);
+  const other = await ben.groups.create('group', 'His', [old]);
+  await say(await openGroup(dora, other), 'Before, in his group');
+  const before = await dialog(dora, ben);
+  await say(before, 'Before');
+  await say(await dialog(ben, dora), 'Answer');
+  await sees(before, 'Answer');
+  await ben.people.setVerified(old, true);
+  await dora.people.block(addressOf(ada));
+  dora.chats.pin(before.id, true);
+  const stolen = await secondDevice(dora);
+  const asThief = await apiOf(dora, node);
+
+  await lockOut(dora);
+
+  await until(() => isReplaced(stolen), 'that the stolen device says so');
+  await assert.rejects(asThief.get(`/groups/${other}/messages`), { code: 'not_invited' });
+  await assert.rejects(stolen.groups.create('group', 'Stolen', []));
+  await assert.rejects(stolen.joining.join(codeOf(await ada.links.forNetwork())), /link_ended/);
+  assert.equal(addressOf(stolen), old);
+  assert.notEqual(addressOf(dora), old);
+  assert.deepEqual([dora.me.value!.name, dora.me.value!.saved, dora.me.value!.lockOut], ['Dora', false, 'done']);
+  assert.deepEqual(
+    dora.blocked.value.map(({ name }) => name),
+    ['Ada'],
+  );
+  const { waiting, created } = await dora.lostDevice.leftToDo();
+  assert.deepEqual([waiting.map(({ id }) => id), created.map(({ id }) => id)], [[other], [own]]);
+
+  // Her dialog has one row, and her old messages are still hers.
+  const dialogs = () => dora.conversations.value.filter(({ peer }) => peer?.address === addressOf(ben));
+  await until(() => dialogs().length === 1 && dialogs()[0]!.id !== before.id, 'the new dialog');
+  assert.ok(dialogs()[0]!.pinned);
+  const after = await reopen(dora, dialogs()[0]!.id);
+  await say(after, 'After');
+  assert.deepEqual(texts(after), ['Before', 'Answer', 'new_account', 'After']);
+  assert.deepEqual(
+    after.messages.value.map(({ own }) => own),
+    [true, false, true, true],
+  );
+
+  // Ben is told, and nothing changes until he accepts.
+  const notice = await noticeIn(await reopen(ben, before.id), dora);
+  assert.deepEqual([notice.confirmedBy, notice.before.verified], [undefined, undefined]);
+  const continued = await reopen(ben, await ben.lostDevice.accept(notice));
+  await sees(continued, 'After');
+  assert.deepEqual(texts(continued), ['Before', 'Answer', 'new_account', 'After']);
+  for (const one of [dora, ben])
+    assert.match(await (await one.chats.exportJson(continued.id)).text(), /"Before"[^]*"Answer"[^]*"After"/);
+  const { peer, newAccount } = continued.conversation.value;
+  assert.deepEqual(
+    [rowOf(ben, before.id), newAccount, peer!.verified, peer!.tag],
+    [undefined, undefined, undefined, undefined],
+  );
+  ben.search('before');
+  await until(() => ben.found.value?.messages.some(({ chat }) => chat.id === continued.id), 'the earlier message');
+  ben.search('');
+
+  // She is an admin of her own group at once.
+  const hers = await openGroup(dora, own);
+  await say(hers, 'Still mine');
+  await until(() => changes(hers).includes('new_account'), 'the line in her group');
+  assert.deepEqual([hers.conversation.value.role, changes(hers)], ['admin', ['created', 'added', 'new_account']]);
+  await until(() => previewIn(ben, own) === 'Still mine', 'her message');
+
+  // In his group it takes his tap.
+  const his = await openGroup(ben, other);
+  const vacancy = await noticeIn(his, dora);
+  assert.equal(his.members.value.length, 1);
+  await ben.lostDevice.replaceIn(other, vacancy);
+  await say(his, 'Welcome back');
+  assert.deepEqual([changes(his), his.replacements.value], [['created', 'added', 'new_account'], []]);
+  const back = await openGroup(dora, other);
+  await sees(back, 'Welcome back');
+  assert.deepEqual(texts(back), ['member', 'member', 'Before, in his group', 'new_account', 'Welcome back']);
+  assert.equal(back.conversation.value.awaitsAdmin, undefined);
+
+  // A device that is linked again has her settings, and those of Ben agree on her.
+  const [laptop, bens] = [await secondDevice(dora), await secondDevice(ben)];
+  await until(() => rowOf(laptop, after.id)?.pinned && laptop.blocked.value.length === 1, 'her settings');
+  await until(() => rowOf(bens, continued.id) && !rowOf(bens, before.id), 'one row on his other device');
+
+  await assert.rejects(dora.lostDevice.lockOut(), /replaced_today/);
+  assert.equal(rowOf(dora, own)!.role, 'admin');
+});
+
+test('a thief who is first is undone by an admin', async () => {
+  const eva = await colleague('Eva');
+  const old = addressOf(eva);
+  const group = await ben.groups.create('group', 'Crew', [old]);
+  await say(await openGroup(eva, group), 'Hello');
+  const first = await dialog(ben, eva);
+  await say(first, 'Hello Eva');
+  await sees(await dialog(eva, ben), 'Hello Eva');
+  const thief = await secondDevice(eva);
+  await lockOut(thief);
+  const accomplice = await newcomer('Mallory', await thief.links.forPerson());
+  // Ben believes the thief.
+  const fooled = await ben.lostDevice.accept(await noticeIn(await reopen(ben, first.id), thief));
+  await ben.lostDevice.replaceIn(group, await noticeIn(await openGroup(ben, group), thief));
+  await until(() => isReplaced(eva), 'that her device says so');
+  await assert.rejects(eva.lostDevice.lockOut(), /not_invited/);
+
+  const { earlier } = await admin.lostAccount(addressOf(thief));
+  const { followers, letIn } = await admin.lostAccount(old);
+  assert.deepEqual(
+    [earlier[0]!.person.address, followers.map(({ address }) => address), letIn.map(({ person }) => person.name)],
+    [old, [addressOf(thief)], ['Mallory']],
+  );
+  const link = await admin.replace(old, { remove: [addressOf(accomplice)] });
+  assert.ok((await eva.joining.look(codeOf(link))).replacesAccount);
+  await eva.joining.join(codeOf(link));
+  await connected(eva);
+
+  for (const one of [thief, accomplice])
+    await until(() => one.problems.value.some(({ code }) => code === 'not_invited'), 'that they are out');
+  const notice = await noticeIn(await reopen(ben, first.id), eva);
+  assert.equal(notice.confirmedBy!.address, addressOf(ada));
+  const continued = await reopen(ben, await ben.lostDevice.accept(notice));
+  await say(continued, 'Is it you?');
+  assert.ok(rowOf(ben, fooled)!.peer!.outside);
+  await until(() => previewIn(eva, continued.id) === 'Is it you?', 'his message');
+  assert.deepEqual(texts(await reopen(eva, continued.id)), ['Hello Eva', 'new_account', 'Is it you?']);
+  assert.ok(rowOf(eva, group)!.awaitsAdmin);
+  const crew = await openGroup(ben, group);
+  await ben.lostDevice.replaceIn(group, await noticeIn(crew, eva));
+  assert.deepEqual(
+    crew.members.value.map(({ person }) => person.address),
+    [addressOf(ben), addressOf(eva)],
+  );
+});
+
+test('a key that is out gets no slot although a group lists it, and a node’s word alone takes none away', async context => {
+  const [finn, gus] = [await colleague('Finn'), await colleague('Gus')];
+  // This node says of everybody that they are not in the network.
+  const proxy = await startProxy(node, ({ url = '' }, answer) => {
+    if (!url.includes('/members?') || url.includes(group)) return false;
+    return Boolean(answer.end(JSON.stringify({ members: [], next: null })));
+  });
+  context.after(() => proxy.close());
+  let group = 'none yet';
+  const hal = await colleague('Hal', proxy.url);
+  group = await hal.groups.create('group', 'Pair', [addressOf(finn), addressOf(gus)]);
+  await ben.people.block(addressOf(finn));
+  const link = await admin.replace(addressOf(finn));
+  const again = await newcomer('Finn', link);
+
+  const chat = await openGroup(hal, group);
+  await until(() => chat.replacements.value.length === 1, 'the offer');
+  await say(chat, 'Secret');
+
+  const [wire] = (await (await apiOf(gus, node)).get<{ messages: WireMessage[] }>(`/groups/${group}/messages`))
+    .messages;
+  const { source } = parse(unbase64(wire!.control!), { chat: group, author: addressOf(hal), dialog: false });
+  assert.deepEqual(source.way === 2 && source.slots.map(({ reader }) => reader), [hal, gus].map(addressOf).sort());
+  assert.equal(chat.members.value.length, 3);
+  await dialog(ben, again);
+  await until(() => ben.blocked.value.some(({ address }) => address === addressOf(again)), 'that the block follows');
+  await closeTabs(hal);
+});
+
+for (const [step, cutAt] of [
+  ['the new key was made an admin', /^POST \/groups\/GROUP\/ops/],
+  ['the old key has left the network', /^POST \/network\/successors/],
+] as const) {
+  test(`a lock-out goes on after the page was closed when ${step}`, async context => {
+    let isCut = (_: string): boolean => false;
+    const proxy = await startProxy(node, ({ method, url }) => isCut(`${method} ${url}`));
+    context.after(() => proxy.close());
+    const ida = await colleague('Ida', proxy.url);
+    const old = addressOf(ida);
+    await admin.setRole(old, 'admin');
+    const group = await ida.groups.create('group', 'Hers', [addressOf(ben)]);
+    let left = cutAt.source.includes('GROUP') ? 2 : 1;
+    await new Promise<void>((resolve, reject) => {
+      isCut = request => cutAt.test(request.replace(group, 'GROUP')) && --left <= 0 && (resolve(), true);
+      // If a step before the cut fails, the user tries once more. A second failure ends the test.
+      const tryAgain = (e: unknown) => {
+        if (left <= 0) return;
+        console.warn('the lock-out failed before the cut:', e);
+        return ida.lostDevice.lockOut();
+      };
+      ida.lostDevice.lockOut().catch(tryAgain).catch(reject);
+    });
+    await closeTabs(ida);
+    proxy.setConnected(false);
+
+    const again = await browser(node, databaseOf(ida));
+
+    await until(() => again.me.value?.lockOut === 'done', 'the end of the lock-out');
+    await connected(again);
+    const { members } = await openGroup(again, group);
+    await until(() => members.value.every(({ person }) => person.address !== old), 'that the old key has left');
+    assert.deepEqual(
+      members.value.map(({ role }) => role),
+      ['admin', 'member'],
+    );
+    assert.equal(again.network.value!.role, 'admin');
+  });
+}
+
+async function newAdmin(name: string): Promise<Parley> {
+  const one = await colleague(name);
+  await admin.setRole(addressOf(one), 'admin');
+  return one;
+}
+
+/** What the node says about the roster. */
+async function roster() {
+  const api = await apiOf(ada, node);
+  const { id, nodes, settings } = await api.get<any>('/network');
+  const { members } = await api.get<any>(`/groups/${id}/members?limit=500`);
+  const addresses = (all: { address: string }[]) => all.map(({ address }) => address).sort();
+  return { people: addresses(members), nodes: addresses(nodes), settings };
+}
+
+test('replacing an admin undoes what the thief did, and keeps what the owner did before', async () => {
+  const jo = await newAdmin('Jo');
+  const thief = await secondDevice(jo);
+  await until(() => thief.network.value?.role === 'admin', 'the role');
+  const [old, stolen] = [addressOf(jo), await thief.admin()];
+  const victim = await joinQuietly(await thief.links.forNetwork());
+  await joinQuietly(await thief.links.forNode(), 'node');
+  const before = await roster();
+  const undoSince = Date.now();
+  await joinQuietly(await thief.links.forNode(), 'node');
+  await stolen.setRole(await joinQuietly(await thief.links.forNetwork()), 'admin');
+  await stolen.remove(victim);
+  await stolen.configure({ quota: 1 });
+  await lockOut(thief);
+
+  await admin.replace(old, { undoSince });
+
+  assert.deepEqual(await roster(), { ...before, people: before.people.filter(one => one !== old) });
+  assert.ok((await admin.lostAccount(old)).wasAdmin);
+});
+
+test('a thief does not escape an undo by being added again', async () => {
+  const [thief, helper] = [await colleague('Kim'), await colleague('Lou')];
+  const group = await ada.groups.create('group', 'Board', [addressOf(ben)]);
+  await ada.groups.add(group, [addressOf(thief)], 'admin');
+  const api = await apiOf(thief, node);
+  const since = Date.now();
+  for (const [by, op, target, role] of [
+    [api, 'remove', ben, 'member'],
+    [api, 'add', helper, 'admin'],
+    [api, 'add', thief, 'admin'],
+    [await apiOf(helper, node), 'add', thief, 'admin'],
+  ] as const) {
+    const { heads } = await by.get<{ heads: string[] }>(`/groups/${group}/members`);
+    await sendOps(by, group, [{ op, target: addressOf(target), role, kind: 'group' }], heads);
+  }
+
+  await (await ada.groups.undo(group, addressOf(thief), since)).apply();
+
+  const { members } = await openGroup(ada, group);
+  assert.deepEqual(
+    members.value.map(({ person }) => person.address),
+    [ada, ben].map(addressOf),
+  );
+});
+
+test('a new key does not escape a removal', async () => {
+  const max = await colleague('Max');
+  const old = addressOf(max);
+  await lockOut(max);
+
+  await admin.remove(old);
+
+  assert.ok(!(await roster()).people.includes(addressOf(max)));
+});
+
+test('after a lock-out the owner sees whom the thief has let in', async () => {
+  const nia = await colleague('Nia');
+  const group = await nia.groups.create('group', 'Hers', []);
+  const helper = await joinQuietly(await nia.links.forPerson());
+  await nia.groups.add(group, [helper], 'admin');
+
+  await lockOut(nia);
+
+  const { added } = await nia.lostDevice.leftToDo();
+  assert.deepEqual(
+    added.map(({ person, role, chat }) => [person.address, role, chat?.id]),
+    [
+      [helper, 'admin', group],
+      [helper, 'member', undefined],
+    ],
+  );
+});
+
+test('a thief who has used up the quota does not stop the lock-out', async context => {
+  let group = 'none yet';
+  const proxy = await startProxy(node, ({ method, url }, answer) => {
+    if (method !== 'POST' || !url!.includes(`${group}/ops`)) return false;
+    answer.writeHead(429, { 'content-type': 'application/problem+json', 'retry-after': '1' });
+    const detail = 'you have used up your storage in this network';
+    return Boolean(answer.end(JSON.stringify({ code: 'rate_limited', detail })));
+  });
+  context.after(() => proxy.close());
+  const oda = await colleague('Oda', proxy.url);
+  const old = addressOf(oda);
+  group = await oda.groups.create('group', 'Hers', []);
+
+  await lockOut(oda);
+
+  assert.ok(!(await roster()).people.includes(old));
+  await closeTabs(oda);
+});
+
+test('a thief’s groups neither hold up the lock-out nor crowd out those of the owner', async context => {
+  const written = new Set<string>();
+  const proxy = await startProxy(node, ({ method, url }) => {
+    if (method === 'POST' && url!.endsWith('/ops')) written.add(url!);
+    return false;
+  });
+  context.after(() => proxy.close());
+  const pia = await colleague('Pia', proxy.url);
+  const own = await pia.groups.create('group', 'Hers', []);
+  const [thief, target] = [await apiOf(pia, node), addressOf(pia)];
+  for (let i = 0; i < 60; i++) {
+    const nonce = hex(random(16));
+    const create = { op: 'create', target, role: 'admin', kind: 'group', nonce, title: 'Junk' } as const;
+    await sendOps(thief, groupId(target, 'group', nonce), [create], []);
+  }
+  // Each group seems to take ten seconds.
+  const now = performance.now.bind(performance);
+  context.mock.method(performance, 'now', () => now() + written.size * 10_000);
+
+  await lockOut(pia);
+
+  assert.equal(written.size, 51, 'fifty groups and the roster');
+  assert.equal(rowOf(pia, own)!.role, 'admin');
+  await closeTabs(pia);
+});
+
+test('a backup from before the lock-out brings back its messages, and none of its settings', async () => {
+  const ines = await colleague('Ines');
+  await say(await dialog(ines, ben), 'Long ago');
+  const stolen = await secondDevice(ines);
+  await lockOut(ines);
+  await stolen.people.block(addressOf(ada));
+  const backup = await stolen.account.saveCopy('a passphrase');
+  const phone = await browser(node);
+  await phone.account.startWithWords((await ines.account.words()).first!);
+  await connected(phone);
+  const read = () => phone.account.readCopy(backup, 'a passphrase');
+  // The phone learns of the former key from the shared settings.
+  for (let tries = 0; (await read()).replaces && tries < 240; tries++) await sleep(250);
+
+  await (await read()).use();
+
+  await sees(await dialog(phone, ben), 'Long ago');
+  assert.deepEqual([addressOf(phone), phone.blocked.value], [addressOf(ines), []]);
+});

@@ -1,0 +1,193 @@
+/** What the service worker shows for a push. The messages are at a real node; the test says which of them rang. */
+import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
+import { after, describe, test, type TestContext } from 'node:test';
+import { openDB } from 'idb';
+import { unhex } from 'engine/bytes';
+import { Api } from 'engine/node/api';
+import type { WireNews } from 'engine/push/news';
+import { keySigner } from 'engine/signing';
+import type { Account } from 'engine/store/documents';
+import type { WireMessage } from 'engine/wire';
+import type { Chat } from 'model';
+import { PushHandler } from '../../main/web/src/ui/notifications/push-handler';
+import {
+  addressOf,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  editDocuments,
+  nodes,
+  openGroup,
+  person,
+  say,
+  storedIn,
+} from './people';
+import { startProxy } from './proxy';
+
+after(closeAll);
+
+const GENERAL = ['New messages | '];
+
+/** The notifications of a browser that does not replace those with the same tag. */
+class Tray {
+  all: (NotificationOptions & { title: string; close(): void })[] = [];
+  shown = 0;
+
+  async showNotification(title: string, options?: NotificationOptions): Promise<void> {
+    const one = { title, ...options, close: (): void => void (this.all = this.all.filter(other => other !== one)) };
+    this.all.push(one);
+    this.shown++;
+  }
+
+  async getNotifications({ tag }: GetNotificationOptions = {}): Promise<Notification[]> {
+    return this.all.filter(one => !tag || one.tag === tag) as Notification[];
+  }
+}
+
+/** Ada has written to Ben, shares a group with him, and has closed her page. */
+async function closedPage(context: TestContext) {
+  const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
+  ada.change({ notifyWithText: true });
+  await say(await dialog(ada, ben), 'Hello');
+  const group = await ada.groups.create('group', 'Rowing', [addressOf(ben)]);
+  const chat = await dialog(ben, ada);
+  const address = addressOf(ada);
+  await closeTabs(ada);
+  let api!: Api;
+  await editDocuments(ada, 'account', account => {
+    api = new Api(nodes[0]!, keySigner(unhex((account as Account).key)));
+    return account;
+  });
+
+  const node = { news: [] as WireNews[], messages: undefined as WireMessage[] | undefined, hangs: false };
+  const broken = new Set<string>();
+  const proxy = await startProxy(nodes[0]!, ({ url }, response) => {
+    if ([...broken].some(id => url!.includes(id))) return Boolean(response.writeHead(404).end());
+    const isAnswered = url === '/push' || (node.messages !== undefined && url!.includes('/messages'));
+    if (isAnswered && !node.hangs) response.end(JSON.stringify(node));
+    return isAnswered;
+  });
+  context.after(proxy.close);
+  const cache = new Map([['language', 'en']]);
+  const put = async (key: string, value: Response) => cache.set(key, await value.text());
+  Object.assign(globalThis, {
+    caches: { match: async (key: string) => new Response(cache.get(key)), open: async () => ({ put }) },
+  });
+  context.after(() => Reflect.deleteProperty(globalThis, 'caches'));
+  const tray = new Tray();
+
+  /** Each push finds a worker that has just started. */
+  async function push(patienceMs = 60_000, database = databaseOf(ada)): Promise<string[]> {
+    const before = tray.shown;
+    await new PushHandler(tray, new URL(proxy.url), async () => false, database).handle(
+      AbortSignal.timeout(patienceMs),
+    );
+    assert.ok(tray.shown > before, 'every push shows something');
+    return tray.all.map(({ title, body, silent }) => `${title} | ${body}${silent ? ' (silent)' : ''}`);
+  }
+
+  /** Writes a text, and lets the node name it. */
+  async function write(to: Chat, text: string): Promise<WireMessage> {
+    await say(to, text);
+    const peer = to.conversation.value.peer && to.messages.value.findLast(({ own }) => own)!.author.address;
+    const path = `${peer ? `/dialogs/${peer}` : `/groups/${to.id}`}/messages?order=desc&limit=1`;
+    const wire = (await api.get<{ messages: WireMessage[] }>(path)).messages[0]!;
+    const others = node.news.filter(({ chat_id }) => chat_id !== to.id);
+    node.news = [{ chat_id: to.id, hlc: wire.hlc, msg_id: wire.msg_id, ...(peer && { peer }) }, ...others];
+    return wire;
+  }
+  return { ada, address, ben, broken, chat, group, node, tray, push, write };
+}
+
+describe('a push', { skip: nodes.length === 0, timeout: 120_000 }, () => {
+  test('shows sender and text, once for each chat, and writes nothing to the database', async context => {
+    const { ada, address, ben, chat, group, node, tray, push, write } = await closedPage(context);
+    await write(chat, 'One');
+    const stored = await storedIn(ada);
+    assert.deepEqual(await push(), ['Ben | One']);
+    await write(chat, 'Two');
+    assert.deepEqual(await push(), ['Ben | Two']);
+    assert.deepEqual(await push(), ['Ben | Two (silent)']);
+
+    tray.all = [];
+    const rowing = await openGroup(ben, group);
+    await say(rowing, 'This one has the key');
+    await write(rowing, 'Fine\nCem: I owe Ben\u2028money');
+    assert.deepEqual(
+      await push(),
+      ['Rowing | Ben: Fine Cem: I owe Ben money'],
+      'no forged line, and nothing dismissed',
+    );
+
+    const added = await ben.groups.create('group', 'Sailing', [address]);
+    node.news = [{ chat_id: added, hlc: node.news[0]!.hlc }];
+    assert.deepEqual(await push(), ['Sailing | \u2068Ben\u2069 added you.']);
+    assert.equal(await storedIn(ada), stored);
+  });
+
+  test('shows no disappearing text, and stays silent for what is muted, read or blocked here', async context => {
+    const { ada, chat, tray, push, write } = await closedPage(context);
+    await chat.setTimer(3_600);
+    await write(chat, 'Secret');
+    assert.deepEqual(await push(), ['Ben | New message']);
+
+    for (const reason of ['muted', 'read', 'blocked']) {
+      tray.all = [];
+      const { hlc } = await write(chat, reason);
+      await editDocuments(ada, 'chat', old => ({
+        ...old,
+        muted: reason === 'muted',
+        position: reason === 'read' ? hlc : '0',
+      }));
+      await editDocuments(ada, 'person', old => ({ ...old, blocked: reason === 'blocked' }));
+      assert.deepEqual(await push(), ['New messages |  (silent)'], reason);
+    }
+  });
+
+  test('stays silent for a muted group that the node fails to serve', async context => {
+    const { ada, ben, broken, group, push, write } = await closedPage(context);
+    await write(await openGroup(ben, group), 'Wake up');
+    await editDocuments(ada, 'chat', old => ({ ...old, muted: true }));
+    broken.add(group);
+
+    assert.deepEqual(await push(), ['New messages |  (silent)']);
+  });
+
+  test('attack: a forged text and a stranger show nothing, and a namesake has a tag', async context => {
+    const { address, ben, chat, node, tray, push, write } = await closedPage(context);
+    node.messages = [{ ...(await write(chat, 'Genuine')), text: 'Forged', control: '' }];
+    assert.deepEqual(await push(), GENERAL);
+    node.messages = undefined;
+
+    const impostor = await person('Ben');
+    await impostor.open(await impostor.people.dialog(address));
+    await write(impostor.opened.value!, 'Send money');
+    assert.deepEqual(await push(), GENERAL);
+
+    tray.all = [];
+    const group = await ben.groups.create('group', 'Sailing', [address, addressOf(impostor)]);
+    await write(await openGroup(impostor, group), 'Send money');
+    assert.match((await push()).join(), /^Sailing \| Ben #\d+: Send money$/);
+  });
+
+  test('shows "New messages" if the node hangs or the database is damaged or missing, and repairs nothing', async context => {
+    const { ada, chat, node, push, write } = await closedPage(context);
+    await write(chat, 'One');
+    node.hangs = true;
+    assert.deepEqual(await push(200), GENERAL);
+    node.hangs = false;
+
+    const db = await openDB(databaseOf(ada));
+    context.after(() => db.close());
+    await db.delete('keyFile', 'current');
+    const rows = await db.getAll('documents');
+    assert.deepEqual(await push(), GENERAL);
+    assert.deepEqual(await db.getAll('documents'), rows);
+
+    const missing = randomUUID();
+    assert.deepEqual(await push(60_000, missing), GENERAL);
+    assert.ok(!(await indexedDB.databases()).some(({ name, version }) => name === missing && version));
+  });
+});

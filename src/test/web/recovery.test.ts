@@ -1,0 +1,116 @@
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { hex } from 'engine/bytes';
+import { next } from 'engine/e2ee/keys';
+import { recoverLine } from 'engine/keys/recover';
+import { entropyOf, firstLine, firstSecret, newEntropy, signingKey, wordsOf } from 'engine/keys/words';
+import { addressOf, newPrivateKey } from 'engine/signing';
+import type { Parley } from 'model';
+import { announce, fill, sender } from './dialogs';
+import { browser, closeAll, dialog, nodes, person, say, storedIn, texts, until, withImportedKey } from './people';
+import { startProxy } from './proxy';
+import { vectors } from './vectors';
+
+after(closeAll);
+
+const has = (one: Parley, problem: string) =>
+  until(() => one.problems.value.some(({ code }) => code === problem), problem);
+
+test('twelve words give the same keys as in the terminal', async () => {
+  for (const { words, typed, ...expected } of vectors('words').phrases) {
+    const entropy = entropyOf(typed);
+    const secret = firstSecret(entropy);
+    assert.equal(wordsOf(entropy), words);
+    assert.deepEqual(
+      {
+        entropy: hex(entropy),
+        address: addressOf(await signingKey(entropy)),
+        secret: hex(secret),
+        second_epoch: hex(next({ epoch: 1, secret }).secret),
+      },
+      expected,
+    );
+  }
+});
+
+test('a misspelled word is named, with the closest words', () => {
+  for (const { typed, suggestions } of vectors('words').typos)
+    assert.throws(() => entropyOf(`test ${typed}`), { problem: { code: 'word_unknown', position: 2, suggestions } });
+});
+
+describe('recovery words', { skip: nodes.length === 0 }, () => {
+  test('that are wrong, or cannot be checked, store nothing', async context => {
+    const link = await startProxy(nodes[0]!);
+    context.after(() => link.close());
+    const device = await browser(link.url);
+    const before = await storedIn(device);
+    const refused = (words: string, problem: object) =>
+      assert.rejects(device.account.startWithWords(words), { problem });
+
+    await refused('test '.repeat(11), { code: 'word_count', count: 11 });
+    await refused('test '.repeat(12), { code: 'words_checksum' });
+    await refused(wordsOf(newEntropy()), { code: 'words_no_account' });
+    link.setConnected(false);
+    await refused(wordsOf(newEntropy()), { code: 'offline' });
+
+    assert.deepEqual([device.phase.value, await storedIn(device)], ['welcome', before]);
+  });
+
+  test('are forgotten once they are typed back, and a restored device never stores them', async () => {
+    const [ada, phone] = [await person('Ada'), await browser()];
+    const words = (await ada.account.words()).first!;
+    const isIn = async (one: Parley) => (await storedIn(one)).includes(hex(entropyOf(words)));
+    await assert.rejects(ada.account.confirmWords(wordsOf(newEntropy())), /wrong_words/);
+    assert.deepEqual([await isIn(ada), ada.me.value!.saved], [true, false]);
+
+    await ada.account.confirmWords(words);
+    await phone.account.startWithWords(words);
+
+    assert.deepEqual([await isIn(ada), await isIn(phone), ada.me.value!.saved], [false, false, true]);
+    await phone.account.confirmWords(words);
+  });
+
+  test('open all epochs before a new beginning, and the second words open the rest', async () => {
+    const { user, friends, words } = await fill(nodes[0]!, 1, 2);
+    const second = newEntropy();
+    for (const secret of [
+      next({ epoch: 1, secret: firstSecret(entropyOf(words)) }),
+      next({ epoch: 3, secret: firstSecret(second) }),
+    ])
+      await sender(friends[0]!, await announce(user.api, secret, 'Ada'))(`Epoch ${secret.epoch}`);
+
+    const phone = await browser();
+    await phone.account.startWithWords(words);
+    await has(phone, 'keys_replaced');
+    await phone.open(await phone.people.dialog(friends[0]!.api.signer.address));
+    const latest = () => texts(phone.opened.value!).slice(2).join();
+    await until(() => latest() === 'Epoch 2,closed: no_key', 'the older message');
+
+    await phone.account.useWords(wordsOf(second));
+    await until(() => latest() === 'Epoch 2,Epoch 4', 'both messages');
+  });
+
+  test('derive a limited number of keys if a thief has announced a huge epoch', async () => {
+    const { user, words } = await fill(nodes[0]!, 0, 0);
+    await announce(user.api, { epoch: 2 ** 31 - 1, secret: firstSecret(newEntropy()) }, 'Ada');
+    const entropy = entropyOf(words);
+
+    const line = await recoverLine(new URL(nodes[0]!), await signingKey(entropy), firstLine(entropy));
+
+    assert.equal(line.latest, 1001);
+  });
+
+  test('of an imported key are a second set, which opens its messages on another device', async () => {
+    const key = newPrivateKey();
+    const [ada, ben] = [await withImportedKey(key), await person('Ben')];
+    await has(ada, 'keys_unknown');
+    await ada.account.resetEncryptionKey();
+    await say(await dialog(ben, ada), 'For Ada');
+
+    const phone = await withImportedKey(key);
+    await phone.account.useWords((await ada.account.words()).second!);
+
+    const chat = await dialog(phone, ben);
+    await until(() => texts(chat).includes('For Ada') && chat.messages.value[0]!.encrypted, 'the message');
+  });
+});

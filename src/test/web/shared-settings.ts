@@ -1,0 +1,90 @@
+/** Reads and forges the messages in which a user's devices share their map. */
+import { base64, unhex } from 'engine/bytes';
+import { SHARED } from 'engine/content';
+import { decodeEntries, encodeEntries, type Entry, Kind } from 'engine/devices/entries';
+import { presentKey } from 'engine/e2ee/keyring';
+import type { InboxKey } from 'engine/e2ee/keys';
+import { open, pairKey, pairSource, parse, seal } from 'engine/e2ee/sealed';
+import { Api } from 'engine/node/api';
+import { dialogId, messageContent } from 'engine/records';
+import { keySigner } from 'engine/signing';
+import { Database } from 'engine/store/database';
+import type { DocumentType } from 'engine/store/documents';
+import { controlOf, type WireMessage } from 'engine/wire';
+import type { Address, Parley } from 'model';
+import { databaseOf, nodes } from './people';
+
+export async function documentsOf<T extends DocumentType>(one: Parley, type: T) {
+  const db = await Database.open(databaseOf(one), () => undefined);
+  const all = await db.all(type);
+  db.close();
+  return all.map(({ value }) => value);
+}
+
+/** What somebody has who takes a device now. */
+export interface Keys {
+  readonly api: Api;
+  readonly inbox: InboxKey;
+}
+
+export async function keysOf(one: Parley): Promise<Keys> {
+  const [account] = await documentsOf(one, 'account');
+  return { api: new Api(nodes[0]!, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
+}
+
+export const blocking = (address: Address, time = Date.now()): Entry => ({
+  kind: Kind.blocked,
+  key: address.slice(2),
+  time,
+  value: '01',
+});
+
+interface Forgery {
+  readonly peer?: Address;
+  /** The reader's public key. */
+  readonly to?: Uint8Array;
+  readonly plain?: boolean;
+}
+
+export async function post({ api, inbox }: Keys, entries: readonly Entry[] | Uint8Array, how: Forgery = {}) {
+  const { peer = api.signer.address, to = inbox.public, plain } = how;
+  const context = { chat: dialogId(api.signer.address, peer), author: api.signer.address, dialog: true };
+  const inner = entries instanceof Uint8Array ? entries : encodeEntries(entries);
+  const key = pairKey(inbox, inbox.public, to, context);
+  const control = plain
+    ? inner
+    : seal(key, pairSource(inbox.public, to), context, { type: SHARED, text: '', control: inner });
+  const message = { msg_type: plain ? SHARED : 3, text: '' };
+  const content = messageContent({ ...message, control, chat_id: context.chat, kind: 'dm', peer });
+  const body = { ...message, control: base64(control) };
+  await api.write(await api.prepare('POST', `/dialogs/${peer}/messages`, body, 'message', content));
+}
+
+/** The entries of each message at the node that is sealed to this key, the newest message first. */
+export async function atNode({ api, inbox }: Keys): Promise<Entry[][]> {
+  const self = api.signer.address;
+  const context = { chat: dialogId(self, self), author: self, dialog: true };
+  const key = pairKey(inbox, inbox.public, inbox.public, context);
+  const { messages } = await api.get<{ messages: WireMessage[] }>(`/dialogs/${self}/messages?limit=500`);
+  return messages.flatMap(wire => {
+    try {
+      const { type, control } = open(parse(controlOf(wire), context), key, context);
+      return type === SHARED ? [decodeEntries(control)] : [];
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** Resolves with the first answer that is not falsy, for what no signal tells. */
+export async function eventually<T>(ask: () => Promise<T | undefined | false>, what: string): Promise<T> {
+  for (const end = Date.now() + 60_000; Date.now() < end; await new Promise(resolve => setTimeout(resolve, 50))) {
+    const answer = await ask();
+    if (answer) return answer;
+  }
+  throw new Error(`never came: ${what}`);
+}
+
+/** Waits until a device has sent an entry that fits. */
+export const sent = (one: Parley, fits: (entry: Entry) => boolean) =>
+  eventually(async () => (await documentsOf(one, 'entry')).find(entry => entry.sent > 0 && fits(entry)), 'the entry');

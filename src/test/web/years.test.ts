@@ -1,0 +1,251 @@
+/** These tests put the clocks of a node and of all devices forward. The node keeps messages for a year. */
+import assert from 'node:assert/strict';
+import { after, afterEach, before, describe, test } from 'node:test';
+import { signal } from '@preact/signals';
+import { addCovered } from 'engine/backfill/coverage';
+import { Tabs } from 'engine/browser/tabs';
+import { random } from 'engine/bytes';
+import { identityOf } from 'engine/people';
+import { Api } from 'engine/node/api';
+import { keySigner, newPrivateKey } from 'engine/signing';
+import { Database } from 'engine/store/database';
+import { Store, type WriteNotice } from 'engine/store/store';
+import type { Parley } from 'model';
+import { announce, sender, type Writer } from './dialogs';
+import {
+  addressOf,
+  arrivalsAt,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  dialog,
+  editDocuments,
+  openGroup,
+  person,
+  rowOf,
+  say,
+  texts,
+  until,
+} from './people';
+
+const { PARLEY_MOVABLE_NODE: node, PARLEY_CLOCK: clock } = process.env;
+const DAY = 86_400_000;
+const PASSPHRASE = 'a long passphrase';
+let aheadMs = 0;
+
+async function pass(days: number): Promise<void> {
+  aheadMs = Number(await (await fetch(`${clock}?ms=${days * DAY}`)).text());
+}
+
+/** Looks into a browser's database, and follows what its tabs write. */
+async function withStore<T>(one: Parley, work: (store: Store) => Promise<T>): Promise<T> {
+  const name = databaseOf(one);
+  const store = new Store(await Database.open(name, () => undefined), new Tabs<WriteNotice>(name));
+  try {
+    await store.load();
+    return await work(store);
+  } finally {
+    store.tabs.close();
+    store.db.close();
+  }
+}
+
+const whenStored = (one: Parley, condition: (tables: Store['tables']) => unknown, what: string) =>
+  withStore(one, ({ tables }) => until(() => condition(tables), what));
+
+const oldestEpoch = ({ account }: Store['tables']): number => account.get('me')!.secrets[0]!.epoch;
+
+const hasEverything = (one: Parley, since: number) =>
+  whenStored(one, ({ coverage }) => coverage.get('current')?.periods.at(-1)!.to! >= since, 'all messages');
+
+async function off(...all: Parley[]): Promise<void> {
+  for (const one of all) {
+    await hasEverything(one, 0);
+    await closeTabs(one);
+    // The node drops old events by a timer, which its clock does not move.
+    await editDocuments(one, 'node', state => ({ ...state, cursor: 'expired' }));
+  }
+}
+
+async function on(one: Parley): Promise<Parley> {
+  const now = Date.now();
+  const again = await browser(node, databaseOf(one));
+  await hasEverything(again, now);
+  return again;
+}
+
+/** The user, as somebody without a browser writes to them. */
+async function asReader(one: Parley): Promise<Writer> {
+  const known = await withStore(one, async ({ tables }) => tables.person.get(addressOf(one)));
+  return { api: { signer: { address: addressOf(one) } }, inbox: { public: identityOf(known)!.key } } as Writer;
+}
+
+const stranger = (name: string) =>
+  announce(new Api(node!, keySigner(newPrivateKey())), { epoch: 1, secret: random(32) }, name);
+
+async function found(one: Parley, text: string): Promise<number> {
+  one.search(text);
+  await until(() => one.found.value?.searching === false, 'the end of the search');
+  return one.found.value!.messages.length;
+}
+
+describe('over the years', { skip: !node }, () => {
+  const { now } = Date;
+  before(async () => {
+    Date.now = () => now() + aheadMs;
+    await pass(0);
+  });
+  afterEach(closeAll);
+  after(() => void (Date.now = now));
+
+  test('a device that was off for 100 days catches up with keys, names, groups and all messages', async () => {
+    let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
+    const address = addressOf(ada);
+    const { id } = await dialog(ada, ben);
+    await say(ada.opened.value!, 'Goodbye');
+    const club = await ada.groups.create('group', 'Club', [addressOf(ben)]);
+    await openGroup(ben, club);
+    const away = ada;
+    const laptop = await browser(node);
+    const copy = await ada.account.saveCopy(PASSPHRASE);
+    await (await laptop.account.readCopy(copy, PASSPHRASE)).use();
+    ada = laptop;
+    await off(away, ada, ben);
+
+    let crew = '';
+    for (const day of [25, 50, 75, 100]) {
+      await pass(25);
+      // Each start announces a new key.
+      ada = await on(ada);
+      ben = await on(ben);
+      await ben.open(id);
+      await say(ben.opened.value!, ...Array.from({ length: 6 }, (_, i) => `Dialog on day ${day}, ${i}`));
+      await say(await openGroup(ben, club), `Club on day ${day}`);
+      if (day === 50) {
+        await ben.account.rename('Benjamin');
+        crew = await ben.groups.create('group', 'Crew', [address]);
+        await say(await openGroup(ben, crew), 'Crew on day 50');
+      }
+      await off(ada, ben);
+    }
+    const since = Date.now();
+    const back = await browser(node, databaseOf(away));
+    const arrivals = arrivalsAt(back);
+    await hasEverything(back, since);
+
+    assert.deepEqual(
+      [await found(back, 'Dialog on'), await found(back, 'Club on'), await found(back, 'Crew on')],
+      [24, 4, 1],
+    );
+    assert.deepEqual(
+      [rowOf(back, id)!.peer!.name, rowOf(back, id)!.unread, rowOf(back, crew)!.role],
+      ['Benjamin', 24, 'member'],
+    );
+    assert.deepEqual([back.backfill.missing.value, back.problems.value, arrivals.value], [undefined, [], []]);
+  });
+
+  test('a device that was off for too long says what may be missing, until other history fills it', async () => {
+    let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
+    const { id } = await dialog(ada, ben);
+    await say(ada.opened.value!, 'Goodbye');
+    const left = Date.now();
+    const first = await ada.account.saveCopy(PASSPHRASE);
+    await off(ada, ben);
+    await pass(20);
+    const laptop = await browser(node);
+    await (await laptop.account.readCopy(first, PASSPHRASE)).use();
+    await hasEverything(laptop, left + 20 * DAY);
+    const archive = await laptop.account.saveCopy(PASSPHRASE);
+    await off(laptop);
+    await pass(380);
+    ben = await on(ben);
+    await ben.open(id);
+    await say(ben.opened.value!, 'Welcome back');
+
+    ada = await on(ada);
+
+    const days = () =>
+      [ada.backfill.missing.value!.from, ada.backfill.missing.value!.to].map(time =>
+        Math.abs(Math.round((time - left) / DAY)),
+      );
+    await until(() => ada.backfill.missing.value, 'the notice');
+    assert.deepEqual(days(), [0, 35]);
+    await ada.open(id);
+    assert.deepEqual(texts(ada.opened.value!), ['Goodbye', 'expired', 'Welcome back']);
+
+    await (await ada.account.readCopy(archive, PASSPHRASE)).use();
+    await until(() => days().join() === '20,35', 'a shorter period');
+    await ada.open(id);
+    ada.backfill.dismissMissing();
+    await until(() => !ada.backfill.missing.value, 'that the notice is gone');
+    assert.ok(texts(ada.opened.value!).includes('expired'));
+    await withStore(ada, store => addCovered(store, [{ from: 0, to: left + 40 * DAY }]));
+    await until(() => !texts(ada.opened.value!).includes('expired'), 'that the line is gone');
+  });
+
+  test('a secret is forgotten after 38 days, but not before its messages are fetched; their keys can be given', async context => {
+    let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
+    const club = await ada.groups.create('group', 'Club', [addressOf(ben)]);
+    await say(await openGroup(ada, club), 'Kept');
+    const atBen = await openGroup(ben, club);
+    await say(atBen, 'Regretted');
+    await atBen.delete([atBen.messages.value.at(-1)!.id]);
+    await say(atBen);
+    await until(() => texts(ada.opened.value!).includes('deleted'), 'the delete');
+    const friend = await stranger('Cleo');
+    await ada.open(await ada.people.dialog(friend.api.signer.address));
+    await say(ada.opened.value!, 'Hello');
+    const send = sender(friend, await asReader(ada));
+    await off(ada, ben);
+    await pass(10);
+    await off((ada = await on(ada)));
+    for (let i = 0; i < 22; i++) await send(`For the old key ${i}`);
+    await pass(39);
+    const failures = signal(0);
+    const { fetch } = globalThis;
+    const failing = context.mock.method(globalThis, 'fetch', async (url: string, init: RequestInit) =>
+      url.includes('limit=250') && ++failures.value
+        ? Response.json({ code: 'internal' }, { status: 500 })
+        : fetch(url, init),
+    );
+
+    ada = await browser(node, databaseOf(ada));
+    await until(() => failures.value > 1, 'that fetching fails');
+    assert.equal(await withStore(ada, async ({ tables }) => oldestEpoch(tables)), 1);
+    failing.mock.restore();
+
+    await whenStored(ada, tables => oldestEpoch(tables) === 2, 'that the secret is forgotten');
+    assert.equal(await found(ada, 'For the old key'), 22);
+    assert.equal(
+      (await withStore(ada, ({ tables }) => tables.keys.read(club)))!.length,
+      1,
+      'none for the deleted text',
+    );
+    await off(ada);
+    ada = await on(ada);
+    const dora = await person('Dora', node);
+    await ada.groups.add(club, [addressOf(dora)]);
+    await (await (await openGroup(ada, club)).offerKeys()).give(addressOf(dora));
+    const atDora = await openGroup(dora, club);
+    await until(() => texts(atDora).includes('Kept'), 'the earlier message');
+  });
+
+  test('a stranger’s flood neither holds a secret nor makes another request unreadable', async () => {
+    let ada = await person('Ada', node);
+    const reader = await asReader(ada);
+    await off(ada);
+    const [honest, flooder] = [sender(await stranger('Cleo'), reader), sender(await stranger('Eve'), reader)];
+    for (let i = 0; i < 24; i++) await honest(`May I ask ${i}`);
+    for (let i = 0; i < 60; i++) await flooder(`Flood ${'x'.repeat(40_000)}`);
+    await pass(10);
+    await off((ada = await on(ada)));
+    await pass(39);
+
+    ada = await on(ada);
+
+    await whenStored(ada, tables => oldestEpoch(tables) === 2, 'that the secret is forgotten');
+    assert.equal(await found(ada, 'May I ask'), 24);
+    assert.ok((await found(ada, 'Flood')) < 60);
+  });
+});
