@@ -1,0 +1,14 @@
+{{- if not .Values.poolSecret }}
+{{- $name := printf "%s-pool" .Release.Name }}
+{{- $stored := dig "data" "secret" "" (lookup "v1" "Secret" .Release.Namespace $name) }}
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}
+  labels: {{- include "parley.labels" . | nindent 4 }}
+  annotations:
+    # The volumes outlive the release, and browsers know the nodes by the push key that derives from this.
+    helm.sh/resource-policy: keep
+data:
+  secret: {{ $stored | default (randBytes 32 | sha256sum | b64enc) }}
+{{- end }}
