@@ -1,0 +1,317 @@
+package dev.parley.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.parley.client.ClientOptions;
+import dev.parley.client.LiveEvent;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.client.network.NetworkClient;
+import dev.parley.crypto.JoinLink;
+import dev.parley.crypto.SigningKey;
+import dev.parley.protocol.Role;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three processes of a private network serve the people of {@link Chatter}: no request fails, and
+ * each message reaches its listener.
+ *
+ * <p>With {@code -Dparley.minutes=60} there are 1 000 listeners. The test first measures what the
+ * nodes can take, and then sends a third of that for so many minutes. It prints 30 rows, and fails
+ * if memory, open files, threads or latency have grown. Without the property it sends a few
+ * messages, and judges no trend.
+ */
+@Tag("slow")
+class EnduranceIT {
+
+  private static final int MINUTES = Integer.getInteger("parley.minutes", 0);
+  private static final boolean IS_LONG = MINUTES > 0;
+  private static final int LISTENERS = IS_LONG ? 1_000 : 12;
+  private static final int ROWS = 30;
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** Java compiles for some minutes before a node is as fast as it can be. */
+  private static final int FULL_SPEED_MINUTES = Math.max(1, Math.min(6, MINUTES / 2));
+
+  /** The documented bounds of the index of arrivals, and of RocksDB's cache with some slack. */
+  private static final double INDEX_MIB = 40;
+
+  private static final double ROCKS_MIB = 96 * 1.1;
+
+  /** As the launcher has it. The whole heap is resident at once, so all other growth is native. */
+  private static final List<String> JAVA_FLAGS =
+      List.of(
+          "-Xmx160m",
+          "-XX:+UseSerialGC",
+          "-XX:+ExitOnOutOfMemoryError",
+          "-Xms160m",
+          "-XX:+AlwaysPreTouch",
+          // Otherwise a collection leaves gaps, which count as arrays of ints.
+          "-XX:MarkSweepAlwaysCompactCount=1");
+
+  private record Row(long messages, Histogram answer, Histogram delivery, List<Vitals> nodes) {}
+
+  @TempDir private Path directory;
+
+  private final Vertx vertx = Vertx.vertx();
+  private final List<JarNode> nodes = new ArrayList<>();
+  private final List<String> grown = new ArrayList<>();
+  private Chatter chatter;
+
+  @AfterEach
+  void stop() throws Exception {
+    Writing.await(vertx.close());
+    for (JarNode node : nodes) {
+      node.close();
+    }
+  }
+
+  @Test
+  void three_nodes_deliver_every_message_and_nothing_grows() throws Exception {
+    startNetwork();
+    await().atMost(PATIENCE).until(chatter::allListen);
+
+    if (IS_LONG) {
+      judge(run(capacity(FULL_SPEED_MINUTES) / 3).subList(ROWS / 3, ROWS));
+      // This shows whether the nodes had reached their full speed at the start.
+      capacity(1);
+    } else {
+      chatter.send(120, 40);
+    }
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(chatter.outstanding()).as(chatter.firstFailure.get()).isZero());
+    System.out.printf(
+        "sent=%d answers=%s delivered=%s repeated=%s moves=%s failures=%s%n",
+        chatter.sent(),
+        chatter.statuses,
+        chatter.delivered,
+        chatter.repeated,
+        chatter.moves,
+        chatter.failures);
+    for (JarNode node : nodes) {
+      node.log().lines().filter(line -> !line.contains("INFO")).forEach(System.out::println);
+    }
+    assertThat(chatter.firstFailure).hasNullValue();
+    assertThat(chatter.delivered.sum()).isEqualTo(chatter.sent());
+    for (JarNode node : nodes) {
+      await().atMost(PATIENCE).until(() -> node.messages() == chatter.sent());
+    }
+    assertThat(grown).isEmpty();
+  }
+
+  private void startNetwork() throws Exception {
+    JarNode first = start("--private");
+    await().until(() -> first.output().matches("(?s).*#join=\\S+\n"));
+    ParleyClient admin =
+        ParleyClient.create(vertx, ClientOptions.of(first.url(), SigningKey.random()));
+    JoinLink firstLink = JoinLink.parse(first.output().substring(first.output().lastIndexOf(' ')));
+    Writing.await(LinkClient.of(admin).join(firstLink));
+    List<SigningKey> people = Stream.generate(SigningKey::random).limit(LISTENERS).toList();
+    for (SigningKey person : people) {
+      Writing.await(NetworkClient.of(admin).add(person.address(), Role.MEMBER));
+    }
+    List<URI> urls = new ArrayList<>(List.of(first.url()));
+    while (urls.size() < 3) {
+      JoinLink link = Writing.await(LinkClient.of(admin).forNode(LinkOptions.NODE)).link();
+      urls.add(start("--join=" + link.url()).url());
+    }
+    // A node that has just joined lacks people, and cannot continue the streams of the others yet.
+    SigningKey last = people.get(LISTENERS - 1);
+    for (int i = 0; i < urls.size(); i++) {
+      URI from = urls.get(i);
+      URI to = urls.get((i + 1) % urls.size());
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofSeconds(1))
+          .ignoreExceptions()
+          .until(() -> open(to, last, open(from, last, null).cursor()) instanceof LiveEvent.Ready);
+    }
+    chatter = new Chatter(vertx, urls, people);
+  }
+
+  /** Opens a stream, and returns the first event that says how that went. */
+  private LiveEvent open(URI node, SigningKey key, String cursor) throws Exception {
+    ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(node, key));
+    Promise<LiveEvent> first = Promise.promise();
+    client
+        .events(cursor)
+        .exceptionHandler(first::tryFail)
+        .handler(
+            event -> {
+              if (event instanceof LiveEvent.Ready || event instanceof LiveEvent.Resync) {
+                first.tryComplete(event);
+              }
+            });
+    return Writing.await(first.future().eventually(client::close));
+  }
+
+  private JarNode start(String flag) throws IOException {
+    Map<String, String> settings = EventListeners.settingsFor(1_000);
+    String data = "--data=node" + nodes.size();
+    ProcessBuilder starting =
+        Jar.process(directory, settings, "node", "--http=127.0.0.1:0", data, flag);
+    if (IS_LONG) {
+      List<String> flags = starting.command().subList(1, starting.command().indexOf("-jar"));
+      flags.clear();
+      flags.addAll(JAVA_FLAGS);
+    }
+    nodes.add(new JarNode(starting));
+    return nodes.get(nodes.size() - 1);
+  }
+
+  /** The messages that reach their listeners in a second, in the best minute at full speed. */
+  private double capacity(int minutes) {
+    double best = 0;
+    for (int minute = 1; minute <= minutes; minute++) {
+      long before = chatter.delivered.sum();
+      chatter.sendAtFullSpeed(60);
+      double rate = (chatter.delivered.sum() - before) / 60.0;
+      System.out.printf("full speed, minute %d: %.0f a second, load %.1f%n", minute, rate, load());
+      best = Math.max(best, rate);
+    }
+    return best;
+  }
+
+  private List<Row> run(double rate) throws Exception {
+    System.out.printf(
+        "%.0f messages a second for %d minutes, %d listeners, %d cores%n"
+            + "minute messages failed load | answer p50 p99 ms | delivery p50 p99 ms"
+            + " | for each node, in MiB: heap | index | resident | RocksDB;"
+            + " files | threads | CPU s%n",
+        rate, MINUTES, LISTENERS, Runtime.getRuntime().availableProcessors());
+    chatter.answerMicros.reset();
+    chatter.deliveryMicros.reset();
+    long start = System.nanoTime();
+    CompletableFuture<Void> sending =
+        CompletableFuture.runAsync(
+            () -> chatter.send((long) (rate * MINUTES * 60), rate),
+            task -> new Thread(task, "chatter").start());
+    List<Row> rows = new ArrayList<>();
+    while (rows.size() < ROWS) {
+      double minute = (rows.size() + 1.0) * MINUTES / ROWS;
+      TimeUnit.NANOSECONDS.sleep(start + (long) (minute * 60e9) - System.nanoTime());
+      Row row =
+          new Row(
+              chatter.sent(),
+              chatter.answerMicros.getIntervalHistogram(),
+              chatter.deliveryMicros.getIntervalHistogram(),
+              new ArrayList<>());
+      for (JarNode node : nodes) {
+        row.nodes().add(Vitals.of(node));
+      }
+      rows.add(row);
+      print(minute, row);
+    }
+    sending.join();
+    return rows;
+  }
+
+  private void print(double minute, Row row) {
+    System.out.printf(
+        "%4.0f %8d %d %4.1f | %5.1f %6.1f | %5.1f %6.1f | %s | %s | %s | %s | %s | %s | %s%n",
+        minute,
+        row.messages(),
+        chatter.failures.sum(),
+        load(),
+        ms(row.answer(), 50),
+        ms(row.answer(), 99),
+        ms(row.delivery(), 50),
+        ms(row.delivery(), 99),
+        each(row, Vitals::heapMib),
+        each(row, Vitals::indexMib),
+        each(row, Vitals::residentMib),
+        each(row, Vitals::rocksMib),
+        each(row, Vitals::openFiles),
+        each(row, Vitals::threads),
+        each(row, Vitals::cpuSeconds));
+  }
+
+  /**
+   * Compares the first half of the rows with the second. The index of arrivals and RocksDB's cache
+   * may grow, but only to their bounds.
+   */
+  private void judge(List<Row> rows) {
+    System.out.printf("the medians of both halves of the last %d rows:%n", rows.size());
+    for (int i = 0; i < nodes.size(); i++) {
+      int node = i;
+      List<Vitals> all = rows.stream().map(row -> row.nodes().get(node)).toList();
+      String of = " of node " + node;
+      double rocksEarly = most(all.subList(0, all.size() / 2), Vitals::rocksMib);
+      double rocksGrowth = most(all, Vitals::rocksMib) - rocksEarly;
+      // The cache of signatures alone goes up and down by more than these 4 MiB.
+      compare(all, "heap" + of, Vitals::heapMib, 1, 4);
+      compare(all, "resident" + of, Vitals::residentMib, 1.03, rocksGrowth);
+      compare(all, "files" + of, Vitals::openFiles, 1.1, 0);
+      compare(all, "threads" + of, Vitals::threads, 1, 2);
+      limit("index" + of + ": at most", most(all, Vitals::indexMib), INDEX_MIB);
+      limit("RocksDB" + of + ": at most", most(all, Vitals::rocksMib), ROCKS_MIB);
+      System.out.println(
+          "      grown most, KiB: " + all.get(all.size() - 1).grownSince(all.get(0)));
+    }
+    compare(rows, "answer p50", row -> ms(row.answer(), 50), 1.25, 1);
+    compare(rows, "answer p99", row -> ms(row.answer(), 99), 1.5, 10);
+    compare(rows, "delivery p50", row -> ms(row.delivery(), 50), 1.25, 1);
+    compare(rows, "delivery p99", row -> ms(row.delivery(), 99), 1.5, 10);
+  }
+
+  private <T> void compare(
+      List<T> rows, String name, ToDoubleFunction<T> value, double factor, double plus) {
+    double early = median(rows.subList(0, rows.size() / 2), value);
+    double late = median(rows.subList(rows.size() / 2, rows.size()), value);
+    limit("%s: %.1f, then".formatted(name, early), late, early * factor + plus);
+  }
+
+  private void limit(String what, double value, double limit) {
+    String line = "%s %.1f, limit %.1f".formatted(what, value, limit);
+    System.out.println((value <= limit ? "ok    " : "GROWS ") + line);
+    if (value > limit) {
+      grown.add(line);
+    }
+  }
+
+  private static <T> double median(List<T> rows, ToDoubleFunction<T> value) {
+    return rows.stream().mapToDouble(value).sorted().toArray()[rows.size() / 2];
+  }
+
+  private static double most(List<Vitals> rows, ToDoubleFunction<Vitals> value) {
+    return rows.stream().mapToDouble(value).max().orElseThrow();
+  }
+
+  private static String each(Row row, ToDoubleFunction<Vitals> value) {
+    return row.nodes().stream()
+        .map(node -> "%3.0f".formatted(value.applyAsDouble(node)))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static double ms(Histogram micros, double percentile) {
+    return micros.getValueAtPercentile(percentile) / 1e3;
+  }
+
+  private static double load() {
+    return ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+  }
+}
