@@ -242,7 +242,7 @@ class LayersTest {
         .and()
         .doNotHaveSimpleName("SipHash")
         .should()
-        .dependOnClassesThat(notIn("java..", BASE))
+        .dependOnClassesThat(notIn("java..", "javax.crypto..", BASE))
         .check(classes);
   }
 

@@ -1,11 +1,9 @@
 package dev.parley.direct;
 
+import dev.parley.base.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.crypto.engines.Salsa20Engine;
 import org.bouncycastle.crypto.engines.XSalsa20Engine;
 import org.bouncycastle.crypto.macs.Poly1305;
@@ -111,16 +109,7 @@ final class NaclBox {
 
   /** Derives other keys: HMAC-SHA-256 with the shared key over a label and data. */
   byte[] derive(String label, byte[] first, byte[] second) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      mac.update(label.getBytes(StandardCharsets.US_ASCII));
-      mac.update(first);
-      mac.update(second);
-      return mac.doFinal();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HMAC-SHA-256", e);
-    }
+    return Hmac.sha256(key, label.getBytes(StandardCharsets.US_ASCII), first, second);
   }
 
   /** For test vectors. */

@@ -1,10 +1,8 @@
 package dev.parley.http.pool;
 
+import dev.parley.base.Hmac;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Options of a node behind a load balancer.
@@ -18,8 +16,6 @@ public record PoolOptions(Duration drain, String secret) {
 
   /** A peer can test guesses against the proof that it gets, so the secret must be long. */
   public static final int MIN_SECRET_CHARS = 32;
-
-  private static final String HMAC = "HmacSHA256";
 
   public PoolOptions {
     if (drain.isNegative()) {
@@ -37,13 +33,9 @@ public record PoolOptions(Duration drain, String secret) {
 
   /** Derives 32 bytes from the secret, which must not be null. */
   public byte[] derive(String purpose) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), HMAC));
-      return mac.doFinal(("parley/pool/1 " + purpose).getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return Hmac.sha256(
+        secret.getBytes(StandardCharsets.UTF_8),
+        ("parley/pool/1 " + purpose).getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -1,12 +1,10 @@
 package dev.parley.node.cluster;
 
+import dev.parley.base.Hmac;
 import dev.parley.crypto.HexSecretFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The shared secret of a cluster. Every member derives the same two TLS certificates from it, one
@@ -49,12 +47,6 @@ public final class ClusterSecret {
   }
 
   private byte[] derived(String purpose) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-      return mac.doFinal(("parley cluster " + purpose).getBytes(StandardCharsets.US_ASCII));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HmacSHA256", e);
-    }
+    return Hmac.sha256(secret, ("parley cluster " + purpose).getBytes(StandardCharsets.US_ASCII));
   }
 }
