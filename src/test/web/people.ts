@@ -17,6 +17,15 @@ import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
 
+// Node.js 20 collects a timeout signal that only `AbortSignal.any` refers to, and then a request waits for ever.
+// A listener keeps the signal alive.
+const timeout = AbortSignal.timeout.bind(AbortSignal);
+AbortSignal.timeout = ms => {
+  const signal = timeout(ms);
+  signal.addEventListener('abort', () => undefined);
+  return signal;
+};
+
 const [first = ''] = (process.env['PARLEY_NODES'] ?? '').split(',');
 export const nodes = (process.env['PARLEY_NODES'] ?? '').split(',').filter(Boolean);
 

@@ -20,13 +20,15 @@ export async function startProxy(
       { hostname, port, path: incoming.url, method: incoming.method, headers: incoming.headers },
       response => {
         answer.writeHead(response.statusCode!, response.headers);
-        response.pipe(answer);
+        response.on('error', () => answer.destroy()).pipe(answer);
       },
     );
     outgoing.on('error', () => answer.destroy());
     answer.on('close', () => outgoing.destroy());
     incoming.pipe(outgoing);
   });
+  // The server shares its event loop with the client. If that is late, it would close a connection that is being reused.
+  server.keepAliveTimeout = 0;
   server.on('connection', socket => {
     if (cut) socket.destroy();
     sockets.add(socket.on('close', () => sockets.delete(socket)));
