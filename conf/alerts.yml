@@ -87,6 +87,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "No peer holds the same records as {{ $labels.instance }}."
+      - alert: ParleyNotReplicated
+        expr: sum without (outcome) (increase(parley_replication_records_total{outcome!="replicated"}[5m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Clients of {{ $labels.instance }} wait for a second node, and none confirms their writes."
       - alert: ParleySilentPeers
         expr: parley_network_silent_peers > 0
         for: 10m

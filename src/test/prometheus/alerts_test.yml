@@ -265,6 +265,27 @@ tests:
         exp_alerts: []
   - interval: 1m
     input_series:
+      - series: 'parley_replication_records_total{instance="a",outcome="timeout"}'
+        values: '0+1x20'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ParleyNotReplicated
+        exp_alerts:
+          - exp_labels: { instance: "a", severity: "warning" }
+            exp_annotations:
+              summary: "Clients of a wait for a second node, and none confirms their writes."
+  - interval: 1m
+    input_series:
+      - series: 'parley_replication_records_total{instance="a",outcome="replicated"}'
+        values: '0+100x20'
+      - series: 'parley_replication_records_total{instance="a",outcome="timeout"}'
+        values: '0 3x20'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ParleyNotReplicated
+        exp_alerts: []
+  - interval: 1m
+    input_series:
       - series: 'parley_network_silent_peers{instance="a"}'
         values: '1x20'
     alert_rule_test:
