@@ -3,11 +3,13 @@ package dev.parley.store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What accidents do to the files of a database. */
@@ -63,19 +65,40 @@ public final class DamagedFiles {
     }
   }
 
-  /** The files of an open database as {@code kill -9} would leave them. */
+  /**
+   * The files of an open database as {@code kill -9} would leave them. The copy is repeated if a
+   * flush or a compaction changed files meanwhile, since it would mix two moments.
+   */
   public static Path killed(Path directory, Path copy) {
     try {
       Files.createDirectories(copy);
-      for (Path file : files(directory, ".*")) {
-        if (Files.isRegularFile(file)) {
-          Files.copy(file, copy.resolve(file.getFileName().toString()));
+      while (!copyUnchanged(directory, copy)) {
+        for (Path file : files(copy, ".*")) {
+          Files.delete(file);
         }
       }
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static boolean copyUnchanged(Path directory, Path copy) throws IOException {
+    Map<Path, Long> before = sizes(directory);
+    try {
+      for (Path file : before.keySet()) {
+        Files.copy(file, copy.resolve(file.getFileName().toString()));
+      }
+    } catch (NoSuchFileException deleted) {
+      return false;
+    }
+    return sizes(directory).equals(before);
+  }
+
+  private static Map<Path, Long> sizes(Path directory) {
+    return files(directory, ".*").stream()
+        .filter(Files::isRegularFile)
+        .collect(Collectors.toMap(file -> file, file -> file.toFile().length()));
   }
 
   /** Names and sizes of all files but those that RocksDB writes about itself. */

@@ -264,7 +264,10 @@ public final class TestStore implements AutoCloseable {
 
   @Override
   public void close() {
-    writes.close();
-    database.close();
+    // A test that fails during a restart closes twice, and RocksDB would crash the JVM.
+    if (database.rocks().isOwningHandle()) {
+      writes.close();
+      database.close();
+    }
   }
 }
