@@ -15,12 +15,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.awaitility.Awaitility;
@@ -33,17 +35,21 @@ import org.awaitility.Awaitility;
 final class WaitReplicatedBenchmark {
 
   private static final int NODES = 3;
+  private static final int WRITERS = 16;
   private static final int TURNS = 40;
   private static final List<Integer> ONE_WAY_MILLIS = List.of(0, 25, 100);
-  private static final List<Integer> AT_ONCE = List.of(1, 16);
+  private static final List<Integer> AT_ONCE = List.of(1, WRITERS);
 
   private final Recipient peer = new Recipient.Peer(SigningKey.random().address());
   private final AtomicInteger unconfirmed = new AtomicInteger();
-  private final ParleyClient client;
+
+  /** Each writer has its own client, since a client has only four requests under way. */
+  private final List<ParleyClient> clients;
+
   private final NetSocket echo;
 
-  private WaitReplicatedBenchmark(ParleyClient client, NetSocket echo) {
-    this.client = client;
+  private WaitReplicatedBenchmark(List<ParleyClient> clients, NetSocket echo) {
+    this.clients = clients;
     this.echo = echo;
   }
 
@@ -62,13 +68,18 @@ final class WaitReplicatedBenchmark {
                   .connectHandler(in -> in.handler(in::write))
                   .listen(0, "127.0.0.1"));
       Cable cable = await(Cable.lay(vertx, server.actualPort()));
+      URI first = network.url(0);
       NetClient dialer = vertx.createNetClient();
       WaitReplicatedBenchmark benchmark =
           new WaitReplicatedBenchmark(
-              ParleyClient.create(vertx, ClientOptions.of(network.url(0), SigningKey.random())),
+              Stream.generate(SigningKey::random)
+                  .limit(WRITERS)
+                  .map(key -> ParleyClient.create(vertx, ClientOptions.of(first, key)))
+                  .toList(),
               await(dialer.connect(cable.port(), "127.0.0.1")));
-      Awaitility.await().until(() -> await(benchmark.send(WriteConcern.REPLICATED)).isReplicated());
-      System.out.println("warm-up: " + benchmark.measure(16));
+      Awaitility.await()
+          .until(() -> await(benchmark.send(0, WriteConcern.REPLICATED)).isReplicated());
+      System.out.println("warm-up: " + benchmark.measure(WRITERS));
       for (int millis : ONE_WAY_MILLIS) {
         network.delay(millis);
         cable.delay(millis);
@@ -90,9 +101,12 @@ final class WaitReplicatedBenchmark {
     Histogram replicated = new ConcurrentHistogram(3);
     unconfirmed.set(0);
     for (int turn = 0; turn < TURNS; turn++) {
-      time(1, this::ping, roundTrip);
-      time(atOnce, () -> send(WriteConcern.COMMITTED), committed);
-      time(atOnce, () -> send(WriteConcern.REPLICATED).onSuccess(this::count), replicated);
+      time(1, writer -> ping(), roundTrip);
+      time(atOnce, writer -> send(writer, WriteConcern.COMMITTED), committed);
+      time(
+          atOnce,
+          writer -> send(writer, WriteConcern.REPLICATED).onSuccess(this::count),
+          replicated);
     }
     return "medians: round trip %.1f ms, committed %.1f ms, replicated %.1f ms; %d not replicated"
         .formatted(median(roundTrip), median(committed), median(replicated), unconfirmed.get());
@@ -102,13 +116,13 @@ final class WaitReplicatedBenchmark {
     return micros.getValueAtPercentile(50) / 1e3;
   }
 
-  private static void time(int atOnce, Supplier<Future<?>> action, Histogram micros)
+  private static void time(int atOnce, IntFunction<Future<?>> action, Histogram micros)
       throws Exception {
     List<Future<?>> running = new ArrayList<>();
     for (int i = 0; i < atOnce; i++) {
       long start = System.nanoTime();
       running.add(
-          action.get().andThen(done -> micros.recordValue((System.nanoTime() - start) / 1_000)));
+          action.apply(i).andThen(done -> micros.recordValue((System.nanoTime() - start) / 1_000)));
     }
     await(Future.all(running));
   }
@@ -119,8 +133,8 @@ final class WaitReplicatedBenchmark {
     return back.future();
   }
 
-  private Future<Receipt> send(WriteConcern concern) {
-    return client.send(peer, Draft.text("hello"), concern);
+  private Future<Receipt> send(int writer, WriteConcern concern) {
+    return clients.get(writer).send(peer, Draft.text("hello"), concern);
   }
 
   private void count(Receipt receipt) {
