@@ -258,13 +258,7 @@ for (const [step, cutAt] of [
     let left = cutAt.source.includes('GROUP') ? 2 : 1;
     await new Promise<void>((resolve, reject) => {
       isCut = request => cutAt.test(request.replace(group, 'GROUP')) && --left <= 0 && (resolve(), true);
-      // If a step before the cut fails, the user tries once more. A second failure ends the test.
-      const tryAgain = (e: unknown) => {
-        if (left <= 0) return;
-        console.warn('the lock-out failed before the cut:', e);
-        return ida.lostDevice.lockOut();
-      };
-      ida.lostDevice.lockOut().catch(tryAgain).catch(reject);
+      ida.lostDevice.lockOut().catch(reject);
     });
     await closeTabs(ida);
     proxy.setConnected(false);
