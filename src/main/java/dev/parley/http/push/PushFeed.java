@@ -66,12 +66,15 @@ final class PushFeed {
         feed.close(stream.number);
       }
     }
-    for (Address user : wanted) {
-      if (!users.containsKey(user)) {
-        Stream stream = new Stream(user);
-        users.put(user, stream);
-        readFromCursor(stream);
-      }
+    wanted.forEach(this::add);
+  }
+
+  /** Follows this user too. */
+  void add(Address user) {
+    if (!users.containsKey(user)) {
+      Stream stream = new Stream(user);
+      users.put(user, stream);
+      readFromCursor(stream);
     }
   }
 

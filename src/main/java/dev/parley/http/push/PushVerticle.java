@@ -112,6 +112,8 @@ public final class PushVerticle extends VerticleBase {
     vertx.setPeriodic(TICK_MS, timer -> tick());
     vertx.setPeriodic(EventQuery.CHECK_MS, timer -> feed.check());
     vertx.setPeriodic(SAVE_MS, timer -> save());
+    // A message that came between a new subscription and the next tick would get no push.
+    push.subscriptions().onNewUser(user -> context.runOnContext(now -> feed.add(user)));
     return feed.start();
   }
 

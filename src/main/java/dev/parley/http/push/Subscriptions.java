@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * All subscriptions of a node, within limits. When the node is full, the network with the most
@@ -69,6 +70,7 @@ public final class Subscriptions {
   /** The users that {@link SharedSubscriptions} has yet to send, and whether each was edited. */
   private final Map<Address, Boolean> unshared = new BoundedMap<>(2 * MAX);
 
+  private Consumer<Address> newUserHandler = user -> {};
   private long day;
   private int size;
   private int allMutes;
@@ -76,6 +78,11 @@ public final class Subscriptions {
 
   Subscriptions(PushServices services) {
     this.services = services;
+  }
+
+  /** The handler is called for a user's first subscription, under the lock. It must not block. */
+  synchronized void onNewUser(Consumer<Address> handler) {
+    newUserHandler = handler;
   }
 
   /**
@@ -125,6 +132,9 @@ public final class Subscriptions {
 
   /** A renewed subscription keeps its place. */
   private void put(Subscription added, ClientNetwork network, long seenMs) {
+    if (!owners.containsKey(added.user())) {
+      newUserHandler.accept(added.user());
+    }
     Owner owner = owners.computeIfAbsent(added.user(), first -> new Owner());
     if (!owner.browsers.containsKey(added.id())) {
       owner.browsers.put(added.id(), new Browser(added, shares.add(network, added)));
