@@ -28,11 +28,16 @@
     <!-- More options for the JVM of the tests, such as -Xint. -->
     <test.jvm></test.jvm>
     <!-- Tags of tests: `mvn test` leaves out the slow ones, which `mvn verify` adds. -->
-    <groups>!slow</groups>
+    <groups>!slow &amp; !own-jvm</groups>
+    <it.groups>slow &amp; !own-jvm</it.groups>
     <excludedGroups>soak</excludedGroups>
     <skipTests>false</skipTests>
     <parley.web.skip>false</parley.web.skip>
     <skipUnitTests>${skipTests}</skipUnitTests>
+    <skipOwnJvmTests>${skipTests}</skipOwnJvmTests>
+    <skipWebTests>${skipTests}</skipWebTests>
+    <!-- The minutes that one test may take, in Java and in Node.js. -->
+    <parley.timeout>2</parley.timeout>
 
     <vertx.version>5.2.3</vertx.version>
     <!-- Its libraries for Linux, macOS and Windows must all resolve in this version. -->
@@ -253,7 +258,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- `mvn spotless:apply` formats the code, and FormatTest checks it. -->
+        <!-- `mvn spotless:apply` formats the code, and .ci/check checks it. -->
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
@@ -504,9 +509,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <!-- All slow tests run together: some mostly wait, while others compute. -->
           <includes><include>**/*Test.java</include><include>**/*IT.java</include></includes>
-          <groups>slow</groups>
+          <groups>${it.groups}</groups>
           <trimStackTrace>false</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
@@ -517,8 +521,23 @@
           <execution>
             <goals>
               <goal>integration-test</goal>
-              <goal>verify</goal>
             </goals>
+          </execution>
+          <execution>
+            <id>own-jvm</id>
+            <goals><goal>integration-test</goal></goals>
+            <configuration>
+              <skipTests>${skipOwnJvmTests}</skipTests>
+              <groups>own-jvm</groups>
+              <reuseForks>false</reuseForks>
+              <forkCount>2</forkCount>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Ends the build before the web tests, if a test in Java has failed. -->
+            <id>verdict</id>
+            <phase>integration-test</phase>
+            <goals><goal>verify</goal></goals>
           </execution>
         </executions>
       </plugin>
@@ -531,6 +550,19 @@
           <classpathScope>test</classpathScope>
           <commandlineArgs>-classpath %classpath ${bench.main} ${bench}</commandlineArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>web-tests</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipWebTests}</skip>
+              <executable>node</executable>
+              <commandlineArgs>src/test/web/run.mjs --timeout=${parley.timeout}</commandlineArgs>
+              <environmentVariables><JAVA_HOME>${java.home}</JAVA_HOME></environmentVariables>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
       <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
@@ -594,13 +626,23 @@
       <!-- -Dparley.web=skip leaves out the web client, for machines without Node.js. -->
       <id>without-web</id>
       <activation><property><name>parley.web</name><value>skip</value></property></activation>
-      <properties><parley.web.skip>true</parley.web.skip></properties>
+      <properties><parley.web.skip>true</parley.web.skip><skipWebTests>true</skipWebTests></properties>
     </profile>
     <profile>
-      <!-- -Dit.test=… runs tests of the jar without the unit tests. -->
+      <id>without-tests</id>
+      <activation><property><name>maven.test.skip</name><value>true</value></property></activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
+    <profile>
+      <!-- -Dit.test=… runs only the named tests of the jar. -->
       <id>one-it</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><skipUnitTests>true</skipUnitTests></properties>
+      <properties>
+        <it.groups>any() | none()</it.groups>
+        <skipUnitTests>true</skipUnitTests>
+        <skipOwnJvmTests>true</skipOwnJvmTests>
+        <skipWebTests>true</skipWebTests>
+      </properties>
     </profile>
     <profile>
       <!-- -Dbench=… generates the code that JMH runs; tests don't need it. -->

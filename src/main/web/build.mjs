@@ -18,7 +18,21 @@ import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
 
-const newest = path => {
+/** All that the built page depends on. */
+export const SOURCES = [
+  'src',
+  'public',
+  'licences',
+  'package-lock.json',
+  'build.mjs',
+  'emoji.mjs',
+  'icons.mjs',
+  'lazy-bundle.mjs',
+  'tsconfig.json',
+].map(name => join(home, name));
+
+/** The time of the last change in a file or a directory. */
+export const newest = path => {
   const found = statSync(path);
   return found.isDirectory()
     ? Math.max(found.mtimeMs, ...readdirSync(path).map(name => newest(join(path, name))))
@@ -67,18 +81,7 @@ function licences({ inputs }) {
 
 async function build(directory) {
   const list = join(directory, 'files.txt');
-  const sources = [
-    'src',
-    'public',
-    'licences',
-    'package-lock.json',
-    'build.mjs',
-    'emoji.mjs',
-    'icons.mjs',
-    'lazy-bundle.mjs',
-    'tsconfig.json',
-  ].map(name => join(home, name));
-  if (existsSync(list) && Math.max(...sources.map(newest)) < statSync(list).mtimeMs) return;
+  if (existsSync(list) && Math.max(...SOURCES.map(newest)) < statSync(list).mtimeMs) return;
   install();
   checkTypes(home);
   const { build: bundle } = await import('esbuild');

@@ -9,6 +9,7 @@ import { groupId } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Chat, Content, Parley, Replacement } from 'model';
 import type { Admin } from 'network';
+import { Node, privateNetwork } from './nodes.mjs';
 import {
   addressOf,
   browser,
@@ -26,8 +27,7 @@ import {
 import { apiOf, codeOf, connected, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
 
-const url = process.env['PARLEY_SECOND_LINK'] ?? '';
-const node = url.split('#')[0]!;
+const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first'));
 
 let ada: Parley;
 let admin: Admin;

@@ -6,6 +6,7 @@ import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import type { WireIdentity, WireMessage } from 'engine/wire';
 import type { Parley } from 'model';
 import type { Admin } from 'network';
+import { Node, privateNetwork } from './nodes.mjs';
 import { fileWith, newFile } from './files';
 import {
   addressOf,
@@ -21,8 +22,10 @@ import {
   texts,
   until,
 } from './people';
-import { apiOf, codeOf, connected, firstLink, isOutside, joinQuietly, newcomer, privateNode } from './private-network';
+import { apiOf, codeOf, connected, isOutside, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
+
+const [{ firstLink, url: privateNode }] = await privateNetwork(new Node('first'));
 
 let ada: Parley;
 let admin: Admin;
@@ -200,7 +203,7 @@ test('somebody who was removed and purged while away is not called a member, and
   const before = await newcomer('Pia', old);
   const [words, her] = [await before.account.words(), addressOf(before)];
   const path = `/identity/${her}`;
-  const api = await apiOf(ada);
+  const api = await apiOf(ada, privateNode);
   const { blob } = await api.get<WireIdentity>(path);
   await closeTabs(before);
   await admin.remove(her, { purge: true });
@@ -352,7 +355,7 @@ test('colleagues are found by name, and one who takes the name of another is mar
 });
 
 test('10 000 colleagues are searched by unverified names, but a forged name is not shown', async context => {
-  const real = await (await apiOf(ada)).get<WireIdentity>(`/identity/${addressOf(ada)}`);
+  const real = await (await apiOf(ada, privateNode)).get<WireIdentity>(`/identity/${addressOf(ada)}`);
   const made = Array.from({ length: 9_999 }, (_, i) => `0x${(i + 1).toString(16).padStart(40, '0')}`);
   const all = [...made, addressOf(ada)];
   const forged = (address: string) => ({
@@ -397,7 +400,7 @@ test('a reported message is purged, and so is all of a member who is removed wit
   const chat = await openGroup(max, id);
   await until(() => texts(chat).includes('Buy more'), 'the offers');
   const [first, second] = chat.messages.value.slice(-2).map(message => message.id);
-  const api = await apiOf(max);
+  const api = await apiOf(max, privateNode);
   const isStored = async (message: string) =>
     (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages`)).messages.some(one => one.msg_id === message);
   const friend = await joinQuietly(await eve.links.forPerson());

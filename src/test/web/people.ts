@@ -13,6 +13,7 @@ import type { DocumentType } from 'engine/store/documents';
 import { RowCipher } from 'engine/store/row-cipher';
 import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
+import { Node } from './nodes.mjs';
 
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
@@ -26,8 +27,10 @@ AbortSignal.timeout = ms => {
   return signal;
 };
 
-const [first = ''] = (process.env['PARLEY_NODES'] ?? '').split(',');
-export const nodes = (process.env['PARLEY_NODES'] ?? '').split(',').filter(Boolean);
+/** The node that people use unless a test names another. */
+export const localNode = await new Node('local').start();
+const first = localNode.plainUrl;
+export const nodes = [first];
 
 /** The open tabs, with the names of their databases. */
 const open = new Map<Parley, string>();

@@ -1,4 +1,4 @@
-/** A private node at the link in PARLEY_FIRST_LINK, which lets its first admin in. All tests share the network. */
+/** What people do in a private network. */
 import { computed } from '@preact/signals';
 import { JoinLink } from 'engine/network/link';
 import { codeIn } from 'engine/network/pending-link';
@@ -8,9 +8,6 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { browser, until, signingKeyOf } from './people';
-
-export const firstLink = process.env['PARLEY_FIRST_LINK'] ?? '';
-export const privateNode = firstLink.split('#')[0]!;
 
 export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
 
@@ -28,7 +25,7 @@ export async function newcomer(name: string, link: Pick<Link, 'url'>, node = lin
 export const isOutside = (one: Parley) => computed(() => one.problems.value.some(({ code }) => code === 'not_invited'));
 
 /** Signs requests as a user, past the engine. */
-export async function apiOf(one: Parley, node = privateNode): Promise<Api> {
+export async function apiOf(one: Parley, node: string): Promise<Api> {
   return new Api(node, keySigner(await signingKeyOf(one)));
 }
 

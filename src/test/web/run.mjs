@@ -1,52 +1,83 @@
-// Runs the tests of the web client: node run.mjs [FILE…]. Those that need a node find its address in PARLEY_NODES,
-// and those for a private network the link of its first admin in PARLEY_FIRST_LINK, or with two nodes in
-// PARLEY_TWO_NODES_LINK.
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+// Runs tests of the web client, each file in its own process and with its own nodes.
+//
+//   node src/test/web/run.mjs                      those of `mvn verify`
+//   node src/test/web/run.mjs talk browser/docs    two files
+//   node src/test/web/run.mjs browser/devices      the files of a folder; `engine` stands for this one
+//
+// --timeout=MINUTES is the time for one test (default: 2). --jobs=N files run at once (default: one for each core).
+import { mkdirSync, readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { posix } from 'node:path';
+import { parseArgs } from 'node:util';
+import { buildJar, prepareScripts, REPORTS, TESTS } from './runner/build.mjs';
+import { startNodeServer } from './runner/node-server.mjs';
+import { runFile } from './runner/test-process.mjs';
 
-const here = dirname(fileURLToPath(import.meta.url));
-const client = join(here, '../../main/web');
-const { checkTypes, install } = await import(pathToFileURL(join(client, 'build.mjs')).href);
+const SUFFIX = /\.test\.(ts|mjs)$/;
 
-install();
-checkTypes(here);
-const { build } = await import(pathToFileURL(join(client, 'node_modules/esbuild/lib/main.js')).href);
-const directory = mkdtempSync(join(tmpdir(), 'parley-client-'));
-const named = process.argv.slice(2).map(name => basename(name).replace(/(\.test)?(\.ts)?$/, '.test.ts'));
-const files = named.length > 0 ? named : readdirSync(here).filter(name => name.endsWith('.test.ts'));
-// All files run in one process, a suite each, so that the engine is loaded and compiled only once.
-const suites = files.map(name => `describe('${name}', () => void require('./${name}'));`);
-const bundle = join(directory, 'all.test.mjs');
-try {
-  await build({
-    stdin: { contents: ["import { describe } from 'node:test';", ...suites].join('\n'), resolveDir: here },
-    outfile: bundle,
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    target: 'node20',
-    sourcemap: 'inline',
-    nodePaths: [join(client, 'node_modules')],
-    // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
-    tsconfigRaw: '{}',
-    alias: {
-      engine: join(client, 'src/engine'),
-      model: join(client, 'src/model'),
-      '@noble/hashes/scrypt.js': join(here, 'scrypt.ts'),
-    },
-    define: {
-      VECTORS: JSON.stringify(join(here, '../resources/vectors')),
-      SOURCES: JSON.stringify(join(client, 'src')),
-    },
-    logLevel: 'warning',
-  });
-  const { status } = spawnSync(process.execPath, ['--enable-source-maps', '--test-reporter=spec', bundle], {
-    stdio: 'inherit',
-  });
-  process.exitCode = status ?? 1;
-} finally {
-  rmSync(directory, { recursive: true, force: true });
+/** What only `.ci/all` runs. */
+const NIGHTLY = /^browser\/(firefox-webkit|devices\/(?!(failover|linking|push)$))/;
+
+/** The longest files start first, so that no core is idle at the end. */
+const FOLDERS = ['browser/devices', 'browser', 'engine', 'browser/interface', 'runner'];
+
+const ALL = readdirSync(TESTS, { recursive: true })
+  .map(path => path.replaceAll('\\', '/'))
+  .filter(path => SUFFIX.test(path) && !path.includes('node_modules/'))
+  .map(path => ({ path, name: path.replace(SUFFIX, ''), folder: path.includes('/') ? posix.dirname(path) : 'engine' }))
+  .sort((a, b) => FOLDERS.indexOf(a.folder) - FOLDERS.indexOf(b.folder) || a.name.localeCompare(b.name));
+
+function exitWithUsage(problem) {
+  console.error(`${problem}\nusage: node src/test/web/run.mjs [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…`);
+  process.exit(2);
 }
+
+function filesNamed(argument) {
+  const wanted = argument.replace(/^.*src\/test\/web\/|\/$/g, '').replace(SUFFIX, '');
+  const found = ALL.filter(({ name, folder }) => name === wanted || folder === wanted);
+  if (found.length === 0) exitWithUsage(`There is no "${argument}" in: ${ALL.map(({ name }) => name).join(' ')}`);
+  return found;
+}
+
+function readArguments() {
+  const options = {
+    timeout: { type: 'string', default: '2' },
+    jobs: { type: 'string', default: String(availableParallelism()) },
+  };
+  try {
+    return parseArgs({ options, allowPositionals: true });
+  } catch (error) {
+    return exitWithUsage(error.message);
+  }
+}
+
+const { values, positionals } = readArguments();
+const [timeoutMs, jobs] = [Number(values.timeout) * 60_000, Number(values.jobs)];
+if (!(timeoutMs > 0 && jobs >= 1)) exitWithUsage('--timeout and --jobs take positive numbers.');
+const files = positionals.length
+  ? [...new Set(positionals.flatMap(filesNamed))]
+  : ALL.filter(({ name }) => !NIGHTLY.test(name));
+
+// The listeners for "exit" stop the child processes.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1));
+
+mkdirSync(REPORTS, { recursive: true });
+const queue = await prepareScripts(files);
+const withNodes = files.filter(({ folder }) => !['browser/interface', 'runner'].includes(folder));
+if (withNodes.length > 0) buildJar({ servesPage: withNodes.some(({ folder }) => folder !== 'engine') });
+const nodeServer = withNodes.length > 0 ? await startNodeServer() : undefined;
+
+const results = [];
+async function work() {
+  for (let file; (file = queue.shift());) results.push(await runFile(file, timeoutMs, nodeServer));
+}
+await Promise.all(Array.from({ length: jobs }, work));
+await nodeServer?.stop();
+
+const failed = results.filter(({ failure }) => failure);
+const total = count => results.reduce((sum, result) => sum + result[count], 0);
+console.log();
+for (const { name, failure } of failed) console.log(`FAILED ${name}: ${failure}`);
+if (failed.length > 0) console.log(`To repeat: node src/test/web/run.mjs ${failed.map(({ name }) => name).join(' ')}`);
+console.log(`web: ${total('passed')} passed, ${failed.length} failed, ${total('skipped')} skipped`);
+process.exitCode = failed.length > 0 ? 1 : 0;

@@ -1,15 +1,16 @@
-/** A private network of two nodes, at the link in PARLEY_TWO_NODES_LINK, which lets its first admin in. */
+/** A private network of two nodes. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { TestContext } from 'node:test';
 import { signal } from '@preact/signals';
 import type { NodeList } from 'engine/store/documents';
 import type { Parley } from 'model';
+import { Node, privateNetwork } from './nodes.mjs';
 import { browser, databaseOf, until } from './people';
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
 
-export const twoNodesLink = process.env['PARLEY_TWO_NODES_LINK'] ?? '';
-export const firstNode = twoNodesLink.split('#')[0]!;
+export const bothNodes = await privateNetwork(new Node('first'), new Node('second'));
+export const [{ firstLink: twoNodesLink, url: firstNode }] = bothNodes;
 
 /** The list of nodes that a browser stores from now on. */
 export function listOf(context: TestContext, one: Parley) {

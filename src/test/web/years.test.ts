@@ -11,6 +11,7 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import { Database } from 'engine/store/database';
 import { Store, type WriteNotice } from 'engine/store/store';
 import type { Parley } from 'model';
+import { Node } from './nodes.mjs';
 import { announce, sender, type Writer } from './dialogs';
 import {
   addressOf,
@@ -29,13 +30,15 @@ import {
   until,
 } from './people';
 
-const { PARLEY_MOVABLE_NODE: node, PARLEY_CLOCK: clock } = process.env;
+const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).start();
+const node = server.url;
 const DAY = 86_400_000;
 const PASSPHRASE = 'a long passphrase';
 let aheadMs = 0;
 
 async function pass(days: number): Promise<void> {
-  aheadMs = Number(await (await fetch(`${clock}?ms=${days * DAY}`)).text());
+  await server.setClock(aheadMs + days * DAY);
+  aheadMs = server.aheadMs;
 }
 
 /** Looks into a browser's database, and follows what its tabs write. */

@@ -1,12 +1,8 @@
 // Two browsers on two nodes and a terminal change their messages, and all see the same.
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { test } from 'node:test';
-import { promisify } from 'node:util';
-import { browser, command, createGroup, elsewhere, failures, node } from './two-nodes.mjs';
+import { parleyWith } from '../nodes.mjs';
+import { browser, createGroup, elsewhere, node } from './two-nodes.mjs';
 import {
   chatRow,
   choose,
@@ -23,11 +19,10 @@ import {
 } from './user.mjs';
 
 /** A user of the first node in a terminal. `run` returns the JSON lines of a `parley chat` command. */
-async function terminalUser(name, directory) {
+async function terminalUser(name) {
   const parley = async (...words) => {
-    const all = [...command.slice(1), ...words, '--key', join(directory, 'key')];
-    const env = { ...process.env, PARLEY_PASSPHRASE: 'secret' };
-    return (await promisify(execFile)(command[0], all, { env })).stdout.split('\n').filter(Boolean);
+    const variables = { PARLEY_PASSPHRASE: 'secret' };
+    return (await parleyWith({ variables }, ...words, '--key', 'key')).split('\n').filter(Boolean);
   };
   const run = async (...words) =>
     (await parley('chat', ...words, '--json', '--node', node)).map(line => JSON.parse(line));
@@ -75,9 +70,7 @@ async function setTimer(page, name) {
   await confirm(page, 'Save');
 }
 
-test('browsers and a terminal react, edit, delete, mention, format, forward and let messages disappear', async t => {
-  const directory = mkdtempSync(join(tmpdir(), 'parley-'));
-  t.after(() => rmSync(directory, { recursive: true }));
+test('browsers and a terminal react, edit, delete, mention, format, forward and let messages disappear', async () => {
   const meet = async () => {
     const ada = await openPage(browser, node);
     await start(ada, 'Ada');
@@ -90,7 +83,7 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     await createGroup(ada, 'Crew', 'Ken');
     return [ada, ken, /0x[0-9a-f]{40}/.exec(invitation)[0]];
   };
-  const [tom, [ada, ken, adaAddress]] = await Promise.all([terminalUser('Tom', directory), meet()]);
+  const [tom, [ada, ken, adaAddress]] = await Promise.all([terminalUser('Tom'), meet()]);
   const both = step => Promise.all([step(ada), step(ken)]);
   await ada.getByRole('button', { name: 'Chat details' }).last().click();
   await press(ada, 'Add');
@@ -192,5 +185,4 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
     await sees(page, 'At seven');
     assert.doesNotMatch(await page.locator('body').textContent(), /Gate 1234|missing/);
   });
-  assert.deepEqual(failures(ada, ken), []);
 });

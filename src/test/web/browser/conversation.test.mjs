@@ -1,12 +1,11 @@
 // People in browsers and terminals, and two nodes between them.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { browser, command, createGroup, elsewhere, failures, node } from './two-nodes.mjs';
+import { directory, parleyWith } from '../nodes.mjs';
+import { browser, createGroup, elsewhere, node, operatorCode } from './two-nodes.mjs';
 import { addressOf, chatRow, copyInviteLink, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
 test('two people connect by an invitation, write to each other, and create a group', async () => {
@@ -41,7 +40,6 @@ test('two people connect by an invitation, write to each other, and create a gro
 
   await ada.reload();
   await sees(ada, 'I do.');
-  assert.deepEqual(failures(ada, ken), []);
 });
 
 test('a newcomer gets the earlier messages when they are shared, and is no stranger to the other members', async () => {
@@ -87,7 +85,6 @@ test('a newcomer gets the earlier messages when they are shared, and is no stran
   await chatRow(ken, 'The Heron?').click();
   await sees(ken, 'The Heron?');
   assert.equal(await ken.locator('.message').count(), 1);
-  assert.deepEqual(failures(ada, ken, gus), []);
 });
 
 test('a chat opens at its first unread message, however many follow', async () => {
@@ -169,7 +166,6 @@ test('a picture arrives without its EXIF data, and a file arrives too', async ()
   await ada.keyboard.press('Escape');
   const other = await save(ada.getByRole('button', { name: /^Save.*page\.html/ }));
   assert.equal(other.suggestedFilename(), 'page.html');
-  assert.deepEqual(failures(ada, ken), []);
 });
 
 /** Saves a backup file from the settings, where the page is. */
@@ -219,13 +215,14 @@ test('a backup file is restored in a second browser, and a code links a third on
 });
 
 test('key backups and files go from the page to the terminal and back, and earlier messages stay readable', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'parley-'));
   const keys = name => join(directory, name);
   const parley = (name, passphrase, ...words) =>
-    execFileSync(command[0], [...command.slice(1), ...words, '--key', keys(name)], {
-      encoding: 'utf8',
-      env: { ...process.env, PARLEY_PASSPHRASE: passphrase, PARLEY_BACKUP_PASSPHRASE: passphrase },
-    });
+    parleyWith(
+      { variables: { PARLEY_PASSPHRASE: passphrase, PARLEY_BACKUP_PASSPHRASE: passphrase } },
+      ...words,
+      '--key',
+      name,
+    );
   const chat = (name, passphrase, ...words) => parley(name, passphrase, 'chat', ...words, '--node', node);
   const sent = (page, text) =>
     page
@@ -233,8 +230,8 @@ test('key backups and files go from the page to the terminal and back, and earli
       .getByRole('img', { name: /^(Sent|Read)/ })
       .waitFor();
 
-  const [ken] = parley('ken', 'secret', 'key', 'new', '--light').split('\n');
-  chat('ken', 'secret', 'inbox');
+  const [ken] = (await parley('ken', 'secret', 'key', 'new', '--light')).split('\n');
+  await chat('ken', 'secret', 'inbox');
   const page = await openPage(browser, `${node}#${ken}`);
   await start(page, 'Mara');
   await page
@@ -243,15 +240,15 @@ test('key backups and files go from the page to the terminal and back, and earli
   await write(page, 'Did the anchor arrive?');
   await sent(page, 'Did the anchor arrive?');
   const mara = await addressOf(page);
-  assert.equal(await readFile(chat('ken', 'secret', 'save', mara, '--to', directory).trim(), 'utf8'), '40 kg');
+  assert.equal(await readFile(await chat('ken', 'secret', 'save', mara, '--to', directory), 'utf8'), '40 kg');
   writeFileSync(keys('photo.jpg'), Buffer.from(await photo(page)));
-  chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
+  await chat('ken', 'secret', 'send', mara, 'In one piece.', '--file', keys('photo.jpg'));
 
   const copy = await saveBackup(page);
-  chat('mara', copy.passphrase, 'restore', copy.file, '--light');
-  assert.match(chat('mara', copy.passphrase, 'read', ken), /Did the anchor arrive\?[^]*In one piece\./);
+  await chat('mara', copy.passphrase, 'restore', copy.file, '--light');
+  assert.match(await chat('mara', copy.passphrase, 'read', ken), /Did the anchor arrive\?[^]*In one piece\./);
 
-  writeFileSync(keys('copy'), parley('ken', 'secret', 'key', 'export'));
+  writeFileSync(keys('copy'), await parley('ken', 'secret', 'key', 'export'));
   const other = await openPage(browser, node);
   await openBackup(other, { file: keys('copy'), passphrase: 'secret' });
   await chatRow(other, 'Mara').click();
@@ -260,8 +257,7 @@ test('key backups and files go from the page to the terminal and back, and earli
   await other.getByRole('img', { name: 'In one piece.' }).waitFor();
   await write(other, 'And the rope.');
   await sent(other, 'And the rope.');
-  assert.match(chat('mara', copy.passphrase, 'read', ken), /And the rope\./);
-  rmSync(directory, { recursive: true });
+  assert.match(await chat('mara', copy.passphrase, 'read', ken), /And the rope\./);
 });
 
 test('the code that the node prints makes an operator, and only one', async () => {
@@ -269,7 +265,7 @@ test('the code that the node prints makes an operator, and only one', async () =
   await start(olga, 'Olga');
   await start(ken, 'Ken');
   for (const page of [olga, ken]) await page.getByLabel('One-time code').waitFor();
-  await olga.getByLabel('One-time code').fill(process.env.PARLEY_CODE);
+  await olga.getByLabel('One-time code').fill(operatorCode);
   await olga.keyboard.press('Enter');
   await olga.getByRole('heading', { name: /^Parley is working/ }).waitFor();
   await press(olga, /^Check the database/);

@@ -1,14 +1,15 @@
-// What is left of a deleted message in the files of a browser's profile. The node is at PARLEY_NODE.
+// What is left of a deleted message in the files of a browser's profile.
 import assert from 'node:assert/strict';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { Node } from '../nodes.mjs';
+import { until } from '../wait.mjs';
 import { launch, onDisk } from './browser.mjs';
 import { chatRow, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
 
-const node = process.env.PARLEY_NODE;
+const { url: node } = await new Node('local').start();
 
 /** The files of a profile that contain these bytes. */
 const filesWith = (profile, bytes) =>
@@ -35,7 +36,7 @@ async function keysOf(page) {
 
 test('neither the words of a deleted message nor the keys of its old rows stay in the profile', async t => {
   const profile = mkdtempSync(join(tmpdir(), 'parley-'));
-  const browser = await launch();
+  const browser = await launch({ full: true });
   let ada = await openPage(onDisk(profile), node);
   t.after(async () => {
     await Promise.all([browser.close(), ada.context().close()]);
@@ -60,7 +61,7 @@ test('neither the words of a deleted message nor the keys of its old rows stay i
   await write(ken, 'Sorry');
   await sees(ada, 'Sorry');
   let after;
-  while ((after = await keysOf(ada)).isStale) await sleep(100);
+  await until(async () => !(after = await keysOf(ada)).isStale, 'new keys');
   await ada.context().close();
   ada = await openPage(onDisk(profile), node);
   await chatRow(ada, 'Sorry').click();

@@ -1,32 +1,24 @@
-// One person in Firefox and one in WebKit talk through a node, which this test starts from target/parley. It needs
-// Debian's firefox-esr, webkit2gtk-driver, xvfb, xauth, pulseaudio and chromium. If PARLEY_PICTURES names a directory,
-// it gets screenshots.
+// One person in Firefox and one in WebKit talk through a node. If PARLEY_PICTURES names a directory, it gets
+// screenshots.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { after, test } from 'node:test';
-import { fileURLToPath } from 'node:url';
 import { drawIcons } from '../../../main/web/icons.mjs';
+import { directory, Node } from '../nodes.mjs';
+import { program } from '../runner/programs.mjs';
 import { launch } from './browser.mjs';
 import { record, wav } from './test-media.mjs';
 import * as user from './user.mjs';
 import { eventually, firefox, webkit } from './webdriver.mjs';
 
-const directory = mkdtempSync(join(tmpdir(), 'parley-'));
 const photo = join(directory, 'flag.png');
 writeFileSync(photo, drawIcons()['icon-maskable.png']);
 
-const node = spawn(fileURLToPath(new URL('../../../../target/parley', import.meta.url)), ['node'], {
-  cwd: directory,
-  env: { ...process.env, PARLEY_HTTP_PORT: '0', PARLEY_P2P_LISTEN: '/ip4/127.0.0.1/tcp/0' },
-  stdio: ['ignore', 'pipe', 'ignore'],
-});
-const [ready] = await once(createInterface(node.stdout), 'line');
-const address = `http://${/127\.0\.0\.1:\d+/.exec(ready)[0]}/`;
+for (const name of ['firefox-esr', 'WebKitWebDriver', 'xvfb-run', 'pulseaudio']) program(name);
+
+const { url: address } = await new Node('local').start();
 // Firefox plays nothing without speakers, so it gets silent ones.
 const socket = join(directory, 'pulse');
 const modules = ['-L', 'module-null-sink', '-L', `module-native-protocol-unix auth-anonymous=1 socket=${socket}`];
@@ -38,9 +30,6 @@ const both = [];
 after(async () => {
   await Promise.all(both.map(browser => browser.close()));
   speakers.kill();
-  node.kill();
-  await once(node, 'exit');
-  rmSync(directory, { recursive: true });
 });
 
 const otherThan = browser => both.find(other => other !== browser);
@@ -189,7 +178,7 @@ const playsIn = (browser, text, seconds) =>
   );
 
 test('both play what Chromium has recorded and seek in a long sound, and Chromium plays what Firefox has recorded', async t => {
-  const chromium = await launch();
+  const chromium = await launch({ full: true });
   t.after(() => chromium.close());
   const page = await user.openPage(chromium, address, { permissions: ['microphone'] });
   await user.start(page, 'Chromium');

@@ -1,16 +1,38 @@
-// The node "Raspberry Pi" has flooded a private network with 3.6 MB from made-up keys. This node got 0.6 MB of that by
-// way of the honest node "Cloud". PARLEY_FIRST_LINK is the link for the first admin.
+// The node "Raspberry Pi" floods a private network from made-up keys, partly by way of the honest node "Cloud".
 import assert from 'node:assert/strict';
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { converged, Node, privateNetwork } from '../nodes.mjs';
+import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { openPage, press } from './user.mjs';
+
+const RELAYED_BYTES = 600_000;
+const DIRECT_BYTES = 3_000_000;
+const NOBODY = `0x${'11'.repeat(20)}`;
+
+// The path of a record is a race, so each part of the flood gets only one.
+const [first, cloud] = await privateNetwork(new Node('first'), new Node('Cloud'));
+await cloud.ask('flood', NOBODY, RELAYED_BYTES);
+await converged(first, cloud);
+await cloud.stop();
+const hostile = await first.add(new Node('Raspberry Pi'));
+await hostile.ask('flood', NOBODY, DIRECT_BYTES);
+await converged(first, hostile);
+await converged(first, await cloud.start());
+
+const diskBytes = ({ data }) =>
+  readdirSync(join(data, 'db'))
+    .map(name => statSync(join(data, 'db', name), { throwIfNoEntry: false })?.size ?? 0)
+    .reduce((sum, size) => sum + size);
 
 let browser;
 before(async () => (browser = await launch()));
 after(() => browser?.close());
 
 test('an admin sees which node floods the network, removes it and purges, and no other node is blamed', async () => {
-  const ada = await openPage(browser, process.env.PARLEY_FIRST_LINK);
+  const ada = await openPage(browser, first.firstLink);
   const heading = name => ada.getByRole('heading', { name });
   const nodes = ada.getByRole('region', { name: 'Nodes', exact: true }).locator('.row');
   await ada.getByLabel('Your name').fill('Ada');
@@ -18,15 +40,17 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await press(ada, 'Create network');
 
   // One of the made-up keys writes to her. It is no colleague.
+  const [, address] = await until(async () => (await first.manage('members')).match(/(0x\w{40}).*Ada/), 'her name');
+  await hostile.ask('flood', address, 60_000);
   await ada.getByRole('button', { name: /^Message requests/ }).waitFor();
 
   await press(ada, 'Settings');
   await press(ada, 'Manage network');
   await heading(/Data from strangers is coming from .Raspberry Pi/).waitFor();
   assert.match(await nodes.first().textContent(), /Raspberry Pi.*Likely source/);
-  const cloud = nodes.filter({ hasText: 'Cloud' });
-  assert.match(await cloud.textContent(), /probably only passed on/);
-  assert.equal(await cloud.locator('.alarm').count(), 0);
+  const cloudRow = nodes.filter({ hasText: 'Cloud' });
+  assert.match(await cloudRow.textContent(), /probably only passed on/);
+  assert.equal(await cloudRow.locator('.alarm').count(), 0);
 
   await press(ada, /^Remove node/);
   await press(ada, 'Remove and delete data');
@@ -34,10 +58,8 @@ test('an admin sees which node floods the network, removes it and purges, and no
   await nodes.filter({ hasText: 'Raspberry Pi' }).waitFor({ state: 'detached' });
   assert.equal(await heading(/is coming from/).count(), 0);
   await heading('Parley is working').waitFor();
-  assert.doesNotMatch(await cloud.textContent(), /strangers/);
+  assert.doesNotMatch(await cloudRow.textContent(), /strangers/);
   await heading('Not in the network').waitFor({ state: 'detached' });
-  assert.deepEqual(
-    ada.errors.filter(error => !error.startsWith('Failed to load resource')),
-    [],
-  );
+  await converged(first, cloud);
+  await until(() => diskBytes(first) + diskBytes(cloud) < DIRECT_BYTES / 2, 'that the databases shrink');
 });

@@ -1,21 +1,25 @@
-// Voice messages and streaming through the service worker, between two people. The node is at PARLEY_NODE.
+// Voice messages and streaming through the service worker, between two people.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { hasPlayed, record, wav } from './test-media.mjs';
 import { copyInviteLink, openPage, openRequest, press, start, write } from './user.mjs';
 
-const node = process.env.PARLEY_NODE;
+const { url: node } = await new Node('local').start();
 const SLICE_BYTES = 262_128;
 const SECONDS = 150;
 const sound = wav(SECONDS);
 
+// A new user asks for an identity that the node does not have yet.
+const expectedErrors = /^Failed to load resource.*404/;
+
 let browser, ada, ken, song;
 before(async () => {
-  browser = await launch();
-  ada = await openPage(browser, node, { permissions: ['microphone'] });
+  browser = await launch({ full: true });
+  ada = await openPage(browser, node, { permissions: ['microphone'], expectedErrors });
   await start(ada, 'Ada');
-  ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`);
+  ken = await openPage(browser, `${node}#${await copyInviteLink(ada)}`, { expectedErrors });
   await ken.getByRole('heading', { name: /Ada.* invites you/ }).waitFor();
   await start(ken, 'Ken');
   await write(ken, 'Sing something');
@@ -57,11 +61,6 @@ test('a long sound starts and is sought without all its pieces, on a first visit
   const pieceAt = seconds => Math.floor((sound.length * seconds) / SECONDS / SLICE_BYTES);
   assert.ok(fetched.includes(pieceAt(135)) && !fetched.includes(pieceAt(100)), `fetched ${fetched}`);
   assert.equal(new Set(fetched).size, fetched.length, `fetched ${fetched}`);
-  // A new user asks for an identity that the node does not have yet.
-  assert.deepEqual(
-    [...ada.errors, ...ken.errors].filter(error => !error.includes('404')),
-    [],
-  );
 });
 
 test('attack: a navigation and a script get nothing from the URL of a sound', async () => {

@@ -1,11 +1,12 @@
-// The page below a path prefix, which a proxy strips. The node is at PARLEY_NODE.
+// The page below a path prefix, which a proxy strips.
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
+import { Node } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { chatRow, copyInviteLink, openAdvanced, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
-const node = new URL(process.env.PARLEY_NODE);
+const node = new URL((await new Node('local').start()).url);
 
 /** What the application that owns the origin serves by itself. */
 const APPLICATION = new Map([
@@ -85,7 +86,6 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
     page.on('request', sent => sent.url().startsWith(origin + prefix) || outside.push(sent.url()));
   watch(ada, '/one/');
   watch(ken, '/two/');
-  application.context().setDefaultTimeout(60_000);
 
   await ada.goto(`${origin}/one/`);
   await start(ada, 'Ada');

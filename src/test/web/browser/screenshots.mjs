@@ -24,7 +24,6 @@ try {
         await applyLook(page, LOOKS[look]);
         pictures.push(await page.screenshot());
       }
-      for (const error of page.errors) console.error(`${name}: ${error}`);
       await page.context().close();
       const file = `${name.replace(/\W+/g, '-')}-${phone ? 'phone' : 'desktop'}.png`;
       await savePictures(pictures, SIDE_BY_SIDE, join(directory, file));

@@ -1,21 +1,21 @@
-// The set-up of tests with two real nodes. PARLEY_NODE is the first, PARLEY_WEB the page of `parley web` for the second,
-// and PARLEY_COMMAND the words that begin a command, as JSON.
+// The set-up of tests with two nodes. `node` is the page of the first, `elsewhere` that of `parley web` for the second.
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
 import { after, afterEach, before } from 'node:test';
+import { Node, startCommand } from '../nodes.mjs';
 import { launch } from './browser.mjs';
 import { press } from './user.mjs';
 
-export const node = process.env.PARLEY_NODE;
-export const elsewhere = process.env.PARLEY_WEB;
-export const command = JSON.parse(process.env.PARLEY_COMMAND);
+const first = await new Node('first').start();
+const second = await new Node('second', { PARLEY_P2P_BOOTSTRAP: first.peerAddress }).start();
+const web = startCommand(['web', '--node', second.plainUrl, '--port', '0', '--no-open']).child;
+export const { url: node, operatorCode } = first;
+export const [elsewhere] = await once(createInterface(web.stdout), 'line');
 
 export let browser;
 before(async () => (browser = await launch()));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
-
-/** What went wrong in pages, without what a node does not have. */
-export const failures = (...pages) =>
-  pages.flatMap(page => page.errors).filter(error => !error.startsWith('Failed to load resource'));
 
 export async function createGroup(page, title, member) {
   await press(page, 'New chat');

@@ -3,7 +3,12 @@ import { open } from './browser.mjs';
 
 /** Opens the page in a profile of its own. The browser denies what is not listed, so notifications are not offered. */
 export const openPage = (browser, address, { permissions = [], ...options } = {}) =>
-  open(browser, address, { permissions: ['clipboard-read', 'clipboard-write', ...permissions], ...options });
+  open(browser, address, {
+    permissions: ['clipboard-read', 'clipboard-write', ...permissions],
+    // A page asks for what a node may not have, and nodes go away.
+    expectedErrors: /^Failed to load resource/,
+    ...options,
+  });
 
 export const press = (page, name) => page.getByRole('button', { name, exact: typeof name === 'string' }).click();
 

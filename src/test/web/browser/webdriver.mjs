@@ -6,20 +6,18 @@ import { connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { until } from '../wait.mjs';
 
-const TIMEOUT_MS = 60_000;
 const ELEMENT = 'element-6066-11e4-a52e-4f735466cecf';
 
-/** Repeats `attempt` until it gives something. */
+/** WebDriver answers "not yet" with an error, so this waits through errors, and names the last one. */
 export async function eventually(what, attempt) {
-  const end = Date.now() + TIMEOUT_MS;
   let cause;
-  while (Date.now() < end) {
-    const result = await attempt().catch(error => void (cause = error));
-    if (result) return result;
-    await sleep(100);
+  try {
+    return await until(() => attempt().catch(error => void (cause = error)), what);
+  } catch (error) {
+    throw Object.assign(error, { cause });
   }
-  throw new Error(`gave up waiting for ${what}`, { cause });
 }
 
 async function freePort() {
@@ -36,8 +34,11 @@ async function start(command, prepare) {
   const child = spawn(command, prepare(home), { env: { ...process.env, HOME: home }, stdio: 'ignore', detached: true });
   await once(child, 'spawn');
   const exited = once(child, 'exit');
+  const kill = () => process.kill(-child.pid);
+  process.on('exit', kill);
   return async () => {
-    process.kill(-child.pid);
+    process.off('exit', kill);
+    kill();
     await exited;
     rmSync(home, { recursive: true, force: true, maxRetries: 10 });
   };

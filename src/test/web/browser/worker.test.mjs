@@ -1,15 +1,17 @@
-// What the service worker does for people: notifications, and new versions of the page. The node is at PARLEY_NODE.
+// What the service worker does for people: notifications, and new versions of the page.
 import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
+import { Node } from '../nodes.mjs';
+import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { pusher } from './pusher.mjs';
 import { connected, copyInviteLink, openPage, openRequest, press, remove, sees, start, write } from './user.mjs';
 
-const node = process.env.PARLEY_NODE;
+const { url: node } = await new Node('local').start();
 
 let browser;
-before(async () => (browser = await launch()));
+before(async () => (browser = await launch({ full: true })));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
@@ -45,7 +47,7 @@ async function upgradable() {
   };
 }
 
-test('a click on a notification opens its conversation, and a delete closes it', { timeout: 300_000 }, async () => {
+test('a click on a notification opens its conversation, and a delete closes it', async () => {
   const ada = await openPage(browser, node, { permissions: ['notifications'] });
   await start(ada, 'Ada');
   const invitation = await copyInviteLink(ada);
@@ -85,7 +87,7 @@ test('a click on a notification opens its conversation, and a delete closes it',
   const count = () => worker.evaluate(async () => (await self.registration.getNotifications()).length);
   assert.equal(await count(), 1);
   await remove(ken, 'Wrong chat');
-  while ((await count()) > 0) await ada.waitForTimeout(100);
+  await until(async () => (await count()) === 0, 'that the notification is closed');
 });
 
 test('a push shows a notification in the user’s language, also beside a visible page', async () => {
@@ -94,11 +96,9 @@ test('a push shows a notification in the user’s language, also beside a visibl
   await press(page, 'Settings');
   await press(page, /^Language/);
   await page.getByRole('dialog').getByText('Deutsch').click();
-  await page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-    while ((await (await caches.match('/language'))?.text()) !== 'de')
-      await new Promise(resolve => setTimeout(resolve, 50));
-  });
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+  const language = () => page.evaluate(async () => (await caches.match('/language'))?.text());
+  await until(async () => (await language()) === 'de', 'that the worker knows the language');
   const push = await pusher(page);
   const general = [{ title: 'Neue Nachrichten', body: '', silent: false }];
   assert.deepEqual(await push(), general);

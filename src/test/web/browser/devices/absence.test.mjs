@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { chatRow, press, sees, write } from '../user.mjs';
-import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, parley, texts } from './harness.mjs';
+import { copyOf, DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 const WITH_GAP = ['Day 0', 'Day 50', 'Day 100', 'Day 200', 'Day 300'];
 
@@ -45,7 +45,7 @@ async function restore(buffer, outcome) {
 test('after 100 days the tablet catches up, and finds a message in a chat that it has not opened', async () => {
   [a] = await network('a');
   laptop = await firstAdmin(a, 'Ada');
-  await parley('network', 'set', '--message-days', '150', '--data', a.data, '--node', a.plainUrl);
+  await a.manage('set', '--message-days', '150');
   ben = await join(await inviteFriend(laptop.page), 'Ben');
   await write(ben.page, 'Day 0');
   await chatRow(laptop.page, 'Day 0').click();

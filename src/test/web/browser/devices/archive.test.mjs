@@ -3,8 +3,9 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join as path } from 'node:path';
 import { test } from 'node:test';
+import { directory, parley } from '../../nodes.mjs';
 import { chatRow, press, remove, row, sees, write } from '../user.mjs';
-import { device, directory, failures, firstAdmin, inviteFriend, join, network, parley } from './harness.mjs';
+import { device, firstAdmin, inviteFriend, join, network } from './harness.mjs';
 
 let a, ben, peer, passphrase;
 
@@ -82,5 +83,4 @@ test('a page without a node restores the backup of the terminal, and goes on wit
   await page.reload();
   await sees(page, 'After the restore');
   assert.equal(await row(page, 'At ten').count(), 1);
-  assert.deepEqual(failures(fresh), []);
 });

@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { chatRow, press, sees, write } from '../user.mjs';
-import { balancedNetwork, device, failures, firstAdmin, inviteFriend, join } from './harness.mjs';
+import { balancedNetwork, device, firstAdmin, inviteFriend, join } from './harness.mjs';
 
 let url, nodes, ada, ben, phone;
 
@@ -101,5 +101,4 @@ test('they go on while each node is killed in turn', async context => {
     refusals.filter(one => !/^50[23]/.test(one)),
     [],
   );
-  assert.deepEqual(failures(ada, ben, phone), []);
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chatRow, sees, write } from '../user.mjs';
-import { failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
 let a, b, ada, ben;
 const said = [];
@@ -102,5 +102,4 @@ test('her node hangs while she sends, and later stores that message too', async 
   await line(ada).waitFor({ state: 'detached' });
   await say(ben, ada, 'Got it once');
   await bothSeeAll();
-  assert.deepEqual(failures(ada, ben), []);
 });

@@ -1,6 +1,4 @@
 // The set-up of a story: node processes of one private network over HTTPS, and browsers with their profiles on disk.
-// PARLEY_JAVA has the words that start Java with Parley and its tests on the class path, as JSON. Whatever a story
-// starts ends with it.
 //
 //   const [a, b] = await network('a', 'b');
 //   const ada = await firstAdmin(a, 'Ada');
@@ -11,13 +9,12 @@
 import { execFile, spawn } from 'node:child_process';
 import { createHash, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { dirname, join as path } from 'node:path';
-import { createInterface } from 'node:readline';
-import { after, afterEach } from 'node:test';
 import { promisify } from 'node:util';
+import { directory, environment, java, javaFlags, NodeProcess, privateNetwork } from '../../nodes.mjs';
+import { program } from '../../runner/programs.mjs';
 import { onDisk } from '../browser.mjs';
 import { openPage, press, start } from '../user.mjs';
 
@@ -25,21 +22,16 @@ export const DAY = 86_400_000;
 const DOMAIN = 'parley.test';
 const run = promisify(execFile);
 
-/** A directory for the story's files. With PARLEY_KEEP it stays, with the nodes' logs and pictures after each test. */
-export const directory = mkdtempSync(path(tmpdir(), 'parley-devices-'));
-
 /** PEM files for all names below parley.test. Nodes and browsers trust them. */
 export const tls = { certificate: path(directory, 'certificate.pem'), key: path(directory, 'key.pem') };
 
-const [java, ...javaFlags] = JSON.parse(process.env.PARLEY_JAVA);
 const trustStore = path(directory, 'trusted.p12');
 const hosts = path(directory, 'hosts');
 const nodes = [];
 const devices = [];
-const balancers = [];
 let aheadMs = 0;
 
-await run('openssl', [
+await run(program('openssl'), [
   ...'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650'.split(' '),
   ...['-subj', `/CN=${DOMAIN}`, '-addext', `subjectAltName=DNS:*.${DOMAIN}`],
   ...['-keyout', tls.key, '-out', tls.certificate],
@@ -60,20 +52,6 @@ javaFlags.push(
   `-Djavax.net.ssl.trustStore=${trustStore}`,
   '-Djavax.net.ssl.trustStorePassword=parley',
 );
-const environment = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^PARLEY_|_proxy$/i.test(name)));
-
-afterEach(async ({ name }) => {
-  if (!process.env.PARLEY_KEEP) return;
-  for (const [i, { page }] of devices.entries())
-    await page?.screenshot({ path: path(directory, `${name.replace(/\W+/g, '-')}-${i}.png`) }).catch(() => undefined);
-});
-
-after(async () => {
-  for (const balancer of balancers) balancer.kill('SIGKILL');
-  await Promise.all([...devices.map(one => one.close()), ...nodes.map(node => node.kill())]);
-  if (process.env.PARLEY_KEEP) console.log(`the story's files are in ${directory}`);
-  else rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
-});
 
 /** A name below parley.test that leads to this machine, for nodes and browsers. */
 export function hostName(name) {
@@ -90,160 +68,57 @@ async function freePort() {
   }
 }
 
-/** Runs a command of `parley`, and returns its output. Its clock is never moved. */
-export const parley = (...words) => parleyWithInput('', ...words);
-
-export async function parleyWithInput(input, ...words) {
-  const env = { ...environment, PARLEY_KEEP_KEY: '0' };
-  const running = run(java, [...javaFlags, 'dev.parley.cli.Main', ...words], { env, cwd: directory });
-  running.child.stdin.end(input);
-  return (await running).stdout.trim();
+/** A node with a name below parley.test, which is yet to be started. */
+export async function httpsNode(name, settings = {}) {
+  const [domain, port] = [hostName(name), await freePort()];
+  const node = new NodeProcess(name, {
+    PARLEY_DOMAIN: domain,
+    PARLEY_HTTP_URL: `https://${domain}:${port}`,
+    PARLEY_HTTP_PORT: await freePort(),
+    PARLEY_HTTPS_HOST: '127.0.0.1',
+    PARLEY_HTTPS_PORT: port,
+    PARLEY_HTTPS_REDIRECT_PORT: 0,
+    PARLEY_HTTPS_CERTIFICATE: tls.certificate,
+    PARLEY_HTTPS_KEY: tls.key,
+    ...settings,
+  });
+  nodes.push(node);
+  await node.setClock(aheadMs);
+  return node;
 }
 
-class Node {
-  #process;
-  #lines;
-
-  constructor(name, port, plainPort, settings) {
-    /** The address of its page. */
-    this.url = `https://${hostName(name)}:${port}/`;
-    /** The same node without TLS, for programs of the test. */
-    this.plainUrl = `http://127.0.0.1:${plainPort}`;
-    this.data = path(directory, name);
-    this.settings = {
-      PARLEY_DATA: this.data,
-      PARLEY_NODE_NAME: name,
-      PARLEY_DOMAIN: `${name}.${DOMAIN}`,
-      PARLEY_HTTP_URL: this.url.slice(0, -1),
-      PARLEY_HTTP_PORT: plainPort,
-      PARLEY_HTTP_INSTANCES: 1,
-      PARLEY_HTTP_LIMITS_ADDRESS_RATE: 0,
-      PARLEY_HTTP_LIMITS_IP_RATE: 0,
-      PARLEY_HTTPS_HOST: '127.0.0.1',
-      PARLEY_HTTPS_PORT: port,
-      PARLEY_HTTPS_REDIRECT_PORT: 0,
-      PARLEY_HTTPS_CERTIFICATE: tls.certificate,
-      PARLEY_HTTPS_KEY: tls.key,
-      PARLEY_P2P_LISTEN: '/ip4/127.0.0.1/tcp/0',
-      ...settings,
-    };
-  }
-
-  log() {
-    return readFileSync(`${this.data}.log`, 'utf8');
-  }
-
-  /** Starts it, also again after `kill` or `stop`. */
-  async start() {
-    this.#process = spawn(java, [...javaFlags, 'dev.parley.cli.SteeredNode', String(aheadMs)], {
-      env: { ...environment, ...this.settings },
-      stdio: ['pipe', 'pipe', openSync(`${this.data}.log`, 'a')],
-    });
-    this.#lines = createInterface({ input: this.#process.stdout })[Symbol.asyncIterator]();
-    const { value } = await this.#lines.next();
-    if (!value?.startsWith('ready')) throw new Error(`the node did not start: ${this.log()}`);
-    this.firstLink = value.split(' ')[1];
-    return this;
-  }
-
-  /** Resolves when it tells a load balancer that it is ready. */
-  async ready() {
-    while (!(await fetch(`${this.plainUrl}/health/ready`)).ok) await new Promise(resolve => setTimeout(resolve, 200));
-  }
-
-  kill() {
-    return this.#end(process => process.kill('SIGKILL'));
-  }
-
-  /** Stops it in order. */
-  stop() {
-    return this.#end(process => process.stdin.end());
-  }
-
-  async #end(how) {
-    const process = this.#process;
-    this.#process = undefined;
-    if (!process || process.exitCode !== null) return;
-    how(process);
-    await once(process, 'exit');
-  }
-
-  /** Its connections stay open and get no answer, as when a machine loses its power. */
-  freeze() {
-    this.#process.kill('SIGSTOP');
-  }
-
-  thaw() {
-    this.#process.kill('SIGCONT');
-  }
-
-  async setClock() {
-    this.#process?.stdin.write(`${aheadMs}\n`);
-    if (this.#process) await this.#lines.next();
-  }
-
-  /** Restarts it, and waits until it has deleted what has expired by the moved clock. That takes a minute. */
-  async expire() {
-    await this.stop();
-    const before = this.log().length;
-    await this.start();
-    this.#process.stdin.write('confirm\n');
-    await this.#lines.next();
-    for (let seconds = 0; !/deleted \d+ expired records/.test(this.log().slice(before)); seconds++) {
-      if (seconds === 120) throw new Error(`nothing has expired: ${this.log()}`);
-      await new Promise(resolve => setTimeout(resolve, 1_000));
-    }
-  }
-
-  /** A link of the root key, which the first node has. Make it before the clocks move. */
-  async invite(...flags) {
-    const output = await parley('network', 'invite', '--data', this.data, '--node', this.plainUrl, ...flags);
-    return output.match(/https:\S+/)[0];
-  }
-}
-
-/** Starts a node. Without PARLEY_JOIN in its settings, it founds a network. */
-export async function startNode(name, settings = {}) {
-  nodes.push(new Node(name, await freePort(), await freePort(), settings));
-  return nodes.at(-1).start();
-}
-
-/** Founds a network at the first node, and lets the others join it. */
-export async function network(first, ...others) {
-  const all = [await startNode(first)];
-  for (const name of others) all.push(await startNode(name, { PARLEY_JOIN: await all[0].invite('--for-node') }));
-  return all;
-}
+/** Starts a private network of such nodes. */
+export const network = async (...names) => privateNetwork(...(await Promise.all(names.map(name => httpsNode(name)))));
 
 /** Three nodes of one network behind Caddy with `conf/Caddyfile`. `url` is the address of their page. */
 export async function balancedNetwork(name) {
   const origin = `https://${hostName(name)}:${await freePort()}`;
   const settings = {
-    PARLEY_DOMAIN: '',
-    PARLEY_HTTPS_CERTIFICATE: '',
-    PARLEY_HTTPS_KEY: '',
     PARLEY_HTTP_URL: origin,
     PARLEY_HTTP_TRUST_FORWARDED_FOR: true,
     PARLEY_HTTP_POOL_SECRET: 'the secret of the nodes in this story',
   };
   const pool = [];
-  for (const one of 'abc') pool.push(new Node(one, await freePort(), await freePort(), settings));
+  for (const one of 'abc') pool.push(new NodeProcess(one, { ...settings, PARLEY_HTTP_PORT: await freePort() }));
   nodes.push(...pool);
+  const hostOf = node => `127.0.0.1:${node.settings.PARLEY_HTTP_PORT}`;
 
   const file = path(directory, 'Caddyfile');
   const site = readFileSync(new URL('../../../../../conf/Caddyfile', import.meta.url), 'utf8')
-    .replace(/10\.0\.0\.(\d):3000/g, (_, number) => new URL(pool[number - 1].plainUrl).host)
+    .replace(/10\.0\.0\.(\d):3000/g, (_, number) => hostOf(pool[number - 1]))
     .replace('chat.example.org {', `${origin} {\nbind 127.0.0.1\ntls ${tls.certificate} ${tls.key}`);
   writeFileSync(file, `{\nadmin off\nauto_https disable_redirects\n}\n${site}`);
   const env = { ...environment, XDG_CONFIG_HOME: directory, XDG_DATA_HOME: directory };
-  const log = openSync(path(directory, 'caddy.log'), 'a');
-  balancers.push(spawn('caddy', ['run', '--config', file], { env, stdio: ['ignore', log, log] }));
+  const log = openSync(path(process.env.TEST_REPORTS, 'caddy.log'), 'a');
+  spawn(program('caddy'), ['run', '--config', file], { env, stdio: ['ignore', log, log] });
 
   for (const [i, node] of pool.entries()) {
     // Nodes with a public URL do not publish their loopback addresses.
-    node.settings.PARLEY_P2P_BOOTSTRAP = pool.flatMap(other => (other === node ? [] : other.plainUrl)).join();
-    if (i > 0) node.settings.PARLEY_JOIN = await pool[0].invite('--for-node');
-    await (await node.start()).ready();
+    node.settings.PARLEY_P2P_BOOTSTRAP = pool
+      .flatMap(other => (other === node ? [] : `http://${hostOf(other)}`))
+      .join();
+    await (i === 0 ? node.start() : pool[0].add(node));
+    await node.ready();
   }
   return { url: `${origin}/`, nodes: pool };
 }
@@ -266,10 +141,10 @@ export const now = () => Date.now() + aheadMs;
 /** Moves the clocks of all nodes and browsers ahead, also of those that start later. */
 export async function moveClocks(ms) {
   aheadMs += ms;
-  await Promise.all([...nodes, ...devices].map(one => one.setClock()));
+  await Promise.all([...nodes, ...devices].map(one => one.setClock(aheadMs)));
 }
 
-/** A browser with a profile of its own. `page` is its tab, and `page.errors` has what went wrong there. */
+/** A browser with a profile of its own. `page` is its tab. */
 class Device {
   page;
 
@@ -365,7 +240,3 @@ export async function inviteFriend(page) {
 /** The texts of the messages that the open chat shows. */
 export const texts = async page =>
   (await page.locator('.message .words').allTextContents()).map(text => text.replace(/\d\d:\d\d$/, ''));
-
-/** What went wrong in pages, without requests that failed. */
-export const failures = (...all) =>
-  all.flatMap(({ page }) => page.errors).filter(error => !error.startsWith('Failed to load resource'));

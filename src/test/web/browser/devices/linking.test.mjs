@@ -4,18 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { chatRow, confirm, press, remove, sees, write } from '../user.mjs';
-import {
-  DAY,
-  device,
-  failures,
-  firstAdmin,
-  inviteFriend,
-  join,
-  moveClocks,
-  network,
-  parley,
-  texts,
-} from './harness.mjs';
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 /** Together they are larger than the quota. */
 const FILES = ['map.bin', 'chart.bin'].map(name => ({
@@ -63,7 +52,7 @@ test('two people talk for 200 days at a node that keeps messages for 150', async
   [a] = await network('a');
   const limits = '--message-days 150 --quota 4MB --largest-file 3MB'.split(' ');
   ada = await firstAdmin(a, 'Ada');
-  await parley('network', 'set', ...limits, '--data', a.data, '--node', a.plainUrl);
+  await a.manage('set', ...limits);
   const { page } = ada;
   ben = await join(await inviteFriend(page), 'Ben');
   await write(ben.page, 'Day 1');
@@ -125,9 +114,7 @@ test('both devices show the same digits and their progress, and go on after a re
   await chatRow(phone.page, 'Day 200').waitFor();
   assert.equal(await chatRow(phone.page, /Buy rope|Welcome aboard/).count(), 0);
 
-  await Promise.all(
-    [ada, phone].map(async one => (await one.restart()).getByText('All chats copied').waitFor({ timeout: 120_000 })),
-  );
+  await Promise.all([ada, phone].map(async one => (await one.restart()).getByText('All chats copied').waitFor()));
 });
 
 test('the phone has every chat, message, file and setting', async () => {
@@ -153,7 +140,6 @@ test('the phone has every chat, message, file and setting', async () => {
 
   await chatRow(page, 'Day 200').click();
   for (const file of FILES) await hasFile(phone, file);
-  assert.deepEqual(failures(ada, phone), []);
 });
 
 test('the quota is free again', async () => {

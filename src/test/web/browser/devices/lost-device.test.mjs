@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chatRow, press, sees, write } from '../user.mjs';
-import { failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
 let ada, dora;
 
@@ -33,5 +33,4 @@ test('her contact at the other node is told, and goes on in the same row', async
   await sees(ada.page, 'before');
   assert.deepEqual(await texts(ada.page), ['before', 'after']);
   assert.equal(await chatRow(ada.page, 'Dora').count(), 1);
-  assert.deepEqual(failures(ada, dora), []);
 });

@@ -1,8 +1,10 @@
 // Pages move away from a node that is gone. Each test goes on where the one before has ended.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { parley } from '../../nodes.mjs';
+import { until } from '../../wait.mjs';
 import { chatRow, press, sees, write } from '../user.mjs';
-import { DAY, failures, firstAdmin, inviteFriend, join, moveClocks, network, parley, texts } from './harness.mjs';
+import { DAY, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 let a, b, c, ada, ben;
 
@@ -33,8 +35,7 @@ async function hasRemovedItself({ page }) {
   await page.getByRole('heading', { name: 'You’ve moved' }).waitFor();
   const remains = async () =>
     (await Promise.all([indexedDB.databases(), caches.keys(), navigator.serviceWorker.getRegistrations()])).flat();
-  for (let tries = 0; tries < 100 && (await page.evaluate(remains)).length > 0; tries++) await page.waitForTimeout(200);
-  assert.deepEqual(await page.evaluate(remains), []);
+  await until(async () => (await page.evaluate(remains)).length === 0, 'that nothing is left');
 }
 
 test('two people talk at two nodes, which then fail', async () => {
@@ -59,7 +60,7 @@ test('two people talk at two nodes, which then fail', async () => {
 test('a page whose node is removed moves at once, with its draft', async () => {
   await composer(ben.page).fill('Half a thought');
   await parley('network', 'remove', b.peer, '--data', a.data, '--node', c.plainUrl);
-  await ben.page.getByText('is no longer part of your network').waitFor({ timeout: 120_000 });
+  await ben.page.getByText('is no longer part of your network').waitFor();
 
   const tab = await beginMove(ben);
   await press(tab, 'Continue');
@@ -69,7 +70,6 @@ test('a page whose node is removed moves at once, with its draft', async () => {
   await sees(tab, 'Welcome');
   assert.deepEqual(await texts(tab), ['Hello', 'Welcome']);
   assert.equal(await composer(tab).inputValue(), 'Half a thought');
-  assert.deepEqual(failures(ben), []);
   await ben.close();
 });
 
@@ -119,5 +119,4 @@ test('the page stays until its last message is sent', async () => {
   await chatRow(tab, 'Ben').click();
   await sees(tab, 'The last one');
   assert.deepEqual(await texts(tab), ['Hello', 'Welcome', 'Moving now', 'The last one']);
-  assert.deepEqual(failures(ada), []);
 });

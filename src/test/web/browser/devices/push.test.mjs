@@ -5,20 +5,11 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import { text as bodyOf } from 'node:stream/consumers';
 import { after, test } from 'node:test';
+import { privateNetwork } from '../../nodes.mjs';
+import { until } from '../../wait.mjs';
 import { pusher } from '../pusher.mjs';
 import { chatRow, confirm, openAdvanced, press, remove, sees, write } from '../user.mjs';
-import {
-  DAY,
-  device,
-  failures,
-  firstAdmin,
-  hostName,
-  inviteFriend,
-  join,
-  moveClocks,
-  startNode,
-  tls,
-} from './harness.mjs';
+import { DAY, device, firstAdmin, hostName, httpsNode, inviteFriend, join, moveClocks, tls } from './harness.mjs';
 
 let a, b, ada, laptop, ben, cem, deliver;
 
@@ -31,7 +22,6 @@ const service = createServer(
   async (request, response) => {
     pushes.push({ url: request.url, headers: request.headers, body: await bodyOf(request) });
     response.writeHead(201).end();
-    service.emit('push');
   },
 );
 after(() => service.close().closeAllConnections());
@@ -56,7 +46,7 @@ function usePushService(host) {
 
 /** Waits for the next push, and hands it to the worker. Returns the notifications that are there afterwards. */
 async function rings() {
-  while (pushes.length === taken) await once(service, 'push', { signal: AbortSignal.timeout(60_000) });
+  await until(() => pushes.length > taken, 'a push');
   const { url, headers } = pushes[taken++];
   assert.ok(headers.authorization.endsWith(Buffer.from(url.split('/')[1].split('.')).toString('base64url')));
   const shown = await deliver();
@@ -82,8 +72,7 @@ async function choose({ page }, chat, ...items) {
 test('notifications are offered after the first message', async () => {
   await once(service.listen(0, '127.0.0.1'), 'listening');
   const settings = { PARLEY_HTTP_PUSH_HOSTS: host, PUSH_SERVICE_PORT: service.address().port };
-  a = await startNode('a', settings);
-  b = await startNode('b', { ...settings, PARLEY_JOIN: await a.invite('--for-node') });
+  [a, b] = await privateNetwork(await httpsNode('a', settings), await httpsNode('b', settings));
   ada = await firstAdmin(a, 'Ada', { permissions: ['notifications'] });
   await ada.context.addInitScript(usePushService, host);
   await ada.page.evaluate(usePushService, host);
@@ -229,5 +218,4 @@ test('the subscription returns with its node, which loses the dead one', async (
   const [listed] = await Promise.all([answered(ada, 'GET', a), unlock()]);
 
   assert.equal((await listed.json()).subscriptions.length, 1);
-  assert.deepEqual(failures(ada, ben, cem), []);
 });

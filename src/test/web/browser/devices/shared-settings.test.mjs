@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chatRow, confirm, openAdvanced, press, sees, write } from '../user.mjs';
-import { DAY, device, failures, firstAdmin, inviteFriend, join, moveClocks, network } from './harness.mjs';
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network } from './harness.mjs';
 
 let a, b, ada, phone, words;
 
@@ -65,5 +65,4 @@ test('the first device tells of the phone, takes its changes, and drops it from 
   await press(phone.page, 'Log out on this device');
   await phone.page.locator('dialog[open] .button.danger').click();
   await others.waitFor({ state: 'detached' });
-  assert.deepEqual(failures(ada, phone), []);
 });

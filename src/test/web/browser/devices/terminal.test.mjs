@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { parley } from '../../nodes.mjs';
 import { chatRow, confirm, press, sees, write } from '../user.mjs';
-import { device, directory, failures, firstAdmin, inviteFriend, network, parley } from './harness.mjs';
+import { device, firstAdmin, inviteFriend, network } from './harness.mjs';
 
 const KEY = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
 let node, ada, ben, self, friend;
@@ -82,5 +83,4 @@ test('a chat that the browser deletes is gone from the terminal', async () => {
   await ada.page.mouse.move(0, 0);
   await inboxUntil(lines => !lines.includes(friend));
   assert.equal(await chat('read', friend), '');
-  assert.deepEqual(failures(ada), []);
 });

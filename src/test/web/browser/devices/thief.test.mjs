@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chatRow, press, sees, write } from '../user.mjs';
-import { copyOf, failures, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
+import { copyOf, firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
 let a, b, ada, dora, eve, thief;
 
@@ -83,7 +83,6 @@ test('the owner locks the thief out, and is back in all groups', async () => {
     await tell(dora, ada, group, 'I am back');
     assert.deepEqual(await texts(dora.page), ['before', 'after', 'I am back']);
   }
-  assert.deepEqual(failures(ada, dora), []);
   await dora.close();
 });
 
@@ -123,5 +122,4 @@ test('an admin undoes a thief who was first', async () => {
   assert.deepEqual(await texts(eve.page), ['before', 'after', 'I am back']);
   assert.doesNotMatch(await chatRow(ada.page, 'Sailing').textContent(), /#\d/, 'the owner has no lookalike’s tag');
   await assertRefused(b, 'Sailing');
-  assert.deepEqual(failures(ada, eve), []);
 });

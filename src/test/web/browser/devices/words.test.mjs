@@ -2,21 +2,9 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { parley, parleyWith } from '../../nodes.mjs';
 import { chatRow, confirm, press, sees, write } from '../user.mjs';
-import {
-  DAY,
-  device,
-  directory,
-  failures,
-  firstAdmin,
-  inviteFriend,
-  join,
-  moveClocks,
-  network,
-  parley,
-  parleyWithInput,
-  texts,
-} from './harness.mjs';
+import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
 const DAYS = [0, 70, 140, 200];
 const inDialog = DAYS.flatMap(day => [`Question ${day}`, `Answer ${day}`]);
@@ -104,7 +92,7 @@ test('the page reminds of the words until they are typed back', async () => {
 test('the words of the page open its messages in the terminal', async () => {
   writeFileSync(`${directory}/passphrase`, 'secret');
   const key = ['--key', 'ada.json', '--passphrase-file', 'passphrase'];
-  await parleyWithInput(words.join(' '), 'key', 'import', '--light', ...key);
+  await parleyWith({ input: words.join(' ') }, 'key', 'import', '--light', ...key);
   assert.match(await parley('chat', '--node', a.plainUrl, ...key, 'inbox'), /Training 0[^]*Answer 0/);
 });
 
@@ -116,7 +104,6 @@ test('two people talk for 200 days, each time with new keys', async () => {
     await talk(day);
     await train(day);
   }
-  assert.deepEqual(failures(ada, ben), []);
   await ada.close();
 });
 
@@ -166,5 +153,4 @@ test('the phone locks the lost device out, and then only its new words work', as
   await tablet.page.getByText('These words belong to an account that was replaced').waitFor();
   await enter(tablet.page, newWords);
   await chatRow(tablet.page, 'I have a new phone').getByRole('img', { name: 'Pinned' }).waitFor();
-  assert.deepEqual(failures(phone, tablet), []);
 });

@@ -1,5 +1,4 @@
-// One browser and one sample server for all tests of the interface.
-import assert from 'node:assert/strict';
+// One browser and one sample server for the tests of a file.
 import { after } from 'node:test';
 import { launch, open } from '../browser.mjs';
 import { serveSample } from '../sample-server.mjs';
@@ -10,12 +9,11 @@ after(async () => {
   server.close();
 });
 
-/** Runs `steps` in a page of its own, which must not report an error. */
+/** Runs `steps` in a page of its own. */
 export async function visit(query, options, steps) {
   const page = await open(browser, server.address + query, options);
   await page.locator('#parley > *').first().waitFor();
   await steps(page);
-  assert.deepEqual(page.errors, []);
   await page.context().close();
 }
 

@@ -1,68 +1,115 @@
 package dev.parley.cli;
 
 import dev.parley.bus.PeerClocks;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.http.push.PushNetwork;
+import dev.parley.node.Flood;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.shell.Logging;
 import dev.parley.store.Writers;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The process of a node that a test steers, with its settings in the environment. The argument says
- * by how many milliseconds its clock is ahead. A line of input is a new such number, or "confirm"
- * to make the node trust its clock, or "expire" to start the hourly expiry now. It ends with its
+ * A node that a test steers by lines of text; {@link #answer} has the commands. It ends with its
  * input, so it never outlives its test.
  */
 final class SteeredNode {
 
-  private SteeredNode() {}
+  private final Vertx vertx;
+  private final Parley node;
+  private volatile long aheadMs;
 
-  public static void main(String[] arguments) throws IOException {
+  private SteeredNode(Vertx vertx, Map<String, String> settings, long aheadMs) {
+    this.vertx = vertx;
+    this.aheadMs = aheadMs;
+    ParleyOptions options =
+        withPushService(
+            NodeConfig.load(null, settings, Map.of()).options(), settings.get("PUSH_SERVICE_PORT"));
+    node = Parley.create(vertx, options.withClock(this::now)).await();
+    node.certified().await();
+  }
+
+  /** The settings are in the environment. The argument says how far the clock is ahead, in ms. */
+  public static void main(String[] arguments) {
     // Reading the settings may log, and standard output is for the test.
     Logging.configure("info", false);
-    AtomicLong aheadMs = new AtomicLong(Long.parseLong(arguments[0]));
-    InstantSource clock = () -> InstantSource.system().instant().plusMillis(aheadMs.get());
-    NodeConfig settings = NodeConfig.load(null, System.getenv(), Map.of());
-    try {
-      Vertx vertx = Vertx.vertx();
-      Parley node =
-          Parley.create(vertx, withPushService(settings.options()).withClock(clock)).await();
-      node.certified().await();
-      System.out.println("ready " + (node.firstLink() == null ? "" : node.firstLink().url()));
-      BufferedReader input =
-          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-      for (String line; (line = input.readLine()) != null; ) {
-        if (line.equals("confirm")) {
-          // Nothing expires after a jump of the clock until peers have the same time.
-          vertx.eventBus().publish(node.addresses().clocks(), new PeerClocks(1, List.of(0L)));
-        } else if (line.equals("expire")) {
-          Writers.expireNow(vertx);
-        } else {
-          aheadMs.set(Long.parseLong(line));
-        }
-        System.out.println("moved");
-      }
-      node.close().await();
-    } catch (Exception e) {
-      e.printStackTrace();
-    }
+    BufferedReader input =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+    run(System.getenv(), Long.parseLong(arguments[0]), input, System.out);
     Runtime.getRuntime().halt(0);
   }
 
+  /** Starts a node, prints a line of JSON about it, and then answers each command with a line. */
+  static void run(
+      Map<String, String> settings, long aheadMs, BufferedReader input, PrintStream output) {
+    Vertx vertx = Vertx.vertx();
+    try {
+      SteeredNode steered = new SteeredNode(vertx, settings, aheadMs);
+      output.println(steered.description());
+      input.lines().forEach(line -> output.println(steered.answer(line.split(" "))));
+      steered.node.close().await();
+    } catch (Exception e) {
+      e.printStackTrace();
+      output.println("error: " + e);
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  private Instant now() {
+    return Instant.now().plusMillis(aheadMs);
+  }
+
+  private JsonObject description() {
+    return new JsonObject()
+        .put("plainUrl", "http://127.0.0.1:" + node.httpPort())
+        .put("peerAddress", node.peerAddresses().stream().findFirst().orElse(""))
+        .put("firstLink", node.firstLink() == null ? "" : node.firstLink().url())
+        .put("operatorCode", node.operatorCode());
+  }
+
+  private String answer(String[] words) {
+    switch (words[0]) {
+      case "clock" -> aheadMs = Long.parseLong(words[1]);
+      // Nothing expires after a jump of the clock until peers confirm the time.
+      case "confirm" ->
+          vertx.eventBus().publish(node.addresses().clocks(), new PeerClocks(1, List.of(0L)));
+      case "expire" -> Writers.expireNow(vertx);
+      case "flood" ->
+          Flood.store(vertx, node, Address.parse(words[1]), Long.parseLong(words[2])).await();
+      case "digest" -> {
+        return digest();
+      }
+      default -> throw new IllegalArgumentException("unknown command " + words[0]);
+    }
+    return "done";
+  }
+
+  /** The roots of the Merkle trees of all domains. */
+  private String digest() {
+    var answer =
+        vertx
+            .eventBus()
+            .<SyncAnswer.Roots>request(node.addresses().reader(), new SyncQuery.Roots());
+    return answer.await().body().roots().stream().map(Bytes::toHex).toList().toString();
+  }
+
   /** No setting lets a node reach a push service on its own machine, or at another port. */
-  private static ParleyOptions withPushService(ParleyOptions options) {
-    String port = System.getenv("PUSH_SERVICE_PORT");
+  private static ParleyOptions withPushService(ParleyOptions options, String port) {
     if (port == null) {
       return options;
     }

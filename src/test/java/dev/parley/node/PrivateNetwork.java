@@ -21,12 +21,9 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
@@ -43,7 +40,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -51,7 +47,6 @@ import java.util.stream.Stream;
 public final class PrivateNetwork implements AutoCloseable {
 
   private static final String FIRST = "first";
-  private static final int JUNK_BYTES = 60_000;
 
   private final Vertx vertx;
   private final Path directory;
@@ -219,19 +214,7 @@ public final class PrivateNetwork implements AutoCloseable {
 
   /** Stores messages of made-up keys at a node. It goes around the entrance, as an operator can. */
   public void flood(Parley node, Address victim, long bytes) {
-    Random random = new Random(bytes);
-    List<SignedRecord> records = new ArrayList<>();
-    long ts = System.currentTimeMillis() - 60_000;
-    for (int i = 0; i < bytes / JUNK_BYTES; i++) {
-      byte[] junk = new byte[JUNK_BYTES];
-      random.nextBytes(junk);
-      records.add(
-          new Author(SigningKey.random(), SigningString.PLAIN, node.peerId())
-              .record(ts, signed -> Message.dialog(victim, 0, "", Bytes.of(junk), signed))
-              .stamped(Hlc.of(ts, i)));
-    }
-    Submission submission = new Submission(records, Source.REPLICA, false);
-    await(vertx.eventBus().request(node.addresses().writer(), submission));
+    await(Flood.store(vertx, node, victim, bytes));
   }
 
   /** The size of the files of a node's database. */

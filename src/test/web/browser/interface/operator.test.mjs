@@ -1,30 +1,16 @@
 // The operator's page in a browser, with a sample node.
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { launch, open } from './browser.mjs';
-import { overflowing } from './looks.mjs';
-import { serveSample } from './sample-server.mjs';
-import { node } from './screens/operator.mjs';
-
-let server;
-let browser;
-before(async () => {
-  server = await serveSample();
-  browser = await launch();
-});
-after(async () => {
-  await browser?.close();
-  server?.close();
-});
+import { test } from 'node:test';
+import { overflowing } from '../looks.mjs';
+import { node } from '../screens/operator.mjs';
+import { visit as visitSample } from './visit.mjs';
 
 /** Opens the page of a node that is in one of the states of node-state.ts, or gives this user no rights. */
-async function visit(kind, options, steps) {
-  const page = await open(browser, `${server.address}#operator`, { reducedMotion: 'reduce', ...options });
-  await node(kind)(page);
-  await steps(page);
-  assert.deepEqual(page.errors, []);
-  await page.context().close();
-}
+const visit = (kind, options, steps) =>
+  visitSample('#operator', { reducedMotion: 'reduce', ...options }, async page => {
+    await node(kind)(page);
+    await steps(page);
+  });
 
 const calls = async page =>
   (await page.evaluate(() => window.parley.calls)).map(call => call.replace(/16Uiu2\w+/, 'ID'));

@@ -1,0 +1,109 @@
+// Runs one test file. The timeout is kept outside of its process, so it also ends an endless loop.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { REPORTS } from './build.mjs';
+
+/** The time that a process gets to clean up, or to print its stack after SIGINT. */
+const GRACE_MS = 3_000;
+
+const FLAGS = [
+  '--enable-source-maps',
+  '--trace-sigint',
+  '--test-force-exit',
+  `--import=${new URL('hooks.mjs', import.meta.url)}`,
+  `--test-reporter=${new URL('reporter.mjs', import.meta.url)}`,
+];
+
+const temporary = mkdtempSync(join(tmpdir(), 'parley-'));
+const running = new Set();
+process.on('exit', () => {
+  running.forEach(killGroup);
+  rmSync(temporary, { recursive: true, force: true, maxRetries: 5 });
+});
+
+/** Kills a process and all that it has started. */
+function killGroup(child) {
+  try {
+    process.kill(process.platform === 'win32' ? child.pid : -child.pid, 'SIGKILL');
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error;
+  }
+}
+
+const seconds = ms => `${(ms / 1000).toFixed(1)} s`;
+
+/** Prints what happens, and stops at the first failure: later tests often build on earlier ones. */
+export async function runFile({ name, script }, timeoutMs, nodeServer) {
+  const print = text => console.log(text.replace(/^/gm, `[${name}] `));
+  const reports = join(REPORTS, name);
+  rmSync(reports, { recursive: true, force: true });
+  mkdirSync(reports, { recursive: true });
+  const began = performance.now();
+  const child = spawn(process.execPath, [...FLAGS, script], {
+    env: { ...process.env, ...nodeServer?.environment, TMPDIR: temporary, TEST_REPORTS: reports },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+    detached: true,
+  });
+  running.add(child);
+  child.on('exit', () => killGroup(child));
+
+  const result = { name, passed: 0, skipped: 0, failure: undefined };
+  let isComplete = false;
+  let place = 'before the first test';
+  function fail(details) {
+    if (result.failure) return;
+    result.failure = `${place}: ${details.split('\n')[0]}`;
+    print(`✖ ${place}\n${details}`);
+  }
+
+  function stop(signal) {
+    child.kill(signal);
+    setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
+  }
+
+  const timer = setTimeout(() => {
+    fail(`timeout after ${seconds(timeoutMs)}`);
+    nodeServer?.dumpThreads();
+    stop('SIGINT');
+  }, timeoutMs);
+
+  const handlers = {
+    start: ({ test }) => {
+      place = test;
+      timer.refresh();
+    },
+    pass: ({ test, ms }) => {
+      result.passed++;
+      if (place === test) place = `after "${test}"`;
+      print(`✔ ${test} (${seconds(ms)})`);
+    },
+    skip: ({ reason }) => {
+      result.skipped++;
+      console.log(`SKIPPED ${name}: ${reason}`);
+    },
+    end: () => (isComplete = true),
+    fail: ({ test = place, details }) => {
+      place = test;
+      fail(details);
+      stop('SIGTERM');
+    },
+  };
+  for (const output of [child.stdout, child.stderr]) createInterface(output).on('line', print);
+  createInterface(child.stdio[3]).on('line', line => {
+    if (result.failure) return;
+    const event = JSON.parse(line);
+    handlers[event.type](event);
+  });
+
+  const [code, signal] = await once(child, 'close');
+  clearTimeout(timer);
+  running.delete(child);
+  if (code !== 0 || !isComplete) fail(`the process ended early, with ${signal ?? `exit code ${code}`}`);
+  if (result.passed + result.skipped === 0) fail('the file has no test');
+  print(result.failure ? `FAILED; see also ${REPORTS}` : `done in ${seconds(performance.now() - began)}`);
+  return result;
+}

@@ -1,0 +1,56 @@
+// However a test file goes wrong, it ends, and its failure has a name.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { runFile } from './test-process.mjs';
+
+const TIMEOUT_MS = 60_000;
+const from = path => JSON.stringify(new URL(path, import.meta.url));
+
+/** Runs a file that leaves a channel open, as an engine does. Its time is over when it prints "stuck". */
+async function run({ mock }, code) {
+  const script = join(tmpdir(), 'sample.mjs');
+  writeFileSync(
+    script,
+    `import { after, before, describe, test } from 'node:test'; new BroadcastChannel('');\n${code}`,
+  );
+  const lines = [];
+  mock.timers.enable({ apis: ['setTimeout'] });
+  mock.method(console, 'log', line => {
+    lines.push(line);
+    if (line.endsWith('] stuck')) setImmediate(() => mock.timers.tick(TIMEOUT_MS));
+  });
+  return { ...(await runFile({ name: 'runner/sample', script }, TIMEOUT_MS)), output: lines.join('\n') };
+}
+
+test('all passed tests are counted', async context => {
+  const { passed, failure } = await run(context, `for (let i = 0; i < 200; i++) test('t' + i, () => {});`);
+  assert.deepEqual([passed, failure], [200, undefined]);
+});
+
+test('an endless loop is named with its stack', async context => {
+  const spin = `function spin() { console.log('stuck'); for (;;); }`;
+  const { failure, output } = await run(context, `describe('s', () => test('a', ${spin}));`);
+  assert.match(failure, /^a: timeout/);
+  assert.match(output, /at .*spin/);
+});
+
+const FOR_EVER = 'new Promise(() => {})';
+const THROWS = `() => { throw new Error('boom'); }`;
+const FAILURES = {
+  'a failed last test': [`test('a', () => {}); test('b', ${THROWS});`, /^b: Error: boom/],
+  'a failed set-up': [`describe('s', () => { before(${THROWS}); test('a', () => {}); });`, /boom/],
+  'a failed clean-up': [`after(${THROWS}); test('a', () => {});`, /boom/],
+  'a wait without end': [`test('a', () => (console.log('stuck'), ${FOR_EVER}));`, /^a: timeout/],
+  'an early exit': [`test('a', () => process.exit(0));`, /^a: the process ended early/],
+  'a rejection that nobody handles': [`test('a', () => (Promise.reject('boom'), ${FOR_EVER}));`, /^a: .*boom/],
+  'a missing program in CI': [
+    `import { program } from ${from('programs.mjs')}; process.env.CI = 'true'; program('no-such-program');`,
+    /there is no no-such-program/,
+  ],
+};
+
+for (const [name, [code, expected]] of Object.entries(FAILURES))
+  test(`${name} fails the file`, async context => assert.match((await run(context, code)).failure, expected));
