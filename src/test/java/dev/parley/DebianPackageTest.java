@@ -2,7 +2,6 @@ package dev.parley;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.node.NodeConfig;
 import java.io.IOException;
@@ -45,7 +44,7 @@ class DebianPackageTest {
   @BeforeAll
   static void build() throws Exception {
     Programs.assumeInstalled("dpkg", "dpkg-deb", "debconf-set-selections");
-    assumeTrue(
+    Programs.assumeInstalled(
         Files.readString(Path.of("/usr/share/debconf/frontend")).contains("DPKG_ROOT"),
         "this debconf is too old to work in another directory");
     for (String command : NEED_ROOT) {

@@ -27,7 +27,7 @@ public final class Heap {
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
-  /** The bytes in use after a full collection. Only an {@code @Isolated} test can rely on it. */
+  /** The bytes in use after a full collection. Only a test with {@link OwnJvm} can rely on it. */
   public static long used() {
     // The second collection frees what cleaners have released after the first.
     System.gc();

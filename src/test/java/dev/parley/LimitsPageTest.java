@@ -14,9 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page on limits names every constant that caps a count, with its value. */
+@Tag("check")
 class LimitsPageTest {
 
   private static final Path PAGE = Path.of("src/main/resources/docs/reference/limits.md");

@@ -1,45 +1,41 @@
 package dev.parley;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and runs other programs for tests. */
 public final class Programs {
 
-  private static final long TIMEOUT_MINUTES = 30;
-
   private Programs() {}
 
-  /** Runs a program and returns its output. If it fails, the test fails with that output. */
+  /**
+   * Runs a program and returns its output, which also goes to the test's report as it comes. If it
+   * fails, the test fails with that output.
+   */
   public static String run(ProcessBuilder program) throws IOException, InterruptedException {
-    Path file = Files.createTempFile("program", ".log");
-    try {
-      String end = awaitEnd(program.redirectErrorStream(true).redirectOutput(file.toFile()));
-      String output = Files.readString(file);
-      assertThat(end).as("%s: %s", program.command(), output).isEqualTo("exit code 0");
+    Process process = program.redirectErrorStream(true).redirectOutput(Redirect.PIPE).start();
+    try (InputStream printed = process.getInputStream()) {
+      ByteArrayOutputStream all = new ByteArrayOutputStream();
+      byte[] chunk = new byte[8192];
+      for (int length; (length = printed.read(chunk)) >= 0; ) {
+        System.out.write(chunk, 0, length);
+        all.write(chunk, 0, length);
+      }
+      String output = all.toString(StandardCharsets.UTF_8);
+      assertThat(process.waitFor()).as("exit code of %s: %s", program.command(), output).isZero();
       return output;
-    } finally {
-      Files.delete(file);
-    }
-  }
-
-  private static String awaitEnd(ProcessBuilder program) throws IOException, InterruptedException {
-    Process process = program.start();
-    try {
-      return process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)
-          ? "exit code " + process.exitValue()
-          : "timeout after " + TIMEOUT_MINUTES + " minutes";
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly().waitFor();
@@ -64,22 +60,27 @@ public final class Programs {
     return program.command(Stream.concat(reset.stream(), program.command().stream()).toList());
   }
 
-  /** Skips the test unless all these programs are on the path. */
+  /** Skips the test unless all these programs are on the path. With {@code CI=true} it fails. */
   public static void assumeInstalled(String... names) {
     for (String name : names) {
-      assumeTrue(find(name).isPresent(), "there is no " + name + " on the path");
+      assumeInstalled(find(name).isPresent(), "there is no " + name + " on the path");
     }
   }
 
-  /** The path of Chromium. If there is none, the test is skipped. */
-  public static String chromium() {
-    return find("chromium", "chromium-browser", "google-chrome")
-        .orElseGet(() -> abort("there is no Chromium on the path"));
+  /** The same for a program that the test has looked for itself. */
+  public static void assumeInstalled(boolean isInstalled, String problem) {
+    if (!isInstalled && "true".equals(System.getenv("CI"))) {
+      throw new AssertionError(problem);
+    }
+    assumeTrue(isInstalled, problem);
   }
 
-  /** The same, but prefers the headless shell. It takes half the CPU, and has no notifications. */
+  /** The path of Chromium. Its headless shell is preferred, which takes half the CPU. */
   public static String headlessChromium() {
-    return find("chromium-headless-shell").orElseGet(Programs::chromium);
+    Optional<String> found =
+        find("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
+    assumeInstalled(found.isPresent(), "there is no Chromium on the path");
+    return found.orElseThrow();
   }
 
   private static Optional<String> find(String... names) {

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the annotations that the build relies on, since nothing else fails if one is missing. */
+@Tag("check")
 class TestAnnotationsTest {
 
   private static final Pattern MEASURES_HEAP = Pattern.compile("Heap\\.(used|keptBy)\\(");
@@ -23,10 +25,10 @@ class TestAnnotationsTest {
   }
 
   @Test
-  void every_test_that_measures_the_heap_runs_alone() throws IOException {
+  void every_test_that_measures_the_heap_has_its_own_jvm() throws IOException {
     for (Path source : sources("Test.java")) {
       if (MEASURES_HEAP.matcher(Files.readString(source)).find()) {
-        assertThat(source).content().contains("\n@Isolated");
+        assertThat(source).content().contains("\n@OwnJvm");
       }
     }
   }

@@ -1,8 +1,8 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import dev.parley.direct.RawPeer;
 import dev.parley.npm.NodePrograms;
 import java.io.IOException;
@@ -191,7 +191,7 @@ class DirectIT {
 
   @Test
   void incoming_messages_do_not_disturb_line_editing_on_a_terminal() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script makes terminals");
+    Programs.assumeInstalled("script");
     ProcessBuilder jar = Jar.process(directory, Map.of(), "listen", "0");
     ProcessBuilder inTerminal =
         new ProcessBuilder("/usr/bin/script", "-qec", String.join(" ", jar.command()), "/dev/null")

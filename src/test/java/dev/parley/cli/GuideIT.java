@@ -1,7 +1,6 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.client.TestNode;
@@ -158,7 +157,7 @@ class GuideIT {
     Path installed = PYTHON.resolve("installed-from.txt");
     if (Files.notExists(installed) || Files.mismatch(REQUIREMENTS, installed) != -1) {
       boolean made = quietly("python3", "-m", "venv", PYTHON.toString());
-      assumeTrue(made, "there is no Python with venv on the path");
+      Programs.assumeInstalled(made, "there is no Python with venv on the path");
       assertThat(
               quietly(
                   interpreter.toString(),

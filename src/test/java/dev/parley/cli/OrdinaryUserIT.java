@@ -28,6 +28,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * user "nobody".
  */
 @Tag("slow")
+@Tag("soak")
 @Order(1)
 class OrdinaryUserIT {
 

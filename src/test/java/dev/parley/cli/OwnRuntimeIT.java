@@ -1,11 +1,11 @@
 package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.parley.FreePort;
+import dev.parley.Programs;
 import dev.parley.crypto.HexSecretFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -47,7 +47,7 @@ class OwnRuntimeIT {
 
   @BeforeAll
   static void makeTree(@TempDir Path parent) throws Exception {
-    assumeTrue(Files.exists(Path.of("/usr/bin/zip")), "there is no zip");
+    Programs.assumeInstalled("zip");
     tree = parent.resolve("tree");
     ProcessBuilder make = new ProcessBuilder(".ci/make-tree", JAR, tree.toString());
     make.environment().put("JAVA_HOME", JDK);

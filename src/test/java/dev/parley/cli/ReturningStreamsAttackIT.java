@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,6 @@ class ReturningStreamsAttackIT {
   private static final int CLIENTS = TestSize.of(1_000, 10_000);
 
   @Test
-  @Timeout(600)
   void all_streams_resume_while_sends_continue(@TempDir Path directory, Vertx vertx)
       throws Exception {
     assumeTrue(OpenFiles.limit() > CLIENTS * 3 / 2 + 2_000, "ulimit -n is too low for this");

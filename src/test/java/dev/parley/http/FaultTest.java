@@ -5,17 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.OwnJvm;
 import dev.parley.bus.Refusal;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.server.HttpExchange;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Internal errors: the response of the client and the log of the operator. */
-@Isolated("it reads the log")
+@OwnJvm("it reads the log")
 class FaultTest {
 
   private final Logger log = (Logger) LoggerFactory.getLogger(HttpExchange.class);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
+import dev.parley.OwnJvm;
 import dev.parley.Programs;
 import dev.parley.node.certificates.TestCertificate;
 import io.vertx.core.Future;
@@ -30,14 +31,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Nodes replicate through the web servers and the tunnel of the documentation. Only names, ports
- * and files differ from its recipes. The test runs alone, because it changes whom Java trusts.
+ * and files differ from its recipes.
  */
 @Tag("slow")
-@Isolated
+@OwnJvm("it changes whom Java trusts")
 @ExtendWith(VertxExtension.class)
 class WebServerRecipesTest {
 

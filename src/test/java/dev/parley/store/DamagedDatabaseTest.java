@@ -5,6 +5,7 @@ import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.Warning;
@@ -38,6 +39,7 @@ import org.rocksdb.RocksDBException;
 
 /** Accidents that happen to a node's database: what was acknowledged is there, or missed aloud. */
 @Tag("slow")
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class DamagedDatabaseTest {
 
   private static final int MESSAGES = 1_000;

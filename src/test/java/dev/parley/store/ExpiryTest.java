@@ -5,6 +5,7 @@ import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.Warning;
@@ -36,6 +37,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** What expiry costs, and that its disk space comes back. */
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class ExpiryTest {
 
   private static final long OLD = NOW - Hlc.DAY_MS;

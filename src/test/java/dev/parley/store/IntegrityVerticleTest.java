@@ -4,6 +4,7 @@ import static dev.parley.store.Records.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.NetworkState;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a node finds out about its own files while it runs. */
 @ExtendWith(VertxExtension.class)
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class IntegrityVerticleTest {
 
   @TempDir Path directory;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.OwnJvm;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
-@Isolated("it reads the log")
+@OwnJvm("it reads the log")
 class BlockedThreadsTest {
 
   private final Logger log = (Logger) LoggerFactory.getLogger(BlockedThreads.class);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.parley.OwnJvm;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
@@ -17,10 +18,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
-@Isolated("it reads the log")
+@OwnJvm("it reads the log")
 @ExtendWith(VertxExtension.class)
 class OutageWarningTest {
 

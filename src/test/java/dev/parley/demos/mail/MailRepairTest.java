@@ -4,6 +4,7 @@ import static dev.parley.demos.mail.TestMail.REALM;
 import static dev.parley.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Warning;
 import dev.parley.demos.bus.Letter;
 import dev.parley.demos.bus.MailStats;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The mail of the Demos servers after accidents. */
 @ExtendWith(VertxExtension.class)
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class MailRepairTest {
 
   private static final int LETTERS = 300;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.TestSize;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
@@ -27,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: one machine connects thousands of times, over real sockets, and keeps what it gets.
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * computed, and others are served meanwhile.
  */
 @Tag("slow")
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @ExtendWith(VertxExtension.class)
 class ConnectFloodAttackTest {
 

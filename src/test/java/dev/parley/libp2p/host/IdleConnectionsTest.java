@@ -3,6 +3,7 @@ package dev.parley.libp2p.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -23,10 +24,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** What connections cost that nobody uses, over real sockets and with real keys. */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 @ExtendWith(VertxExtension.class)
 class IdleConnectionsTest {

@@ -3,6 +3,7 @@ package dev.parley.libp2p.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Stream;
 import dev.parley.libp2p.StreamLimits;
@@ -11,13 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: a peer asks for much and reads nothing, so that answers pile up. The answer: a
  * careful handler is told to wait; of a careless one, no more piles up than a connection may hold.
  */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 class SlowReaderAttackTest {
 

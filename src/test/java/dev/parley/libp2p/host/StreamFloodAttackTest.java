@@ -3,6 +3,7 @@ package dev.parley.libp2p.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
@@ -13,14 +14,13 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The attack: a peer opens streams without end, in a protocol that is answered or in one that is
  * not, and leaves them open. The answer: so many of each protocol, so many in all, and whoever goes
  * on is left.
  */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 class StreamFloodAttackTest {
 

@@ -3,6 +3,7 @@ package dev.parley.libp2p.noise;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.TestSize;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Loop;
@@ -16,11 +17,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Many links that do nothing, or stop in the middle, to hold as much memory as they can. */
 @Tag("slow")
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 class MemoryAttackTest {
 
   private static final int LINKS = TestSize.of(2_000, 4_000);

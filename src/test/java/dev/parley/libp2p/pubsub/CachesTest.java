@@ -3,6 +3,7 @@ package dev.parley.libp2p.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.base.SipHash;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PeerId;
@@ -16,10 +17,9 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** What is remembered, how long, and how much of it. */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 class CachesTest {
 

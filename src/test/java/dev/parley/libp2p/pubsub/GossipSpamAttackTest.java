@@ -3,16 +3,16 @@ package dev.parley.libp2p.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.libp2p.sim.VirtualTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** IHAVEs of messages that do not exist, and IWANTs without end. */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 class GossipSpamAttackTest {
 

@@ -3,6 +3,7 @@ package dev.parley.libp2p.pubsub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
+import dev.parley.OwnJvm;
 import dev.parley.libp2p.Validation;
 import dev.parley.libp2p.sim.VirtualTime;
 import io.vertx.core.Promise;
@@ -10,10 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** IDONTWANTs that want to be remembered. */
-@Isolated("it measures the heap")
+@OwnJvm("it measures the heap")
 @Tag("slow")
 class IdontwantSpamAttackTest {
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.parley.Programs;
 import dev.parley.node.ParleyOptions;
 import dev.parley.node.backup.BackupJob.Result;
 import dev.parley.node.backup.Manifest.Entry;
@@ -281,7 +282,8 @@ class BackupTest {
     Backup backup = backUp().backup();
     Path key = Backup.data(backup.folder()).resolve("node.key");
     Files.delete(key);
-    assumeTrue(new ProcessBuilder("mkfifo", key.toString()).start().waitFor() == 0);
+    Programs.assumeInstalled("mkfifo");
+    Programs.run(new ProcessBuilder("mkfifo", key.toString()));
 
     assertThatThrownBy(() -> restore(backup)).hasMessageContaining("node.key: not a regular file");
   }

@@ -2,9 +2,9 @@ package dev.parley.node.certificates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.FreePort;
+import dev.parley.Programs;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * contributing says how to run it.
  */
 @Tag("slow")
+@Tag("soak")
 class NewerPebbleTest {
 
   private static final Duration SHORT = Duration.ofHours(160);
@@ -29,7 +30,7 @@ class NewerPebbleTest {
   @ValueSource(booleans = {false, true})
   void an_ip_address_gets_and_renews_a_short_lived_certificate(boolean byHttp) throws Exception {
     String program = System.getProperty("parley.pebble");
-    assumeTrue(program != null, "-Dparley.pebble does not name a Pebble 2.10");
+    Programs.assumeInstalled(program != null, "-Dparley.pebble does not name a Pebble 2.10");
     JsonObject profiles =
         JsonObject.of("default", profile(Duration.ofDays(90)), "shortlived", profile(SHORT));
     try (Pebble pebble = new Pebble(directory)) {

@@ -5,6 +5,7 @@ import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hlc;
@@ -30,6 +31,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class DatabaseTest {
 
   private static final byte[] FORMAT = "format".getBytes(StandardCharsets.US_ASCII);

@@ -4,6 +4,7 @@ import static dev.parley.store.Records.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.OwnJvm;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Domain;
 import dev.parley.store.DamagedFiles;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class RepairTest {
 
   private static final int RECORDS = 2_000;

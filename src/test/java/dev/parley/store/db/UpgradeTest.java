@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.OwnJvm;
 import dev.parley.store.db.DatabaseLayout.Family;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 
 /** Upgrades of a small made-up database. Its migrations go wrong if they run twice. */
+@OwnJvm("it damages a database, and an error in RocksDB ends the JVM")
 class UpgradeTest {
 
   private record Named(String name, int ordinal, int prefixLength) implements Family {}

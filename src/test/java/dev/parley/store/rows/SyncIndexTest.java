@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.parley.OwnJvm;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
@@ -25,14 +26,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.slf4j.LoggerFactory;
 
 /** Trees and digests are saved, replayed at the start, and rebuilt if their copy is unusable. */
 @Tag("slow")
-@Isolated("reads the log")
+@OwnJvm("it reads the log, and opens copies of a crashed database")
 class SyncIndexTest {
 
   private final Logger logger = (Logger) LoggerFactory.getLogger(SyncIndex.class);
