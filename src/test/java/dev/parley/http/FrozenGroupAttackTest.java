@@ -1,7 +1,9 @@
 package dev.parley.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.operator.OperatorOptions;
@@ -100,15 +102,36 @@ class FrozenGroupAttackTest {
     alice.ops(chat, undoBob().encode(), "");
 
     restart(MAX_OPS);
+    // Until its replay has failed again, the node stores ops: see the next test.
+    await().untilAsserted(this::assertWarned);
     MemberOp title = op(alice, OpType.SET_TITLE, alice.address(), head);
     assertThat(alice.ops(chat, alice.json(title)).code()).isEqualTo("group_frozen");
-    assertWarned();
 
     restart(2 * MAX_OPS);
     title = op(alice, OpType.SET_TITLE, alice.address(), head);
     assertThat(alice.ops(chat, alice.json(title)).status()).isEqualTo(202);
     assertThat(members()).hasSize(1);
     assertThat(open("/health/ready").body()).doesNotContain("group_frozen");
+  }
+
+  @Test
+  void an_op_that_was_stored_during_an_aborted_replay_takes_effect_with_more_memory() {
+    flood(MAX_OPS);
+    bob.ops(chat, bob.json(op(bob, OpType.ADD, mallory.address(), head)));
+    MemberOp first = op(alice, OpType.SET_TITLE, alice.address(), head);
+    // In one submission, so that the title arrives before the replay for the undo can end.
+    Submission both =
+        new Submission(List.of(replicated(removeBob()), replicated(first)), Source.UNDO, false);
+    TestNode.await(node.vertx().eventBus().request(node.addresses().writer(), both));
+    assertThat(alice.ops(chat, alice.json(first)).code()).isEqualTo("group_frozen");
+
+    restart(2 * MAX_OPS);
+    await().until(() -> members().size() == 1);
+
+    MemberOp concurrent = op(alice, OpType.SET_TITLE, alice.address(), head);
+    assertThat(alice.ops(chat, alice.json(concurrent)).code()).isEqualTo("stale_prev");
+    MemberOp later = op(alice, OpType.SET_TITLE, alice.address(), first.key());
+    assertThat(alice.ops(chat, alice.json(later)).status()).isEqualTo(202);
   }
 
   @Test
@@ -155,7 +178,10 @@ class FrozenGroupAttackTest {
   private void restart(int maxOps) {
     node.close();
     node = start(maxOps);
+    long lastTs = alice.ts;
     alice = new TestUser(node, alice.key);
+    // With a timestamp that she has used before, a new op could be the repeat of an old one.
+    alice.ts = Math.max(alice.ts, lastTs);
   }
 
   private void assertWarned() {

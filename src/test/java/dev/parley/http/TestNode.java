@@ -249,7 +249,7 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  private Addresses addresses() {
+  Addresses addresses() {
     return Addresses.of(id);
   }
 
