@@ -1,5 +1,7 @@
 package dev.parley;
 
+import static dev.parley.Wait.await;
+
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
@@ -28,11 +30,7 @@ public final class ConnectProxy {
   public ConnectProxy(Vertx vertx) {
     client = vertx.createNetClient();
     port =
-        vertx
-            .createHttpServer()
-            .requestHandler(this::connect)
-            .listen(0, "127.0.0.1")
-            .await()
+        await(vertx.createHttpServer().requestHandler(this::connect).listen(0, "127.0.0.1"))
             .actualPort();
   }
 

@@ -1,13 +1,12 @@
 package dev.parley;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -41,7 +40,6 @@ public final class FreePort {
    */
   public static void awaitRefusal(int port) {
     await()
-        .pollDelay(Duration.ZERO)
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())

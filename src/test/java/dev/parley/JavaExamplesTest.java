@@ -1,7 +1,7 @@
 package dev.parley;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -248,7 +247,7 @@ public class JavaExamplesTest {
       }
       BlockingQueue<ChatEvent> seen = new LinkedBlockingQueue<>();
       bot.friendsClient.events().handler(seen::add);
-      assertThat(seen.poll(30, TimeUnit.SECONDS)).isNotNull();
+      Wait.next(seen);
 
       bot.run();
       await()
@@ -262,7 +261,6 @@ public class JavaExamplesTest {
       node = node.startAgain();
 
       await()
-          .atMost(Duration.ofSeconds(60))
           .ignoreExceptions()
           .untilAsserted(
               () ->

@@ -1,5 +1,8 @@
 package dev.parley.bench;
 
+import static dev.parley.Wait.await;
+
+import dev.parley.Wait;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
 import dev.parley.libp2p.KeyType;
@@ -18,7 +21,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Messages of 256 bytes between two hosts on sockets, each on a loop of its own: {@code mvn -o
@@ -65,7 +67,7 @@ public final class GossipThroughput {
       CompletableFuture<Void> all = new CompletableFuture<>();
       reader.host.loop().execute(() -> reader.expect(count, all));
       author.host.loop().execute(() -> publish(author, count, 0));
-      all.get(300, TimeUnit.SECONDS);
+      await(all, Wait.LONG);
       double seconds = (System.nanoTime() - started) / 1e9;
       System.out.printf(
           "%,d messages/s; %.2f µs of processor time a message for the author, %.2f for the"
@@ -99,7 +101,7 @@ public final class GossipThroughput {
         .loop()
         .execute(
             () -> call.get().onSuccess(result::complete).onFailure(result::completeExceptionally));
-    return result.get(20, TimeUnit.SECONDS);
+    return await(result);
   }
 
   private final class End {
@@ -117,10 +119,7 @@ public final class GossipThroughput {
     private End() throws Exception {
       PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, random);
       host =
-          Libp2p.host(vertx, HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
-              .toCompletionStage()
-              .toCompletableFuture()
-              .get(20, TimeUnit.SECONDS);
+          await(Libp2p.host(vertx, HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0"))));
       CompletableFuture<Void> started = new CompletableFuture<>();
       host.loop()
           .execute(
@@ -131,7 +130,7 @@ public final class GossipThroughput {
                 topic.handler(message -> received());
                 started.complete(null);
               });
-      started.get(20, TimeUnit.SECONDS);
+      await(started);
     }
 
     private void fill(byte[] data) {

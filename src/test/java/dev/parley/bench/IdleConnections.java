@@ -1,5 +1,7 @@
 package dev.parley.bench;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.Libp2p;
@@ -16,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * What idle connections cost in memory. One process has a single host and is measured; another one
@@ -102,7 +106,7 @@ final class IdleConnections {
     boolean one = args[0].equals("one");
     List<Host> hosts = new ArrayList<>();
     for (int i = 0; i < (one ? 1 : count); i++) {
-      hosts.add(JavaBenchPeer.await(Libp2p.host(vertx, JavaBenchPeer.options())));
+      hosts.add(await(Libp2p.host(vertx, JavaBenchPeer.options())));
     }
     StringBuilder addresses = new StringBuilder();
     for (Host host : hosts) {
@@ -140,28 +144,21 @@ final class IdleConnections {
   private static void connect(Host host, Multiaddr target) {
     Promise<Connection> connected = Promise.promise();
     host.loop().execute(() -> host.connect(target).onComplete(connected));
-    JavaBenchPeer.await(connected.future());
+    await(connected.future());
   }
 
-  private static void awaitIdentified(Host host, int count) throws InterruptedException {
-    while (true) {
-      Promise<Long> identified = Promise.promise();
-      host.loop()
-          .execute(
-              () ->
-                  identified.complete(
-                      host.connections().stream().filter(one -> one.info() != null).count()));
-      if (JavaBenchPeer.await(identified.future()) == count) {
-        return;
-      }
-      Thread.sleep(100);
-    }
+  private static void awaitIdentified(Host host, int count) {
+    Supplier<Long> identified =
+        () -> host.connections().stream().filter(one -> one.info() != null).count();
+    await()
+        .until(
+            () -> await(CompletableFuture.supplyAsync(identified, host.loop()::execute)) == count);
   }
 
   private static String address(Host host) {
     Promise<Multiaddr> address = Promise.promise();
     host.loop().execute(() -> address.complete(host.addresses().get(0).withPeer(host.peerId())));
-    return JavaBenchPeer.await(address.future()).toString();
+    return await(address.future()).toString();
   }
 
   /** What is in use on the heap, and what Netty holds beside it. */

@@ -1,6 +1,9 @@
 package dev.parley.bench;
 
+import static dev.parley.Wait.await;
+
 import com.sun.management.OperatingSystemMXBean;
+import dev.parley.Wait;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -29,9 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -42,7 +42,6 @@ final class JavaBenchPeer implements BenchPeer {
   private static final long MAX_QUEUED = 1 << 20;
 
   private static final int BATCH = 64;
-  private static final long PATIENCE_SECONDS = 300;
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final Map<String, Topic> topics = new HashMap<>();
@@ -209,21 +208,7 @@ final class JavaBenchPeer implements BenchPeer {
   private <T> T onLoop(Supplier<Future<T>> task) {
     Promise<T> done = Promise.promise();
     host.loop().execute(() -> task.get().onComplete(done));
-    return await(done.future());
-  }
-
-  static <T> T await(Future<T> future) {
-    try {
-      return future
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
-    }
+    return await(done.future(), Wait.LONG);
   }
 
   @Override

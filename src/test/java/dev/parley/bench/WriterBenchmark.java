@@ -1,5 +1,7 @@
 package dev.parley.bench;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Outcomes;
@@ -9,7 +11,6 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.store.Store;
 import dev.parley.store.db.Durability;
 import dev.parley.store.db.StoreOptions;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,9 +89,5 @@ public class WriterBenchmark {
   @OperationsPerInvocation(BATCH)
   public Outcomes write() {
     return await(vertx.eventBus().<Outcomes>request(addresses.writer(), submission)).body();
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().join();
   }
 }

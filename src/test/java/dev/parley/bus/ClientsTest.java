@@ -1,5 +1,7 @@
 package dev.parley.bus;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcome.Status;
@@ -51,8 +53,8 @@ class ClientsTest {
     Message<Submission> message = next(submitted);
     assertThat(message.body()).isEqualTo(new Submission(records, Source.LOCAL, false));
     answer(message);
-    assertThat(outcomes.get(1).await().key()).isEqualTo(records.get(1).key());
-    assertThat(outcomes.get(2).await().status()).isEqualTo(Status.STORED);
+    assertThat(await(outcomes.get(1)).key()).isEqualTo(records.get(1).key());
+    assertThat(await(outcomes.get(2)).status()).isEqualTo(Status.STORED);
     assertThat(submitted).isEmpty();
   }
 
@@ -80,10 +82,10 @@ class ClientsTest {
     assertThat(Refusal.of(failure(outcomes.get(2)))).isEqualTo(Refusal.OVERLOADED);
     answer(next(submitted));
     answer(next(submitted));
-    Future.all(outcomes.subList(0, 2)).await();
+    await(Future.all(outcomes.subList(0, 2)));
     Future<Outcome> again = onContext(() -> client.submit(random.message(), false));
     answer(next(submitted));
-    assertThat(again.await().status()).isEqualTo(Status.STORED);
+    assertThat(await(again).status()).isEqualTo(Status.STORED);
   }
 
   @Test
@@ -118,10 +120,10 @@ class ClientsTest {
     Future<ChatKind> second = onContext(() -> client.kindOf(query));
     assertThat(Refusal.of(failure(second))).isEqualTo(Refusal.OVERLOADED);
     next(asked).reply(new OptionalAnswer.Kind(ChatKind.GROUP));
-    assertThat(first.await()).isEqualTo(ChatKind.GROUP);
+    assertThat(await(first)).isEqualTo(ChatKind.GROUP);
     Future<ChatKind> third = onContext(() -> client.kindOf(query));
     next(asked).reply(new OptionalAnswer.Kind(null));
-    assertThat(third.await()).isNull();
+    assertThat(await(third)).isNull();
   }
 
   @Test
@@ -163,15 +165,8 @@ class ClientsTest {
 
   private <T> Message<T> next(Queue<Message<T>> messages) {
     while (messages.isEmpty()) {
-      vertx.timer(1).await();
+      await(vertx.timer(1));
     }
     return messages.remove();
-  }
-
-  private static Throwable failure(Future<?> future) {
-    return future
-        .map(value -> (Throwable) new AssertionError("succeeded"))
-        .recover(Future::succeededFuture)
-        .await();
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.protocol.Domain;
@@ -13,7 +14,6 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,66 +43,66 @@ class NetworkClientTest {
 
   @AfterEach
   void close() {
-    await(vertx::close);
+    onContext(vertx::close);
   }
 
   @Test
   void without_a_network_verticle_the_node_reports_no_peers() {
-    assertThat(await(client::state)).isEqualTo(NetworkState.ALONE);
+    assertThat(onContext(client::state)).isEqualTo(NetworkState.ALONE);
   }
 
   @Test
   void a_network_that_starts_later_is_noticed() {
-    await(client::state);
+    onContext(client::state);
     answer();
     nanos.addAndGet(SECOND);
-    assertThat(await(client::state)).isEqualTo(state);
+    assertThat(onContext(client::state)).isEqualTo(state);
   }
 
   @Test
   void the_network_state_is_cached_for_a_second() {
     answer();
-    assertThat(await(client::state)).isEqualTo(state);
+    assertThat(onContext(client::state)).isEqualTo(state);
     NetworkState first = state;
     state = known(false, "two");
     nanos.addAndGet(SECOND - 1);
-    assertThat(await(client::state)).isEqualTo(first);
+    assertThat(onContext(client::state)).isEqualTo(first);
     nanos.addAndGet(1);
-    assertThat(await(client::state)).isEqualTo(state);
+    assertThat(onContext(client::state)).isEqualTo(state);
     assertThat(asked).hasSize(2);
   }
 
   @Test
   void concurrent_callers_share_one_request() {
     answer();
-    await(() -> Future.all(client.state(), client.state(), client.state()));
+    onContext(() -> Future.all(client.state(), client.state(), client.state()));
     assertThat(asked).hasSize(1);
   }
 
   @Test
   void the_last_state_is_used_while_the_network_is_too_busy_to_answer() {
     answer();
-    await(client::state);
+    onContext(client::state);
     silent = true;
     nanos.addAndGet(SECOND);
-    assertThat(await(client::state)).isEqualTo(state);
+    assertThat(onContext(client::state)).isEqualTo(state);
   }
 
   @Test
   void the_state_of_a_stopped_network_is_dropped() {
     MessageConsumer<Object> consumer = answer();
-    await(client::state);
-    await(consumer::unregister);
+    onContext(client::state);
+    onContext(consumer::unregister);
     nanos.addAndGet(SECOND);
-    assertThat(await(client::state)).isEqualTo(NetworkState.ALONE);
+    assertThat(onContext(client::state)).isEqualTo(NetworkState.ALONE);
   }
 
   @Test
   void concurrent_fetches_are_limited_and_the_excess_is_dropped() {
     answer();
-    await(client::state);
+    onContext(client::state);
     List<Future<Boolean>> fetches = new ArrayList<>();
-    await(
+    onContext(
         () -> {
           for (int i = 0; i < 20; i++) {
             fetches.add(client.fetch(Domain.IDENTITY, hash(i)));
@@ -111,14 +111,14 @@ class NetworkClientTest {
         });
     assertThat(asked).filteredOn(message -> message.body() instanceof MeshQuery).hasSize(8);
     assertThat(fetches).filteredOn(Future::result).hasSize(8);
-    assertThat(await(() -> client.fetch(Domain.IDENTITY, hash(21)))).isTrue();
+    assertThat(onContext(() -> client.fetch(Domain.IDENTITY, hash(21)))).isTrue();
   }
 
   @Test
   void concurrent_fetches_of_one_record_share_a_query() {
     answer();
     Supplier<Future<Boolean>> fetch = () -> client.fetch(Domain.IDENTITY, hash(1));
-    await(() -> Future.all(fetch.get(), fetch.get(), fetch.get()));
+    onContext(() -> Future.all(fetch.get(), fetch.get(), fetch.get()));
     assertThat(asked).filteredOn(message -> message.body() instanceof MeshQuery).hasSize(1);
   }
 
@@ -126,14 +126,14 @@ class NetworkClientTest {
   void a_node_in_sync_fetches_nothing() {
     state = known(false, "one");
     answer();
-    assertThat(await(() -> client.fetch(Domain.IDENTITY, hash(1)))).isFalse();
+    assertThat(onContext(() -> client.fetch(Domain.IDENTITY, hash(1)))).isFalse();
     assertThat(asked).noneMatch(message -> message.body() instanceof MeshQuery);
   }
 
   private MessageConsumer<Object> answer() {
     MessageConsumer<Object> consumer = vertx.eventBus().consumer(ADDRESSES.network(), this::answer);
-    await(consumer::completion);
-    await(() -> vertx.eventBus().consumer(ADDRESSES.mesh(), this::answer).completion());
+    onContext(consumer::completion);
+    onContext(() -> vertx.eventBus().consumer(ADDRESSES.mesh(), this::answer).completion());
     return consumer;
   }
 
@@ -168,10 +168,9 @@ class NetworkClientTest {
   }
 
   /** Asks on the client's context. */
-  private <T> T await(Supplier<Future<T>> question) {
+  private <T> T onContext(Supplier<Future<T>> question) {
     Promise<T> promise = Promise.promise();
     context.runOnContext(turn -> question.get().onComplete(promise));
-    CompletableFuture<T> answer = promise.future().toCompletionStage().toCompletableFuture();
-    return answer.join();
+    return await(promise.future());
   }
 }

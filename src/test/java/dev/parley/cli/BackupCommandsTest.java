@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +66,7 @@ class BackupCommandsTest {
     Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 2_000, enough);
     writing.pauses(Duration.ofMillis(150));
     Future<Void> load = writing.until(PrivateNetwork.url(node));
-    Awaitility.await().until(() -> enough.getCount() == 0);
+    await().until(() -> enough.getCount() == 0);
     List<Hash> before = writing.storedOn(PrivateNetwork.url(node));
 
     succeeds("backup", "--data", data, "--to", backups);
@@ -91,7 +90,7 @@ class BackupCommandsTest {
       network.addPerson(Role.MEMBER);
       assertThat(succeeds("doctor", "--data", data)).contains("No backup yet");
       assertThat(succeeds("backup", "--data", data, "--to", backups)).contains("0001_");
-      Awaitility.await().until(() -> succeeds("doctor", "--data", data).contains("Last backup: "));
+      await().until(() -> succeeds("doctor", "--data", data).contains("Last backup: "));
       assertThat(fails(1, "restore", "--from", backups, "--data", data)).contains("is not empty");
       network.stop("first");
       String second =
@@ -119,7 +118,7 @@ class BackupCommandsTest {
     BackupOptions often = new BackupOptions(Path.of(backups), Duration.ofMillis(300), 2);
     Parley node =
         await(Parley.create(vertx, PrivateNetwork.options(Path.of(data)).withBackup(often)));
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(fails(1, "doctor", "--data", data))
@@ -132,7 +131,7 @@ class BackupCommandsTest {
 
     Files.createDirectory(Path.of(backups));
 
-    Awaitility.await()
+    await()
         .untilAsserted(
             () -> assertThat(succeeds("doctor", "--data", data)).contains("Last backup: "));
     await(node.close());

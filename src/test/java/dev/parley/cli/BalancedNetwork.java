@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.client.ClientOptions;
@@ -14,7 +14,6 @@ import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
 import dev.parley.node.network.RootKeyFile;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -115,7 +114,7 @@ public final class BalancedNetwork implements AutoCloseable {
         Map.of("http.port", httpPorts.get(node).toString(), "data", data(node).toString());
     Path noSettings = Files.writeString(directory.resolve("empty.toml"), "");
     NodeConfig config = NodeConfig.load(noSettings, environment(node), flags);
-    embedded[node] = PrivateNetwork.await(Parley.create(vertx, config.options()));
+    embedded[node] = await(Parley.create(vertx, config.options()));
     awaitReady(url(node));
   }
 
@@ -165,7 +164,7 @@ public final class BalancedNetwork implements AutoCloseable {
   /** The client of a new member, who has joined through the balancer. */
   public ParleyClient member() {
     ParleyClient client = client(ClientOptions.of(url(), SigningKey.random()));
-    PrivateNetwork.await(LinkClient.of(client).join(JoinLink.parse(invite())));
+    await(LinkClient.of(client).join(JoinLink.parse(invite())));
     return client;
   }
 
@@ -187,7 +186,7 @@ public final class BalancedNetwork implements AutoCloseable {
   /** Stops a node in order, which takes its time to drain. */
   public void stop(int node) throws Exception {
     if (embedded[node] != null) {
-      PrivateNetwork.await(embedded[node].close());
+      await(embedded[node].close());
       embedded[node] = null;
     } else {
       assertThat(processes[node].terminate()).as(processes[node].log()).isZero();
@@ -216,9 +215,9 @@ public final class BalancedNetwork implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      clients.forEach(client -> PrivateNetwork.await(client.close()));
+      clients.forEach(client -> await(client.close()));
       Stream<Parley> running = Stream.of(embedded).filter(node -> node != null);
-      PrivateNetwork.await(Future.join(running.map(Parley::close).toList()));
+      await(Future.join(running.map(Parley::close).toList()));
     } finally {
       balancer.close();
       for (JarNode process : processes) {

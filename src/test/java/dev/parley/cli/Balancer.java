@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.Programs;
 import io.vertx.core.json.JsonObject;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
@@ -48,7 +47,7 @@ public final class Balancer implements AutoCloseable {
     program.environment().put("XDG_DATA_HOME", directory.toString());
     program.environment().keySet().removeIf(name -> name.matches("(?i).*_proxy"));
     process = program.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    await().atMost(Duration.ofMinutes(1)).until(() -> !process.isAlive() || accepts(port));
+    await().until(() -> !process.isAlive() || accepts(port));
     assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.Balancer.Answer;
 import dev.parley.client.ClientOptions;
@@ -12,7 +12,6 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.node.PrivateNetwork;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -92,7 +91,7 @@ class BalancerTest {
             .ignoreExceptions()
             .until(
                 () ->
-                    !PrivateNetwork.await(member.requests().get("/network", JsonObject::encode))
+                    !await(member.requests().get("/network", JsonObject::encode))
                         .contains("\"connected\":false"));
       }
     }

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -94,7 +93,7 @@ class CertificateDoctorTest {
 
   private void awaitDoctor(String... texts) {
     String data = directory.resolve("data").toString();
-    Awaitility.await()
+    await()
         .untilAsserted(
             () -> {
               String said = new Shell().run("doctor", "--data", data).out();

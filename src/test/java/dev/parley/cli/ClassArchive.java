@@ -1,10 +1,11 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.Programs;
+import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -82,12 +83,12 @@ final class ClassArchive {
         Programs.run(command("key new --light --key key.json"));
         Programs.run(command("chat name Ann --key key.json --node " + first.url()));
         Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 1, new CountDownLatch(1));
-        Writing.await(writing.until(first.url(), 1));
+        await(writing.until(first.url(), 1), Wait.LONG);
         await().until(() -> writing.missingOn(second.url()).isEmpty());
         first.terminate();
         second.terminate();
       } finally {
-        Writing.await(vertx.close());
+        await(vertx.close());
       }
     }
 

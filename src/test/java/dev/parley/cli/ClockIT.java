@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
@@ -10,7 +11,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Message;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class ClockIT {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(30, TimeUnit.SECONDS);
+    await(vertx.close());
   }
 
   @Test
@@ -82,9 +81,5 @@ class ClockIT {
   private ParleyClient client(JarNode node, Duration ahead) throws Exception {
     InstantSource clock = () -> InstantSource.system().instant().plus(ahead);
     return ParleyClient.create(vertx, ClientOptions.of(node.url(), alice).withClock(clock));
-  }
-
-  private static <T> T await(Future<T> answer) throws Exception {
-    return answer.await(30, TimeUnit.SECONDS);
   }
 }

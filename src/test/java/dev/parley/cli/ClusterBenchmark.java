@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
 import dev.parley.Programs;

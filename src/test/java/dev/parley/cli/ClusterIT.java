@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.http.HttpOptions;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,9 +83,9 @@ class ClusterIT {
     front.kill();
     member.awaitMembers(2);
     int soFar = writing.count();
-    Awaitility.await().until(() -> written.isComplete() || writing.count() > soFar);
+    await().until(() -> written.isComplete() || writing.count() > soFar);
     writing.enough();
-    await(written);
+    await(written, Wait.LONG);
     assertThat(writing.ended()).isNull();
 
     // Without the store, a write gets an answer.
@@ -100,7 +100,7 @@ class ClusterIT {
 
     // The name does not lead to the survivor, so the two meet only when the survivor looks again.
     JarNode back = start(STORE, "store");
-    Awaitility.await()
+    await()
         .atMost(TestMember.PATIENCE)
         .pollInterval(Duration.ofMillis(500))
         .until(() -> writing.isTaken(survivor));

@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
@@ -21,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -49,9 +49,9 @@ class DamageIT {
     network = new JarNetwork(vertx, directory, 2);
     network.start(0);
     network.embed(1);
-    await(writing.until(network.url(0), MESSAGES));
+    await(writing.until(network.url(0), MESSAGES), Wait.LONG);
     // The comparison of nodes leaves out the youngest messages.
-    Awaitility.await()
+    await()
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> writing.missingOn(network.url(1)).isEmpty());
   }
@@ -82,7 +82,7 @@ class DamageIT {
     assertThat(verified.out()).contains("acknowledged records are missing");
 
     network.embed(1);
-    Awaitility.await()
+    await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(2))
         .until(() -> !lacksRecords());
@@ -110,7 +110,7 @@ class DamageIT {
 
     network.start(0);
     network.embed(1);
-    Awaitility.await()
+    await()
         .pollInterval(Duration.ofSeconds(1))
         .atMost(Duration.ofMinutes(2))
         .until(() -> !lacksRecords());

@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
@@ -13,10 +14,8 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 
 /** The commands for direct sessions, with somebody who types and a peer that is played. */
 public final class DirectConversation {
@@ -29,7 +28,7 @@ public final class DirectConversation {
     List<String> words = new ArrayList<>(List.of("listen", "127.0.0.1:0"));
     words.addAll(List.of(options));
     Running running = new Running(words);
-    Awaitility.await().until(() -> running.ended.isDone() || !running.lines().isEmpty());
+    await().until(() -> running.ended.isDone() || !running.lines().isEmpty());
     assertThat(running.ended.getNow(null)).as("the command has ended").isNull();
     running.sees(LISTENING);
     return running;
@@ -82,16 +81,15 @@ public final class DirectConversation {
     }
 
     public void sees(String line) {
-      Awaitility.await().untilAsserted(() -> assertThat(lines()).contains(line));
+      await().untilAsserted(() -> assertThat(lines()).contains(line));
     }
 
     public void sees(Pattern line) {
-      Awaitility.await()
-          .untilAsserted(() -> assertThat(lines()).anyMatch(one -> line.matcher(one).matches()));
+      await().untilAsserted(() -> assertThat(lines()).anyMatch(one -> line.matcher(one).matches()));
     }
 
     public Result result() {
-      return ended.orTimeout(20, TimeUnit.SECONDS).join();
+      return await(ended);
     }
 
     @Override

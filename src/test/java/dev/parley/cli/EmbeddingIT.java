@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -140,8 +139,7 @@ class EmbeddingIT {
             vertx, ClientOptions.of(chat, SigningKey.random()), ChatStorage.inMemory());
     await(alice.encrypted().keys().publish());
 
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(60))
+    await()
         .pollInterval(Duration.ofMillis(500))
         .until(
             () -> {

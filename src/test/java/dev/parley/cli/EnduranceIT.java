@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.LiveEvent;
@@ -81,7 +81,7 @@ class EnduranceIT {
 
   @AfterEach
   void stop() throws Exception {
-    Writing.await(vertx.close());
+    await(vertx.close());
     for (JarNode node : nodes) {
       node.close();
     }
@@ -129,14 +129,14 @@ class EnduranceIT {
     ParleyClient admin =
         ParleyClient.create(vertx, ClientOptions.of(first.url(), SigningKey.random()));
     JoinLink firstLink = JoinLink.parse(first.output().substring(first.output().lastIndexOf(' ')));
-    Writing.await(LinkClient.of(admin).join(firstLink));
+    await(LinkClient.of(admin).join(firstLink));
     List<SigningKey> people = Stream.generate(SigningKey::random).limit(LISTENERS).toList();
     for (SigningKey person : people) {
-      Writing.await(NetworkClient.of(admin).add(person.address(), Role.MEMBER));
+      await(NetworkClient.of(admin).add(person.address(), Role.MEMBER));
     }
     List<URI> urls = new ArrayList<>(List.of(first.url()));
     while (urls.size() < 3) {
-      JoinLink link = Writing.await(LinkClient.of(admin).forNode(LinkOptions.NODE)).link();
+      JoinLink link = await(LinkClient.of(admin).forNode(LinkOptions.NODE)).link();
       urls.add(start("--join=" + link.url()).url());
     }
     // A node that has just joined lacks people, and cannot continue the streams of the others yet.
@@ -166,7 +166,7 @@ class EnduranceIT {
                 first.tryComplete(event);
               }
             });
-    return Writing.await(first.future().eventually(client::close));
+    return await(first.future().eventually(client::close));
   }
 
   private JarNode start(String flag) throws IOException {

@@ -1,7 +1,8 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent.NewMessage;
@@ -90,7 +91,7 @@ final class EventsBenchmark {
       long took = listeners.connect(node);
       int meanwhile = writing.count();
       writing.enough();
-      await(written);
+      await(written, Wait.LONG);
       System.out.printf(
           "all back after=%.1f s, meanwhile messages written=%d, memory=%d MiB%n",
           took / 1e9, meanwhile, residentKib(node) >> 10);

@@ -1,10 +1,11 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.LiveEvent.NewMessage;
 import dev.parley.client.ParleyClient;
@@ -15,12 +16,10 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,7 +47,7 @@ class EventsIT {
   @Test
   void every_message_is_delivered_once_and_in_order_despite_failures(Vertx vertx) throws Exception {
     int port = FreePort.next();
-    Cable cable = Writing.await(Cable.lay(vertx, port));
+    Cable cable = await(Cable.lay(vertx, port));
     CountDownLatch enough = new CountDownLatch(Integer.MAX_VALUE);
     Writing writing = new Writing(vertx, WriteConcern.ACCEPTED, 100, enough);
     URI throughCable = URI.create("http://127.0.0.1:" + cable.port());
@@ -68,16 +67,16 @@ class EventsIT {
         cable.mend();
         awaitCount(writing, end);
         node.kill();
-        Writing.await(written);
+        await(written, Wait.LONG);
       }
     }
     try (JarNode node = start(port)) {
       List<Hash> stored = writing.storedOn(node.url());
       assertThat(stored).hasSizeGreaterThanOrEqualTo(ROUNDS * MESSAGES_PER_ROUND);
-      await().atMost(Duration.ofMinutes(1)).until(() -> told.size() >= stored.size());
+      await().until(() -> told.size() >= stored.size());
       assertThat(told).isEqualTo(stored);
     }
-    Writing.await(listener.close());
+    await(listener.close());
   }
 
   private JarNode start(int port) throws IOException {
@@ -99,7 +98,7 @@ class EventsIT {
                 connected.countDown();
               });
     }
-    assertThat(connected.await(1, TimeUnit.MINUTES)).isTrue();
+    await().until(() -> connected.getCount() == 0);
   }
 
   private synchronized void handle(ParleyClient client, LiveEvent event) {
@@ -112,6 +111,6 @@ class EventsIT {
   }
 
   private static void awaitCount(Writing writing, int count) {
-    await().atMost(Duration.ofMinutes(1)).until(() -> writing.count() >= count);
+    await().until(() -> writing.count() >= count);
   }
 }

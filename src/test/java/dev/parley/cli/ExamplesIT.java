@@ -1,8 +1,9 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -28,8 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -84,7 +83,7 @@ class ExamplesIT {
     Files.writeString(directory.resolve("EchoBot.java"), example("build/bots.md", "class EchoBot"));
     BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
     alice.events().handler(events::add);
-    assertThat(events.poll(30, TimeUnit.SECONDS)).isInstanceOf(Ready.class);
+    assertThat(Wait.next(events)).isInstanceOf(Ready.class);
 
     Path log = directory.resolve("bot.log");
     Process running =
@@ -93,8 +92,7 @@ class ExamplesIT {
             .redirectOutput(log.toFile())
             .start();
     try {
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
+      await()
           .pollInterval(Duration.ofSeconds(1))
           .until(
               () -> {
@@ -123,8 +121,7 @@ class ExamplesIT {
             .redirectError(Redirect.INHERIT)
             .start();
     try {
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
+      await()
           .pollInterval(Duration.ofSeconds(1))
           // Sending fails until the bot has published its key.
           .ignoreExceptions()
@@ -165,8 +162,7 @@ class ExamplesIT {
         shell.redirectOutput(Redirect.DISCARD).redirectError(Redirect.INHERIT).start();
     try {
       Path file = directory.resolve("messages.jsonl");
-      Awaitility.await()
-          .atMost(Duration.ofSeconds(60))
+      await()
           .pollInterval(Duration.ofSeconds(1))
           .until(
               () -> {

@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static dev.parley.node.PrivateNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,9 +13,7 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,8 +30,7 @@ class FailoverCommandTest {
       network.byRoot(OpType.ADD, Address.parse(ada), Role.MEMBER, Terms.NONE);
       Parley second = network.addNode("second");
       NetworkClient atSecond = NetworkClient.of(network.client(second, network.root()));
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(1))
+      await()
           .ignoreExceptions()
           .until(() -> await(atSecond.fallbacks()).containsKey(url(network.first())));
       Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "try");

@@ -1,8 +1,9 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent.NewMessage;
@@ -22,9 +23,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,19 +49,19 @@ class FailoverIT {
       network.embed(1);
       List<URI> nodes = List.of(network.url(0), network.url(1));
       ParleyClient writer = ParleyClient.create(vertx, ClientOptions.of(nodes, bob));
-      Awaitility.await()
+      await()
           .atMost(Duration.ofSeconds(90))
           .until(() -> await(writer.status()).getInteger("peers") == 1);
       listen(ParleyClient.create(vertx, ClientOptions.of(nodes, ann)));
 
       Future<Void> written = write(writer, 0);
-      Awaitility.await().until(() -> heard.size() > KILLED_AFTER);
+      await().until(() -> heard.size() > KILLED_AFTER);
       network.kill(0);
-      await(written);
+      await(written, Wait.LONG);
       // What only the killed node had comes when it is back.
       network.start(0);
 
-      Awaitility.await()
+      await()
           .atMost(Duration.ofSeconds(90))
           .untilAsserted(() -> assertThat(heard).hasSizeGreaterThanOrEqualTo(MESSAGES));
       assertThat(heard)
@@ -86,7 +85,7 @@ class FailoverIT {
                 ready.countDown();
               }
             });
-    assertThat(ready.await(30, TimeUnit.SECONDS)).isTrue();
+    await().until(() -> ready.getCount() == 0);
   }
 
   private Future<Void> write(ParleyClient writer, int number) {

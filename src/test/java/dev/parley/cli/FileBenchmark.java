@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.ReplicationBenchmark.cpuSeconds;
-import static dev.parley.cli.Writing.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
@@ -21,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -209,11 +210,8 @@ final class FileBenchmark {
         ParleyClient.create(senders, ClientOptions.of(network.url(1), SigningKey.random()));
     network.takeTraffic();
     network.heal(Set.of(1));
-    long early = 0;
-    while (early == 0) {
-      Thread.sleep(1);
-      early = network.takeTraffic();
-    }
+    long early =
+        await().pollInterval(Duration.ofMillis(1)).until(network::takeTraffic, bytes -> bytes > 0);
     double serving = cpuSeconds(network.node(0));
     double fetching = cpuSeconds(network.node(1));
     long[] lookedAt = {0};

@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.Programs;
 import dev.parley.npm.NodePrograms;
 import java.io.BufferedReader;
@@ -13,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A process with a libp2p peer that is set up as the page on libp2p says. */
 final class ForeignPeer implements AutoCloseable {
@@ -112,7 +113,7 @@ final class ForeignPeer implements AutoCloseable {
 
   /** Its address, once it has joined. */
   String address() {
-    return address.orTimeout(60, TimeUnit.SECONDS).join();
+    return await(address);
   }
 
   /** Connects it to another peer, once more if it is connected. */

@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.cli.ForeignPeer.Language;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Vertx;
@@ -8,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,7 +32,7 @@ class ForeignPeerIT {
       writing.pauses(Duration.ofMillis(200));
       writing.until(node.url());
 
-      Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !peer.heard().isEmpty());
+      await().until(() -> !peer.heard().isEmpty());
 
       writing.enough();
     }

@@ -1,11 +1,12 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.Programs;
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.bus.NetworkState.Peer;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.WriteConcern;
@@ -15,7 +16,6 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -42,7 +42,7 @@ class FullDiskIT {
 
   @AfterEach
   void stop() throws Exception {
-    Writing.await(vertx.close());
+    await(vertx.close());
     if (disk != null) {
       Mount.remove(disk);
     }
@@ -86,7 +86,7 @@ class FullDiskIT {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
       Path ballast = fill(disk, 10);
-      Writing.await(writing.until(url));
+      await(writing.until(url), Wait.LONG);
 
       assertRefusedForLackOfSpace();
       assertThat(node.log())
@@ -94,7 +94,7 @@ class FullDiskIT {
       writing.requireAllOn(url);
 
       Files.delete(ballast);
-      await().atMost(Duration.ofSeconds(60)).until(() -> writing.isTaken(url));
+      await().until(() -> writing.isTaken(url));
       writing.requireAllOn(url);
       assertThat(node.terminate()).isZero();
     }
@@ -108,14 +108,14 @@ class FullDiskIT {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
       Path ballast = fill(disk, TestSize.of(2, 4));
-      Writing.await(writing.until(url));
+      await(writing.until(url), Wait.LONG);
 
       assertRefusedForLackOfSpace();
       assertThat(node.log()).containsAnyOf("No space left on device", "the disk is full");
       writing.requireAllOn(url);
 
       Files.delete(ballast);
-      await().atMost(Duration.ofSeconds(60)).until(() -> writing.isTaken(url));
+      await().until(() -> writing.isTaken(url));
       writing.requireAllOn(url);
       assertThat(node.terminate()).isZero();
     }
@@ -138,7 +138,7 @@ class FullDiskIT {
       URI url = node.url();
       assertThat(writing.isTaken(url)).isTrue();
       Programs.run(new ProcessBuilder("prlimit", "--pid=" + node.pid(), "--fsize=" + MIB));
-      Writing.await(writing.until(url));
+      await(writing.until(url), Wait.LONG);
 
       assertRefusedForLackOfSpace();
       assertThat(node.log()).contains("File too large");
@@ -164,7 +164,7 @@ class FullDiskIT {
 
       try (JarNode node = JarNode.start(directory.resolve("data"), environment)) {
         ParleyClient client = writing.client(node.url());
-        await().until(() -> Writing.await(client.status()).encode().contains(Peer.NOT_STORED));
+        await().until(() -> await(client.status()).encode().contains(Peer.NOT_STORED));
       }
     }
   }
@@ -173,7 +173,7 @@ class FullDiskIT {
   void an_impossible_free_space_minimum_refuses_writes_from_the_start() throws Exception {
     Path data = directory.resolve("data");
     try (JarNode node = JarNode.start(data, minFree(1 << 30))) {
-      Writing.await(writing.until(node.url()));
+      await(writing.until(node.url()), Wait.LONG);
 
       assertRefusedForLackOfSpace();
       assertThat(writing.count()).isZero();

@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.ReplicationBenchmark.cpuSeconds;
-import static dev.parley.cli.Writing.await;
 
 import dev.parley.bus.Submission.Source;
 import dev.parley.client.ClientOptions;

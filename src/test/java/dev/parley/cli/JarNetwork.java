@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.FreePort;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
@@ -19,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.awaitility.Awaitility;
 
 /**
  * Some nodes, and the cables between each two of them. A node is a process of its own, or embedded
@@ -65,7 +66,7 @@ final class JarNetwork implements AutoCloseable {
     for (int from = 0; from < count; from++) {
       for (int to = 0; to < count; to++) {
         if (from != to) {
-          places.get(from).cables.put(to, Writing.await(Cable.lay(vertx, places.get(to).port)));
+          places.get(from).cables.put(to, await(Cable.lay(vertx, places.get(to).port)));
         }
       }
     }
@@ -90,7 +91,7 @@ final class JarNetwork implements AutoCloseable {
     Path noSettings = Files.writeString(directory.resolve("empty.toml"), "");
     ParleyOptions options = NodeConfig.load(noSettings, environment(place), flags).options();
     InstantSource clock = InstantSource.offset(InstantSource.system(), ahead);
-    place.embedded = Writing.await(Parley.create(vertx, options.withClock(clock)));
+    place.embedded = await(Parley.create(vertx, options.withClock(clock)));
   }
 
   private Map<String, String> environment(Place place) {
@@ -207,9 +208,8 @@ final class JarNetwork implements AutoCloseable {
     String[] command = {
       "verify", "--node", url(one).toString(), "--against", url(other).toString()
     };
-    Awaitility.await()
+    await()
         .atMost(Duration.ofMinutes(2))
-        .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> new Shell().run(command), result -> result.code() == 0);
   }
@@ -218,7 +218,7 @@ final class JarNetwork implements AutoCloseable {
   void terminate(int index) throws Exception {
     Place place = places.get(index);
     if (place.embedded != null) {
-      Writing.await(place.embedded.close());
+      await(place.embedded.close());
       place.embedded = null;
     } else if (place.node.terminate() != 0) {
       throw new AssertionError("a node did not end in order");

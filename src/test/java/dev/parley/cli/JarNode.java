@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.FreePort;
 import java.io.IOException;
 import java.net.URI;
@@ -12,7 +14,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
@@ -103,7 +104,7 @@ public final class JarNode implements AutoCloseable {
 
   void awaitReady() throws IOException {
     try {
-      Awaitility.await()
+      await()
           .atMost(Duration.ofMinutes(3))
           .pollInterval(Duration.ofMillis(50))
           .failFast(() -> !process.isAlive())

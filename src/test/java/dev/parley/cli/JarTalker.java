@@ -1,8 +1,10 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
+import dev.parley.Wait;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,13 +15,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 
 /** A process with somebody who types and reads. */
 public final class JarTalker implements AutoCloseable {
 
   private static final Pattern LISTENING = Pattern.compile("-- Listening on .*:(\\d+)\\s*");
-  private static final long PATIENCE_SECONDS = 40;
 
   private final Process process;
   private final Path out;
@@ -73,9 +73,7 @@ public final class JarTalker implements AutoCloseable {
   }
 
   public void sees(String part) {
-    Awaitility.await()
-        .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .untilAsserted(() -> assertThat(output()).as(errors()).contains(part));
+    await().untilAsserted(() -> assertThat(output()).as(errors()).contains(part));
   }
 
   int port() {
@@ -90,7 +88,7 @@ public final class JarTalker implements AutoCloseable {
   }
 
   public int exitCode() throws InterruptedException {
-    assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(output()).isTrue();
+    assertThat(process.waitFor(Wait.LIMIT.toSeconds(), TimeUnit.SECONDS)).as(output()).isTrue();
     return process.exitValue();
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.TestSize;
@@ -111,7 +111,7 @@ class KillIT {
 
   @AfterEach
   void stop() throws Exception {
-    Writing.await(vertx.close());
+    await(vertx.close());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.FreePort;
 import dev.parley.bus.Submission.Source;
 import dev.parley.libp2p.KeyType;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 
 /** Runs nodes with a heap of 160 MB on copies of a {@link LargeStore}. */
 final class LargeNodes {
@@ -87,7 +88,7 @@ final class LargeNodes {
 
   /** What the logs say about sessions that found differences; waits for the first one. */
   static List<String> sessions(JarNode one, JarNode other) {
-    return Awaitility.await()
+    return await()
         .atMost(2, TimeUnit.MINUTES)
         .until(
             () ->

@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.BalancedNetwork.NODES;
-import static dev.parley.cli.Writing.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
@@ -31,7 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +99,7 @@ class LostDiskIT {
         killAndReplace(network, kill % NODES);
       }
       isOver = true;
-      await(Future.all(senders));
+      await(Future.all(senders), Wait.LONG);
       for (int node = 0; node < NODES; node++) {
         awaitAllOn(network, node, rounds);
       }
@@ -124,7 +124,7 @@ class LostDiskIT {
       ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(network.url(0), user));
       Callable<Receipt> send =
           () -> await(client.send(round.dialog(), Draft.text("hello"), WriteConcern.REPLICATED));
-      Receipt safe = Awaitility.await().atMost(PATIENCE).until(send, Receipt::isReplicated);
+      Receipt safe = await().atMost(PATIENCE).until(send, Receipt::isReplicated);
 
       network.partition(Set.of(0));
       Receipt unsafe = send.call();
@@ -183,7 +183,8 @@ class LostDiskIT {
     await(LinkClient.of(client).join(JoinLink.parse(network.invite())));
     for (int node = 0; node < NODES; node++) {
       ParleyClient direct = network.client(ClientOptions.of(network.url(node), user));
-      Awaitility.await("the join at each node")
+      await()
+          .alias("the join at each node")
           .atMost(PATIENCE)
           .ignoreExceptions()
           .until(() -> stored(direct, round.dialog()).isEmpty());
@@ -226,7 +227,7 @@ class LostDiskIT {
 
   private void awaitWrites() {
     int goal = round.confirmed().size() + WRITES;
-    Awaitility.await()
+    await()
         .atMost(PATIENCE)
         .until(() -> round.confirmed().size() >= goal || senders.stream().anyMatch(Future::failed));
     assertThat(senders).filteredOn(Future::failed).map(Future::cause).as("failed sends").isEmpty();
@@ -237,9 +238,8 @@ class LostDiskIT {
     ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(network.url(node), user));
     for (Round one : checked) {
       Set<Hash> missing = new HashSet<>(one.confirmed());
-      Awaitility.await()
+      await()
           .atMost(PATIENCE)
-          .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofSeconds(2))
           .untilAsserted(
               () -> {

@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.cli.ForeignPeer.Language;
 import dev.parley.client.WriteConcern;
 import dev.parley.libp2p.KeyType;
@@ -28,7 +29,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,7 +107,7 @@ class MixedNetworkIT {
     }
     thaw();
     writings.forEach(Writing::enough);
-    await(Future.join(ends));
+    await(Future.join(ends), Wait.LONG);
     long quietSince = System.nanoTime();
     awaitEqualCounts();
     places.forEach(this::add);
@@ -247,7 +247,7 @@ class MixedNetworkIT {
   }
 
   private void awaitEqualCounts() {
-    Awaitility.await()
+    await()
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofSeconds(1))
         .until(

@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.MemberPage;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -214,7 +214,7 @@ class NetworkIT {
   private Writing write(int node, int count) throws Exception {
     CountDownLatch enough = new CountDownLatch(count);
     Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 200, enough);
-    await(writing.until(network.url(node), count));
+    await(writing.until(network.url(node), count), Wait.LONG);
     return writing;
   }
 
@@ -236,11 +236,7 @@ class NetworkIT {
   }
 
   private static void eventually(Callable<Boolean> condition) {
-    Awaitility.await()
-        .atMost(SOON)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(500))
-        .until(condition);
+    await().atMost(SOON).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
   /** From outside while they run, then byte for byte. */

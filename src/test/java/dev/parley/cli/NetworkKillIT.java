@@ -1,9 +1,10 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -54,14 +54,14 @@ class NetworkKillIT {
       }
       for (int kill = 0; kill < KILLS; kill++) {
         int before = committed();
-        Awaitility.await().until(() -> committed() >= before + WRITES_BETWEEN_KILLS);
+        await().until(() -> committed() >= before + WRITES_BETWEEN_KILLS);
         int victim = random.nextInt(NODES);
         network.kill(victim);
         network.start(victim);
         write(network, victim);
       }
       writings.forEach(Writing::enough);
-      await(Future.all(ends));
+      await(Future.all(ends), Wait.LONG);
       long quietSince = System.nanoTime();
       long equal = awaitEqualCounts(network);
       System.out.printf(
@@ -96,7 +96,7 @@ class NetworkKillIT {
 
   /** No node drops a message, so equal counts that are the same at the end are equal sets. */
   private static long awaitEqualCounts(JarNetwork network) {
-    return Awaitility.await()
+    return await()
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofMillis(500))
         .until(() -> counts(network), counts -> Set.copyOf(counts).size() == 1)

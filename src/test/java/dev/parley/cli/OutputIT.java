@@ -1,5 +1,6 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -172,9 +173,7 @@ class OutputIT {
             .redirectError(log.toFile())
             .start();
     try {
-      org.awaitility.Awaitility.await()
-          .atMost(60, TimeUnit.SECONDS)
-          .until(() -> Files.readString(log).contains("the node runs, but"));
+      await().until(() -> Files.readString(log).contains("the node runs, but"));
       assertThat(running.isAlive()).isTrue();
       running.destroy();
       assertThat(end(running)).isZero();

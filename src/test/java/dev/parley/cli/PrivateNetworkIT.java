@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +32,7 @@ class PrivateNetworkIT {
   @TempDir private Path directory;
 
   private static JoinLink firstLink(JarNode node) throws IOException {
-    Awaitility.await().until(() -> node.output().matches("(?s).*#join=\\S+\n"));
+    await().until(() -> node.output().matches("(?s).*#join=\\S+\n"));
     return JoinLink.parse(node.output().substring(node.output().lastIndexOf(' ')));
   }
 
@@ -57,16 +56,14 @@ class PrivateNetworkIT {
       try (JarNode b = JarNode.in(directory, NONE, "--data", "b", "--join", link)) {
         ParleyClient atB = client(b, ben);
         JoinLink forBen = JoinLink.parse(invite("--uses=1"));
-        Awaitility.await()
-            .ignoreExceptions()
-            .until(() -> LinkClient.of(atB).join(forBen).await() != null);
+        await().ignoreExceptions().until(() -> await(LinkClient.of(atB).join(forBen)) != null);
 
         await(
             atB.send(new Recipient.Peer(ada.address()), Draft.text("hi"), WriteConcern.COMMITTED));
 
         ParleyClient atA = client(a, ada);
         Recipient withBen = new Recipient.Peer(ben.address());
-        Awaitility.await()
+        await()
             .untilAsserted(
                 () ->
                     assertThat(await(atA.messages(withBen, MessageFilter.latest(9))).messages())
@@ -104,10 +101,7 @@ class PrivateNetworkIT {
             .redirectError(Redirect.DISCARD)
             .start();
     try {
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(1))
-          .pollInterval(Duration.ofMillis(2))
-          .until(() -> Files.exists(file));
+      await().pollInterval(Duration.ofMillis(2)).until(() -> Files.exists(file));
     } finally {
       node.destroyForcibly().waitFor();
     }

@@ -1,7 +1,8 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 
+import dev.parley.Wait;
 import dev.parley.bus.Submission.Source;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
@@ -210,7 +211,7 @@ final class ReplicationBenchmark {
       Draft draft = Draft.control(1, Bytes.of(control));
       sends.add(writers.get(i % nodes).send(new Recipient.Peer(to), draft, WriteConcern.COMMITTED));
     }
-    await(Future.join(sends).otherwiseEmpty());
+    await(Future.join(sends).otherwiseEmpty(), Wait.LONG);
     Thread.sleep(Math.max(0, SECONDS * 1_000L - (System.nanoTime() - start) / 1_000_000));
     double seconds = (System.nanoTime() - start) / 1e9;
     System.out.printf(

@@ -1,9 +1,11 @@
 package dev.parley.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.parley.TestSize;
+import dev.parley.Wait;
 import dev.parley.client.WriteConcern;
 import dev.parley.store.db.OpenFiles;
 import io.vertx.core.Future;
@@ -46,7 +48,7 @@ class ReturningStreamsAttackIT {
       Future<Void> written = writing.until(node.url());
       listeners.connect(node);
       writing.enough();
-      Writing.await(written);
+      await(written, Wait.LONG);
 
       assertThat(writing.ended()).isNull();
       assertThat(writing.count()).isPositive();

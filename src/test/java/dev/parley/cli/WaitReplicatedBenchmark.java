@@ -1,6 +1,6 @@
 package dev.parley.cli;
 
-import static dev.parley.cli.Writing.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
@@ -25,7 +25,6 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
-import org.awaitility.Awaitility;
 
 /**
  * What {@code wait=replicated} adds to {@code wait=committed}, beside the round trip between nodes.
@@ -77,8 +76,7 @@ final class WaitReplicatedBenchmark {
                   .map(key -> ParleyClient.create(vertx, ClientOptions.of(first, key)))
                   .toList(),
               await(dialer.connect(cable.port(), "127.0.0.1")));
-      Awaitility.await()
-          .until(() -> await(benchmark.send(0, WriteConcern.REPLICATED)).isReplicated());
+      await().until(() -> await(benchmark.send(0, WriteConcern.REPLICATED)).isReplicated());
       System.out.println("warm-up: " + benchmark.measure(WRITERS));
       for (int millis : ONE_WAY_MILLIS) {
         network.delay(millis);

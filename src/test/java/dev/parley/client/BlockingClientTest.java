@@ -1,7 +1,8 @@
 package dev.parley.client;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.crypto.SelfSigned;
 import dev.parley.crypto.SigningKey;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,18 +70,18 @@ class BlockingClientTest {
             .setSsl(true)
             .setKeyCertOptions(new PfxOptions().setPath(store).setPassword(SelfSigned.PASSWORD));
     int port =
-        vertx
-            .createHttpServer(tls)
-            .requestHandler(request -> request.response().end("{}"))
-            .listen(0, "127.0.0.1")
-            .await(20, TimeUnit.SECONDS)
+        await(
+                vertx
+                    .createHttpServer(tls)
+                    .requestHandler(request -> request.response().end("{}"))
+                    .listen(0, "127.0.0.1"))
             .actualPort();
     ClientOptions options =
         ClientOptions.of(URI.create("https://127.0.0.1:" + port), SigningKey.random());
 
     for (ParleyClient client :
         List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
-      assertThatThrownBy(() -> client.node().await(20, TimeUnit.SECONDS))
+      assertThat(failure(client.node()))
           .isInstanceOf(UnreachableException.class)
           .hasMessageContaining("not from an authority that this machine trusts");
     }

@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -254,7 +253,7 @@ class EventStreamTest {
           throw new IllegalStateException("a bug of the program");
         });
     tell(open, "2", "one");
-    Awaitility.await().until(() -> failed.get() == 1);
+    await().until(() -> failed.get() == 1);
     ReceivedEvents later = new ReceivedEvents(stream);
     tell(open, "3", "two");
     assertThat(later.text()).isEqualTo("two");

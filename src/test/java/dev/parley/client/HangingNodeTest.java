@@ -1,8 +1,9 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +63,7 @@ class HangingNodeTest {
       client.requests().nodes().learn(Map.of(node.url(), node.peerId()));
       BlockingQueue<LiveEvent> events = new LinkedBlockingQueue<>();
       client.events(null).handler(events::add);
-      assertThat(events.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.Ready.class);
+      assertThat(Wait.next(events)).isInstanceOf(LiveEvent.Ready.class);
 
       hangs = true;
       await(
@@ -73,11 +72,11 @@ class HangingNodeTest {
 
       assertThat(client.requests().nodes().current()).isEqualTo(node.url());
       // The stream's own timeout would give another reason.
-      assertThat(events.poll(30, TimeUnit.SECONDS))
+      assertThat(Wait.next(events))
           .isInstanceOf(LiveEvent.Interrupted.class)
           .asString()
           .contains("no answer in time");
-      Awaitility.await().until(() -> events.poll() instanceof LiveEvent.Ready);
+      await().until(() -> events.poll() instanceof LiveEvent.Ready);
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,7 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -63,15 +63,6 @@ class ParleyClientTest {
 
   private static List<String> texts(Future<MessagePage> page) {
     return await(page).messages().stream().map(Message::text).toList();
-  }
-
-  private static Throwable failure(Future<?> future) {
-    try {
-      await(future);
-    } catch (CompletionException e) {
-      return e.getCause();
-    }
-    throw new AssertionError("it succeeded");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ConnectProxy;
@@ -30,11 +32,11 @@ class ProxiedClientTest {
         SelfSigned.in(directory, "dns:" + ConnectProxy.NAME + ",dns:localhost").toString();
     PfxOptions keys = new PfxOptions().setPath(store).setPassword(SelfSigned.PASSWORD);
     int port =
-        vertx
-            .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(keys))
-            .requestHandler(request -> request.response().setStatusCode(418).end())
-            .listen(0, "127.0.0.1")
-            .await()
+        await(
+                vertx
+                    .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(keys))
+                    .requestHandler(request -> request.response().setStatusCode(418).end())
+                    .listen(0, "127.0.0.1"))
             .actualPort();
     ProcessBuilder child =
         new ProcessBuilder(
@@ -69,12 +71,9 @@ class ProxiedClientTest {
         ClientOptions options = ClientOptions.of(URI.create(url), SigningKey.random());
         for (ParleyClient client :
             List.of(ParleyClient.blocking(options), ParleyClient.create(vertx, options))) {
-          try {
-            client.node().await();
-          } catch (RuntimeException e) {
-            System.out.println(
-                e instanceof ApiException answer ? "status " + answer.status() : e.getMessage());
-          }
+          Throwable e = failure(client.node());
+          System.out.println(
+              e instanceof ApiException answer ? "status " + answer.status() : e.getMessage());
         }
       }
       System.exit(0);

@@ -2,10 +2,10 @@ package dev.parley.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import io.vertx.core.streams.ReadStream;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** What a program gets of a stream of events, in order. */
 final class ReceivedEvents {
@@ -20,9 +20,7 @@ final class ReceivedEvents {
   }
 
   Object next() throws InterruptedException {
-    Object event = received.poll(30, TimeUnit.SECONDS);
-    assertThat(event).as("an event").isNotNull();
-    return event;
+    return Wait.next(received);
   }
 
   <T> T next(Class<T> type) throws InterruptedException {

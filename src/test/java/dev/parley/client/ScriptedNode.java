@@ -1,9 +1,9 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.parley.Wait.await;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -29,7 +29,6 @@ import java.security.SecureRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** A node whose event streams are written by the test. */
@@ -72,11 +71,7 @@ final class ScriptedNode {
 
   /** Waits for the next stream that a client opens. */
   Stream accept() throws InterruptedException {
-    Stream stream = streams.poll(30, TimeUnit.SECONDS);
-    if (stream == null) {
-      throw new AssertionError("no client has come");
-    }
-    return stream;
+    return Wait.next(streams);
   }
 
   /** Ends like a killed process: all connections are lost, and new ones refused. */
@@ -97,7 +92,7 @@ final class ScriptedNode {
 
   /** Accepts streams again, after it has refused one. */
   void recover() throws InterruptedException {
-    assertThat(refused.await(30, TimeUnit.SECONDS)).isTrue();
+    await().until(() -> refused.getCount() == 0);
     refusal = null;
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.client;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Submission;
@@ -19,7 +21,6 @@ import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
@@ -103,10 +104,6 @@ public final class TestNode implements AutoCloseable {
       Submission submission = new Submission(some, Submission.Source.REPLICA, false);
       await(vertx.eventBus().request(Addresses.of(peerId).writer(), submission));
     }
-  }
-
-  public static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().join();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.parley.client;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
@@ -14,7 +15,6 @@ import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.SigningString;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonArray;
@@ -24,7 +24,6 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -86,15 +85,6 @@ class UntrustedNodeTest {
   private MessagePage read(JsonObject... messages) {
     answer = new JsonObject().put("messages", new JsonArray(List.of(messages)));
     return await(client.messages(peer, MessageFilter.latest(10)));
-  }
-
-  private static Throwable failure(Future<?> future) {
-    try {
-      await(future);
-    } catch (CompletionException e) {
-      return e.getCause();
-    }
-    throw new AssertionError("it succeeded");
   }
 
   private void assertRejected(JsonObject tampered, String reason) {

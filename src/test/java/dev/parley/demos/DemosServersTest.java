@@ -1,7 +1,8 @@
 package dev.parley.demos;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.FreePort;
 import dev.parley.bus.ReaderClient;
@@ -64,7 +65,7 @@ class DemosServersTest {
 
   @AfterEach
   void stop() {
-    vertx.close().await();
+    await(vertx.close());
     loops.requireNone();
   }
 
@@ -93,7 +94,7 @@ class DemosServersTest {
     OperationsListener metrics = new OperationsListener("127.0.0.1", FreePort.next());
     ParleyOptions options = options("a", NodeRole.DEFAULT);
     Parley node =
-        Parley.create(vertx, options.withHttp(options.http().withOperations(metrics))).await();
+        await(Parley.create(vertx, options.withHttp(options.http().withOperations(metrics))));
 
     try (TestSocket client = TestSocket.connect(signaling(node))) {
       client.send(DISCOVER);
@@ -104,24 +105,24 @@ class DemosServersTest {
           .contains("parley_demos_sockets{server=\"signaling\"} 1.0")
           .contains("parley_demos_received_total{server=\"signaling\"} 1.0");
     }
-    node.close().await();
+    await(node.close());
     assertThat(node.listeners()).isEmpty();
   }
 
   @Test
   void demos_servers_need_neither_records_nor_peers() {
-    Parley node = Parley.create(vertx, options("a", Set.of())).await();
-    Parley other = Parley.create(vertx, options("b", Set.of())).await();
+    Parley node = await(Parley.create(vertx, options("a", Set.of())));
+    Parley other = await(Parley.create(vertx, options("b", Set.of())));
 
     assertThat(node.httpPort()).isEqualTo(-1);
     assertThat(signaling(node)).isNotEqualTo(signaling(other));
     try (TestSocket client = TestSocket.connect(signaling(node))) {
       client.send(DISCOVER);
       assertThat(client.read()).contains("\"peers\":[]");
-      node.close().await();
+      await(node.close());
       assertThat(client.isHungUp()).isTrue();
     }
-    other.close().await();
+    await(other.close());
   }
 
   @Test
@@ -132,14 +133,14 @@ class DemosServersTest {
             .withNetworks(List.of(new Network("one", Set.of())));
     ParleyOptions options =
         options("a", Set.of()).withExtensions(List.of(SIGNALING.withL2ps(l2ps)));
-    Parley node = Parley.create(vertx, options).await();
+    Parley node = await(Parley.create(vertx, options));
 
     assertThat(node.listeners().keySet()).containsExactly("demos-signaling", "demos-l2ps");
     try (TestSocket client = TestSocket.connect(node.listeners().get("demos-l2ps").port())) {
       client.send(DISCOVER);
       assertThat(client.read()).contains("Register before discovering peers");
     }
-    node.close().await();
+    await(node.close());
   }
 
   @Test
@@ -155,16 +156,16 @@ class DemosServersTest {
   }
 
   private List<Warning.Code> warningsAtStart(ParleyOptions options) {
-    Parley node = Parley.create(vertx, options).await();
-    StoreStats stats = new ReaderClient(vertx, node.addresses(), 1).stats().await();
-    node.close().await();
+    Parley node = await(Parley.create(vertx, options));
+    StoreStats stats = await(new ReaderClient(vertx, node.addresses(), 1).stats());
+    await(node.close());
     return stats.warnings().stream().map(Warning::code).toList();
   }
 
   @Test
   void the_repair_command_rebuilds_the_mail_too() {
     ParleyOptions options = options("a", Set.of(NodeRole.STORE));
-    Parley.create(vertx, options).compose(Parley::close).await();
+    await(Parley.create(vertx, options).compose(Parley::close));
 
     Result result = new Shell().run("repair", "--rebuild", "--data", options.data().toString());
 
@@ -178,26 +179,26 @@ class DemosServersTest {
     Extension failing = SIGNALING.withSignaling(SIGNALING.signaling().withSockets(foreign));
     ParleyOptions options = options("a", Set.of());
 
-    assertThatThrownBy(() -> Parley.create(vertx, options.withExtensions(List.of(failing))).await())
+    assertThat(failure(Parley.create(vertx, options.withExtensions(List.of(failing)))))
         .isInstanceOf(CannotStart.class)
         .hasMessageStartingWith("cannot listen for demos-signaling: ");
-    Parley.create(vertx, options).compose(Parley::close).await();
+    await(Parley.create(vertx, options).compose(Parley::close));
   }
 
   @Test
   void a_node_needs_a_role_or_an_extension() {
     ParleyOptions nothing = options("a", Set.of()).withExtensions(List.of());
 
-    assertThatThrownBy(() -> Parley.create(vertx, nothing).await())
+    assertThat(failure(Parley.create(vertx, nothing)))
         .hasMessage("roles must name at least one role");
   }
 
   @Test
   void a_node_without_the_extension_opens_no_demos_port() {
     ParleyOptions options = options("a", Set.of(NodeRole.STORE)).withExtensions(List.of());
-    Parley node = Parley.create(vertx, options).await();
+    Parley node = await(Parley.create(vertx, options));
 
     assertThat(node.listeners()).isEmpty();
-    node.close().await();
+    await(node.close());
   }
 }

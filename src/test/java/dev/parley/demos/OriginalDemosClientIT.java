@@ -1,7 +1,9 @@
 package dev.parley.demos;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.cli.JarNode;
 import dev.parley.demos.client.DemosOptions;
 import dev.parley.demos.client.KnownKeys;
@@ -11,7 +13,6 @@ import dev.parley.demos.client.SignalingListener;
 import dev.parley.demos.client.SignalingOptions;
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;
-import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -65,7 +65,7 @@ class OriginalDemosClientIT {
 
   @AfterAll
   static void part() throws Exception {
-    Await.await(bob.close().eventually(vertx::close));
+    await(bob.close().eventually(vertx::close));
     alice.close();
     node.close();
   }
@@ -85,7 +85,7 @@ class OriginalDemosClientIT {
           return Future.succeededFuture();
         };
     SignalingClient client = SignalingClient.create(vertx, options, listener);
-    Await.await(client.connect());
+    await(client.connect());
     return client;
   }
 
@@ -102,16 +102,16 @@ class OriginalDemosClientIT {
   void both_clients_see_the_online_peers() {
     JsonArray peers = alice.does("discover", nothing()).getJsonArray("result");
     assertThat(peers).containsExactly("alice", "bob");
-    assertThat(Await.await(bob.discover())).containsExactly("alice", "bob");
+    assertThat(await(bob.discover())).containsExactly("alice", "bob");
   }
 
   @Test
   @Order(2)
   void each_reads_what_the_other_encrypts() throws Exception {
     alice.does("send", order("to", "bob").put("text", "grüße ✓"));
-    assertThat(ARRIVED.poll(20, TimeUnit.SECONDS)).isEqualTo("alice: grüße ✓");
+    assertThat(Wait.next(ARRIVED)).isEqualTo("alice: grüße ✓");
 
-    assertThat(Await.await(bob.send("alice", "danke ✓"))).isEqualTo(SendResult.FORWARDED);
+    assertThat(await(bob.send("alice", "danke ✓"))).isEqualTo(SendResult.FORWARDED);
     assertThat(alice.event("message")).isEqualTo(event("message", "from", "bob", "danke ✓"));
   }
 
@@ -147,13 +147,13 @@ class OriginalDemosClientIT {
   @Test
   @Order(6)
   void a_peer_that_leaves_is_reported_and_can_still_be_written_to() throws Exception {
-    Await.await(bob.close());
+    await(bob.close());
     assertThat(alice.event("left").getString("peer")).isEqualTo("bob");
 
     alice.does("send", order("to", "bob").put("text", "for later"));
     assertThat(alice.event("queued").getString("peer")).isEqualTo("bob");
     bob = connect("bob");
-    assertThat(ARRIVED.poll(20, TimeUnit.SECONDS)).isEqualTo("alice: for later");
+    assertThat(Wait.next(ARRIVED)).isEqualTo("alice: for later");
   }
 
   @Test
@@ -161,7 +161,7 @@ class OriginalDemosClientIT {
   void a_peer_that_was_offline_gets_its_queued_messages() throws Exception {
     alice.does("disconnect", nothing());
     // Its leaving and this sending race; kept or passed on, it is not lost.
-    Await.await(bob.send("alice", "while you were away"));
+    await(bob.send("alice", "while you were away"));
     alice.does("connect", order("url", url).put("id", "alice").put("seed", "a1".repeat(64)));
     assertThat(alice.event("message").getString("text")).isEqualTo("while you were away");
   }

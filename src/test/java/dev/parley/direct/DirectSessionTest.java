@@ -1,8 +1,10 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Wait;
 import dev.parley.direct.DirectEvent.Damaged;
 import dev.parley.direct.Meeting.Side;
 import io.vertx.core.buffer.Buffer;
@@ -12,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +57,7 @@ class DirectSessionTest {
           DirectClient.connect(
               meeting.vertx, "127.0.0.1", server.getLocalPort(), DirectOptions.DEFAULT);
       try (RawPeer peer = RawPeer.accept(server).exchange()) {
-        Side side = Side.of(Meeting.await(connecting));
+        Side side = Side.of(await(connecting));
         peer.say("friend> hi");
         side.hears("friend> hi");
       }
@@ -92,7 +92,7 @@ class DirectSessionTest {
       side.session().send(longest);
       assertThat(peer.hear()).isEqualTo(longest);
 
-      assertThatThrownBy(() -> Meeting.await(side.session().send(longest + "x")))
+      assertThat(failure(side.session().send(longest + "x")))
           .isInstanceOf(DirectException.class)
           .hasMessageContaining("65496")
           .hasMessageContaining("65495");
@@ -161,13 +161,12 @@ class DirectSessionTest {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
       side.session().send("friend> well then");
-      Meeting.await(side.session().leave("!friend left the chat"));
+      await(side.session().leave("!friend left the chat"));
       assertThat(peer.hear()).isEqualTo("friend> well then");
       assertThat(peer.hear()).isEqualTo("!friend left the chat");
       assertThat(peer.isAtEnd()).isTrue();
       assertThat(side.end()).isEqualTo(DirectEnd.LEFT);
-      assertThatThrownBy(() -> Meeting.await(side.session().send("too late")))
-          .isInstanceOf(DirectException.class);
+      assertThat(failure(side.session().send("too late"))).isInstanceOf(DirectException.class);
     }
   }
 
@@ -175,7 +174,7 @@ class DirectSessionTest {
   void a_goodbye_text_that_is_too_long_is_omitted() throws Exception {
     try (RawPeer peer = meeting.peer()) {
       Side side = meeting.side();
-      Meeting.await(side.session().leave("x".repeat(DirectSession.MAX_TEXT + 1)));
+      await(side.session().leave("x".repeat(DirectSession.MAX_TEXT + 1)));
       assertThat(peer.isAtEnd()).isTrue();
     }
   }
@@ -185,7 +184,7 @@ class DirectSessionTest {
     BlockingQueue<DirectEvent> heard = new LinkedBlockingQueue<>();
     CompletableFuture<DirectSession> begun = new CompletableFuture<>();
     DirectServer server =
-        Meeting.await(
+        await(
             DirectServer.listen(
                 meeting.vertx,
                 "127.0.0.1",
@@ -206,10 +205,9 @@ class DirectSessionTest {
       List.of("a", "b", "c").forEach(line -> all.appendBytes(peer.frame(line)));
       peer.write(all.getBytes());
       for (String line : List.of("a", "b", "c")) {
-        assertThat(heard.poll(Meeting.PATIENCE_SECONDS, TimeUnit.SECONDS))
-            .isEqualTo(new DirectEvent.Line(line));
+        assertThat(Wait.next(heard)).isEqualTo(new DirectEvent.Line(line));
         // Behind whatever the session would still do of itself.
-        Meeting.await(begun.get().withoutFiles());
+        await(begun.get().withoutFiles());
         assertThat(heard).isEmpty();
         begun.get().resume();
       }
@@ -222,8 +220,7 @@ class DirectSessionTest {
       Side side = meeting.side();
       peer.say("friend> hi");
       side.hears("friend> hi");
-      assertThatThrownBy(
-              () -> Meeting.await(side.session().offer(java.nio.file.Path.of("pom.xml"))))
+      assertThat(failure(side.session().offer(java.nio.file.Path.of("pom.xml"))))
           .isInstanceOf(DirectException.class)
           .hasMessageContaining("p2p-chat takes no files");
       side.session().send("friend> bye");
@@ -264,14 +261,7 @@ class DirectSessionTest {
 
   @Test
   void a_refused_connection_gives_a_readable_error() {
-    assertThatThrownBy(
-            () ->
-                DirectClient.connect(meeting.vertx, "127.0.0.1", 1, DirectOptions.DEFAULT)
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get())
-        .isInstanceOf(ExecutionException.class)
-        .cause()
+    assertThat(failure(DirectClient.connect(meeting.vertx, "127.0.0.1", 1, DirectOptions.DEFAULT)))
         .hasMessage("cannot connect to 127.0.0.1: connection refused");
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.direct.ControlMessage.Accept;
@@ -14,7 +15,6 @@ import dev.parley.direct.DirectEvent.Offered;
 import dev.parley.direct.Meeting.Side;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class FalseFileSizeAttackTest {
   private void assertFailed(String why) throws Exception {
     assertThat(side.next(FileFailed.class)).isEqualTo(new FileFailed(true, "a.txt", why));
     assertThat(hear(Cancel.class)).isEqualTo(new Cancel(ID, Reason.CHANGED));
-    Awaitility.await().untilAsserted(() -> assertThat(directory).isEmptyDirectory());
+    await().untilAsserted(() -> assertThat(directory).isEmptyDirectory());
   }
 
   @Test

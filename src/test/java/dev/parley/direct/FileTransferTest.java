@@ -1,7 +1,8 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.direct.DirectEvent.FileFailed;
 import dev.parley.direct.DirectEvent.Line;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class FileTransferTest {
   }
 
   private Path transfer() throws Exception {
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
     receiver.session().accept();
     Path received = receiver.next(Received.class).file();
@@ -98,7 +98,7 @@ class FileTransferTest {
   @Test
   void both_sides_see_the_progress() throws Exception {
     content(1_000_000);
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
     receiver.session().accept();
     List<Progress> seen = new ArrayList<>();
@@ -116,7 +116,7 @@ class FileTransferTest {
   @Test
   void people_talk_while_a_file_is_on_its_way() throws Exception {
     content(5_000_000);
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
     receiver.session().accept();
     receiver.next(Progress.class);
@@ -128,9 +128,9 @@ class FileTransferTest {
   @Test
   void a_declined_file_is_not_sent() throws Exception {
     content(10);
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
-    Meeting.await(receiver.session().refuse());
+    await(receiver.session().refuse());
     assertThat(sender.next(FileFailed.class).why()).isEqualTo("the other side declined");
     transfer();
   }
@@ -138,22 +138,21 @@ class FileTransferTest {
   @Test
   void a_file_that_is_too_large_is_not_even_offered() throws Exception {
     content((int) MAX + 1);
-    assertThatThrownBy(() -> Meeting.await(sender.session().offer(file)))
+    assertThat(failure(sender.session().offer(file)))
         .isInstanceOf(DirectException.class)
         .hasMessageContaining("at most 5000000");
   }
 
   @Test
   void no_file_is_offered_to_a_peer_without_file_support() {
-    assertThatThrownBy(() -> Meeting.await(receiver.session().offer(Path.of("pom.xml"))))
+    assertThat(failure(receiver.session().offer(Path.of("pom.xml"))))
         .hasMessage("the other side takes no files");
   }
 
   @Test
   void a_path_that_is_not_a_file_is_not_offered() {
-    assertThatThrownBy(() -> Meeting.await(sender.session().offer(directory)))
-        .isInstanceOf(DirectException.class);
-    assertThatThrownBy(() -> Meeting.await(sender.session().offer(Path.of("/dev/zero"))))
+    assertThat(failure(sender.session().offer(directory))).isInstanceOf(DirectException.class);
+    assertThat(failure(sender.session().offer(Path.of("/dev/zero"))))
         .isInstanceOf(DirectException.class);
   }
 
@@ -161,7 +160,7 @@ class FileTransferTest {
   void either_side_can_cancel_and_no_partial_file_is_left() throws Exception {
     for (Side stopping : List.of(sender, receiver)) {
       content(5_000_000);
-      Meeting.await(sender.session().offer(file));
+      await(sender.session().offer(file));
       receiver.next(Offered.class);
       receiver.session().pause();
       receiver.session().accept();
@@ -173,34 +172,33 @@ class FileTransferTest {
     }
     byte[] content = content(100);
     assertThat(Files.readAllBytes(transfer())).isEqualTo(content);
-    Awaitility.await().untilAsserted(() -> assertThat(downloaded()).containsExactly("photo.jpg"));
+    await().untilAsserted(() -> assertThat(downloaded()).containsExactly("photo.jpg"));
   }
 
   @Test
   void only_one_file_is_transferred_at_a_time() throws Exception {
     content(10);
-    Meeting.await(sender.session().offer(file));
-    assertThatThrownBy(() -> Meeting.await(sender.session().offer(file)))
-        .hasMessageContaining("one file at a time");
+    await(sender.session().offer(file));
+    assertThat(failure(sender.session().offer(file))).hasMessageContaining("one file at a time");
   }
 
   @Test
   void a_session_that_ends_leaves_no_partial_file() throws Exception {
     content(5_000_000);
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
     receiver.session().accept();
     receiver.next(Progress.class);
     sender.session().close();
     receiver.end();
-    Awaitility.await().untilAsserted(() -> assertThat(downloaded()).isEmpty());
+    await().untilAsserted(() -> assertThat(downloaded()).isEmpty());
   }
 
   @Test
   void an_unwritable_directory_stops_the_transfer() throws Exception {
     Files.writeString(downloads, "a file");
     content(10);
-    Meeting.await(sender.session().offer(file));
+    await(sender.session().offer(file));
     receiver.next(Offered.class);
     receiver.session().accept();
     assertThat(receiver.next(FileFailed.class).incoming()).isTrue();

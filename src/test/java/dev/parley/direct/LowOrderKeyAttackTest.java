@@ -1,7 +1,7 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ class LowOrderKeyAttackTest {
               meeting.vertx, "127.0.0.1", server.getLocalPort(), DirectOptions.DEFAULT);
       try (RawPeer attacker = RawPeer.accept(server)) {
         attacker.write(key);
-        assertThatThrownBy(() -> Meeting.await(connecting))
+        assertThat(failure(connecting))
             .isInstanceOf(DirectException.class)
             .hasMessage("the other side sent a key that protects nothing");
       }

@@ -1,18 +1,16 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.Future;
+import dev.parley.Wait;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** A server with its sessions, and everything that happens in them. */
 final class Meeting implements AutoCloseable {
-
-  static final long PATIENCE_SECONDS = 20;
 
   /** One side of a session. */
   record Side(DirectSession session, BlockingQueue<DirectEvent> events) {
@@ -24,9 +22,7 @@ final class Meeting implements AutoCloseable {
     }
 
     DirectEvent next() throws InterruptedException {
-      DirectEvent event = events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-      assertThat(event).as("an event; the end: %s", session.closed()).isNotNull();
-      return event;
+      return Wait.next(events);
     }
 
     /** The next event of a kind, past others. */
@@ -64,22 +60,12 @@ final class Meeting implements AutoCloseable {
                 vertx, "127.0.0.1", 0, options, session -> sides.add(Side.of(session))));
   }
 
-  static <T> T await(Future<T> future) {
-    try {
-      return future.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.TimeoutException e) {
-      throw new AssertionError("nothing happened in " + PATIENCE_SECONDS + " s", e);
-    }
-  }
-
   RawPeer peer() throws IOException {
     return RawPeer.meet(server.port());
   }
 
   Side side() throws InterruptedException {
-    Side side = sides.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    assertThat(side).isNotNull();
-    return side;
+    return Wait.next(sides);
   }
 
   /** A Parley that connects. */

@@ -1,5 +1,6 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
@@ -15,7 +16,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -168,7 +168,7 @@ class ParleySessionTest {
     for (int i = 0; i < 400; i++) {
       sent.add(there.session().send(line));
     }
-    Awaitility.await().until(() -> sent.stream().anyMatch(Future::failed));
+    await().until(() -> sent.stream().anyMatch(Future::failed));
     here.session().resume();
     here.next(ParleyFound.class);
     here.hears(line);

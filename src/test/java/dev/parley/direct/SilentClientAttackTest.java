@@ -1,7 +1,8 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.direct.DirectOptions.Deadlines;
 import dev.parley.direct.DirectOptions.Limits;
@@ -51,8 +52,7 @@ class SilentClientAttackTest {
         ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Future<DirectSession> connecting =
           DirectClient.connect(meeting.vertx, "127.0.0.1", mute.getLocalPort(), IMPATIENT);
-      assertThatThrownBy(() -> Meeting.await(connecting))
-          .hasMessage("the other side sent no key in time");
+      assertThat(failure(connecting)).hasMessage("the other side sent no key in time");
     }
   }
 
@@ -104,7 +104,7 @@ class SilentClientAttackTest {
       for (int i = 0; i < 200; i++) {
         side.session().send("x".repeat(DirectSession.MAX_TEXT));
       }
-      Meeting.await(side.session().leave("!alice left the chat"));
+      await(side.session().leave("!alice left the chat"));
       assertThat(side.end()).isEqualTo(DirectEnd.LEFT);
       deaf.readBytes(1);
     }

@@ -1,7 +1,7 @@
 package dev.parley.direct;
 
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.direct.ControlMessage.Proof;
@@ -86,7 +86,7 @@ class StolenProofAttackTest {
       peer.sayMarked("bob> it is me");
       assertThat(side.next(Proven.class).address()).isEqualTo(key.address());
       // Done by the same workers in order, so a second check would be through.
-      assertThatThrownBy(() -> Meeting.await(side.session().offer(Path.of("none"))))
+      assertThat(failure(side.session().offer(Path.of("none"))))
           .isInstanceOf(DirectException.class);
       assertThat(side.events()).noneMatch(Proven.class::isInstance);
       assertThat(side.events()).noneMatch(NotProven.class::isInstance);

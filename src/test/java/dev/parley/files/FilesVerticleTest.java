@@ -1,7 +1,7 @@
 package dev.parley.files;
 
+import static dev.parley.Wait.await;
 import static dev.parley.bus.files.FileRequest.LIST;
-import static dev.parley.http.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,7 +95,7 @@ class FilesVerticleTest {
     await(client().putList(file.live(), file.list()));
     await(client().putPiece(file.live(), 0, file.piece(0)));
 
-    Awaitility.await().until(() -> mark() == StoredFile.SYNCED);
+    await().until(() -> mark() == StoredFile.SYNCED);
   }
 
   @Test
@@ -147,7 +146,7 @@ class FilesVerticleTest {
 
     records.isReliable = true;
 
-    Awaitility.await().until(() -> SampleFile.allIn(directory).isEmpty());
+    await().until(() -> SampleFile.allIn(directory).isEmpty());
   }
 
   @Test
@@ -155,12 +154,12 @@ class FilesVerticleTest {
     file.putInto(store, 0);
     store = records.storeIn(directory);
     deploy(NEVER, NEVER);
-    Awaitility.await().until(() -> await(client().stats()).files() == 1);
+    await().until(() -> await(client().stats()).files() == 1);
     records.live.clear();
 
     vertx.eventBus().publish(addresses.filesChanged(), new FilesChanged(List.of()));
 
-    Awaitility.await().until(() -> await(client().stats()).freed() == 1);
+    await().until(() -> await(client().stats()).freed() == 1);
     assertThat(SampleFile.allIn(directory)).isEmpty();
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.http;
 
-import static dev.parley.http.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.server.HttpLimits;
@@ -16,7 +16,6 @@ import io.vertx.ext.web.Router;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +95,7 @@ class AbandonedRequestAttackTest {
     request.exceptionHandler(reset -> {}).write("{");
 
     assertThat(await(request.response()).statusCode()).isEqualTo(408);
-    Awaitility.await().until(() -> gauge("parley.http.memory") == 0);
+    await().until(() -> gauge("parley.http.memory") == 0);
   }
 
   private void mount(Consumer<Router> first) {

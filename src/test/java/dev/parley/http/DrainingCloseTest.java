@@ -1,7 +1,6 @@
 package dev.parley.http;
 
-import static dev.parley.node.PrivateNetwork.await;
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.parley.Wait.await;
 
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -22,7 +21,6 @@ class DrainingCloseTest {
         PoolNodes.inPool(Duration.ofMillis(10), null).apply(PrivateNetwork.options(data));
     Parley node = PoolNodes.ready(await(Parley.create(vertx, options)));
 
-    assertThat(node.close().eventually(vertx::close).toCompletionStage())
-        .succeedsWithin(Duration.ofMinutes(2));
+    await(node.close().eventually(vertx::close), Duration.ofMinutes(2));
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Event;
 import dev.parley.bus.EventPage;
@@ -131,7 +133,7 @@ public final class FakeFeed {
           step.run();
           done.complete();
         });
-    TestNode.await(done.future());
+    await(done.future());
     return this;
   }
 

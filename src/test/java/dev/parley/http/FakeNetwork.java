@@ -1,5 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.MeshQuery;
 import dev.parley.bus.NetworkQuery;
@@ -33,7 +35,7 @@ public final class FakeNetwork {
   static FakeNetwork on(Vertx vertx, Addresses addresses) {
     FakeNetwork network = new FakeNetwork();
     for (String address : List.of(addresses.network(), addresses.mesh())) {
-      TestNode.await(vertx.eventBus().consumer(address, network::answer).completion());
+      await(vertx.eventBus().consumer(address, network::answer).completion());
     }
     return network;
   }

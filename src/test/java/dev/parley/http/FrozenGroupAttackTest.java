@@ -1,7 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
@@ -122,7 +122,7 @@ class FrozenGroupAttackTest {
     // In one submission, so that the title arrives before the replay for the undo can end.
     Submission both =
         new Submission(List.of(replicated(removeBob()), replicated(first)), Source.UNDO, false);
-    TestNode.await(node.vertx().eventBus().request(node.addresses().writer(), both));
+    await(node.vertx().eventBus().request(node.addresses().writer(), both));
     assertThat(alice.ops(chat, alice.json(first)).code()).isEqualTo("group_frozen");
 
     restart(2 * MAX_OPS);

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SelfSigned;
@@ -32,7 +33,7 @@ class HostileNodeAttackTest {
 
   @AfterEach
   void stop() {
-    TestNode.await(vertx.close());
+    await(vertx.close());
   }
 
   /** The port of the page before a node that does what a test wants. */
@@ -42,7 +43,7 @@ class HostileNodeAttackTest {
 
   private int before(String scheme, HttpServerOptions options, Handler<HttpServerRequest> node) {
     int port =
-        TestNode.await(
+        await(
                 vertx
                     .createHttpServer(options)
                     .requestHandler(
@@ -54,7 +55,7 @@ class HostileNodeAttackTest {
             .actualPort();
     URI url = URI.create(scheme + "://127.0.0.1:" + port);
     WebClientVerticle client = new WebClientVerticle(url, 0);
-    TestNode.await(vertx.deployVerticle(client));
+    await(vertx.deployVerticle(client));
     return client.page().getPort();
   }
 

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,7 +37,7 @@ class HttpServiceTest {
 
   @AfterEach
   void stop() {
-    TestNode.await(vertx.close());
+    await(vertx.close());
   }
 
   @Test
@@ -52,7 +53,7 @@ class HttpServiceTest {
   void a_closed_server_frees_its_port_and_opens_again() throws Exception {
     HttpService first = open(TestNode.options());
     HttpOptions same = TestNode.options().listenOn("127.0.0.1", first.port());
-    TestNode.await(first.close());
+    await(first.close());
     FreePort.awaitRefusal(same.port());
 
     HttpService second = open(same);
@@ -80,7 +81,7 @@ class HttpServiceTest {
   private HttpService open(HttpOptions options) {
     NodeId node =
         NodeId.of(PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()).peerId().bytes());
-    return TestNode.await(
+    return await(
         HttpService.open(
             vertx,
             options,

@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.server.HttpLimits;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,7 +111,7 @@ class LargeInputAttackTest {
         senders.add(new RawConnection(node.port()).write(unfinished));
       }
 
-      Awaitility.await().until(() -> senders.stream().anyMatch(RawConnection::hasAnswer));
+      await().until(() -> senders.stream().anyMatch(RawConnection::hasAnswer));
       RawConnection refused =
           senders.stream().filter(RawConnection::hasAnswer).findFirst().orElseThrow();
       assertThat(refused.readAnswer()).startsWith("HTTP/1.1 503");

@@ -1,5 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.crypto.SelfSigned;
 import dev.parley.http.push.PushNetwork;
 import dev.parley.http.push.PushOptions;
@@ -43,7 +45,7 @@ final class LocalPushService implements AutoCloseable {
             .setPath(SelfSigned.in(directory, "dns:" + HOST).toString())
             .setPassword(SelfSigned.PASSWORD);
     server =
-        TestNode.await(
+        await(
             vertx
                 .createHttpServer(
                     new HttpServerOptions().setSsl(true).setKeyCertOptions(certificate))
@@ -96,6 +98,6 @@ final class LocalPushService implements AutoCloseable {
 
   @Override
   public void close() {
-    TestNode.await(vertx.close());
+    await(vertx.close());
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.bus.NetworkState.DomainState;
 import io.vertx.core.json.JsonArray;

@@ -1,8 +1,9 @@
 package dev.parley.http;
 
-import static dev.parley.http.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
 import dev.parley.http.TestUser.Reply;
@@ -38,11 +39,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -228,8 +227,7 @@ class MountedApiTest {
                     }));
 
     assertThat(alice.get("/conversations").status()).isEqualTo(503);
-    Awaitility.await()
-        .until(() -> gauge("parley.http.in.flight") == 0 && gauge("parley.http.memory") == 0);
+    await().until(() -> gauge("parley.http.in.flight") == 0 && gauge("parley.http.memory") == 0);
   }
 
   @Test
@@ -277,7 +275,7 @@ class MountedApiTest {
     headers.put("Content-Type", "application/json");
 
     await(events.request().reset());
-    Awaitility.await().until(() -> gauge("parley.http.streams") == 0);
+    await().until(() -> gauge("parley.http.streams") == 0);
     HttpClientRequest send =
         await(request(HttpMethod.POST, "/chat/dialogs/" + bob.address() + "/messages", headers));
     send.setChunked(true).end(Buffer.buffer(new JsonObject().put("text", "hi").encode()));
@@ -312,8 +310,7 @@ class MountedApiTest {
     unread.end();
 
     assertThat(await(reset.future())).isInstanceOf(StreamResetException.class);
-    Awaitility.await()
-        .until(() -> gauge("parley.http.streams") == 0 && gauge("parley.http.memory") == 0);
+    await().until(() -> gauge("parley.http.streams") == 0 && gauge("parley.http.memory") == 0);
     HttpClientRequest next = await(request(HttpMethod.GET, "/hello", Map.of()));
     assertThat(next.connection()).isSameAs(unread.connection());
     assertThat(await(next.send()).statusCode()).isEqualTo(200);
@@ -340,7 +337,7 @@ class MountedApiTest {
           .onSuccess(head -> head.exceptionHandler(reset -> resets.incrementAndGet()));
     }
 
-    Awaitility.await().until(() -> resets.get() > 0);
+    await().until(() -> resets.get() > 0);
     assertThat(get("/chat/node").status()).isEqualTo(200);
   }
 
@@ -350,7 +347,7 @@ class MountedApiTest {
     try (TestStream stream = TestStream.open(port, eventsRequest())) {
       assertThat(stream.next().kind()).isEqualTo("ready");
       await(vertx.undeploy(deployment));
-      Awaitility.await().until(() -> gauge("parley.http.streams") == 0);
+      await().until(() -> gauge("parley.http.streams") == 0);
     }
 
     mount(router -> {});
@@ -430,9 +427,7 @@ class MountedApiTest {
       throws InterruptedException {
     StringBuilder received = new StringBuilder();
     while (received.indexOf(text) < 0) {
-      String chunk = chunks.poll(30, TimeUnit.SECONDS);
-      assertThat(chunk).as("%s after %s", text, received).isNotNull();
-      received.append(chunk);
+      received.append(Wait.next(chunks));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.http;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,7 +85,7 @@ class PoolAttackTest {
   void a_proof_that_a_node_has_shown_opens_neither_that_node_nor_another() {
     Host attacker = host(this::echoProofs);
     connect(attacker, one.host());
-    Awaitility.await().until(() -> !proofs.isEmpty());
+    await().until(() -> !proofs.isEmpty());
     connect(attacker, other.host());
 
     for (Node victim : List.of(one, other)) {
@@ -118,8 +117,7 @@ class PoolAttackTest {
   /** Returns when the honest node, which connects after the attacker, has got the endpoints. */
   private void tellThePool() {
     connect(other.host(), one.host());
-    Awaitility.await()
-        .until(() -> !await(one.link().tellAll(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)).isEmpty());
+    await().until(() -> !await(one.link().tellAll(Pool.Topic.SUBSCRIPTIONS, ENDPOINTS)).isEmpty());
     assertThat(other.received()).contains(ENDPOINTS);
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.http;
 
-import static org.awaitility.Awaitility.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.TestUser.Reply;

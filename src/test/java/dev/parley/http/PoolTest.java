@@ -1,11 +1,11 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.PoolNodes.SECRET;
 import static dev.parley.http.PoolNodes.inPool;
 import static dev.parley.http.PoolNodes.ready;
 import static dev.parley.http.PoolNodes.signed;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -72,7 +72,7 @@ class PoolTest {
       messages++;
       ParleyClient sender = network.client(nodes.get("first"), friend);
       Recipient to = new Recipient.Peer(key.address());
-      return PrivateNetwork.await(sender.send(to, Draft.text("hi"), WriteConcern.COMMITTED));
+      return await(sender.send(to, Draft.text("hi"), WriteConcern.COMMITTED));
     }
 
     /** Returns when the person has got the push for a new message. */
@@ -108,7 +108,7 @@ class PoolTest {
   void stop() {
     network.close();
     service.close();
-    PrivateNetwork.await(vertx.close());
+    await(vertx.close());
   }
 
   private SigningKey member() {
@@ -263,7 +263,7 @@ class PoolTest {
   private List<?> messages(String at, SigningKey reader, SigningKey peer) {
     ParleyClient client = network.client(nodes.get(at), reader);
     Recipient with = new Recipient.Peer(peer.address());
-    return PrivateNetwork.await(client.messages(with, MessageFilter.latest(10))).messages();
+    return await(client.messages(with, MessageFilter.latest(10))).messages();
   }
 
   @Test

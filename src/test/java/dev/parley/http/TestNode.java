@@ -1,5 +1,6 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -29,7 +30,6 @@ import dev.parley.store.Store;
 import dev.parley.store.db.StoreOptions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -44,13 +44,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** An HTTP server on a free port, with a real store or a faulty one. */
 public final class TestNode implements AutoCloseable {
-
-  private static final long PATIENCE_SECONDS = 30;
 
   public final NodeId id;
   public final SigningKey key;
@@ -236,17 +233,6 @@ public final class TestNode implements AutoCloseable {
 
   public Vertx vertx() {
     return vertx;
-  }
-
-  public static <T> T await(Future<T> future) {
-    try {
-      return future
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
   }
 
   Addresses addresses() {

@@ -1,7 +1,7 @@
 package dev.parley.http;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.http.TestUser.Reply;
 import dev.parley.protocol.Bytes;
@@ -30,7 +30,7 @@ class WebClientVerticleTest {
 
   private WebClientVerticle before(String url) {
     WebClientVerticle client = new WebClientVerticle(URI.create(url), 0);
-    TestNode.await(node.vertx().deployVerticle(client));
+    await(node.vertx().deployVerticle(client));
     return client;
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -36,7 +36,7 @@ class BlockedLoopsTest {
         .untilAsserted(
             () -> assertThatThrownBy(loops::requireNone).isInstanceOf(AssertionError.class));
     caught.countDown();
-    ParleyTest.await(vertx.close());
+    await(vertx.close());
   }
 
   @Test
@@ -58,7 +58,7 @@ class BlockedLoopsTest {
             () -> assertThatThrownBy(loops::requireNone).isInstanceOf(AssertionError.class));
     caught.set(true);
     lenient.requireNone();
-    ParleyTest.await(vertx.close());
+    await(vertx.close());
   }
 
   @Test
@@ -76,9 +76,9 @@ class BlockedLoopsTest {
           vertx.runOnContext(turn -> done.complete());
         });
 
-    ParleyTest.await(done.future());
+    await(done.future());
     loops.requireNone();
-    ParleyTest.await(vertx.close());
+    await(vertx.close());
   }
 
   private static void work(long millis) {

@@ -1,9 +1,11 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.bus.Committed;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
@@ -53,8 +55,6 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +86,7 @@ class ClusterTest {
     seed = FreePort.next();
     storing = await(clustered(seed, seed));
     serving = await(clustered(FreePort.next(), seed));
-    Awaitility.await().until(() -> nodes(serving).size() == 2);
+    await().until(() -> nodes(serving).size() == 2);
     ParleyOptions keeper = ParleyOptions.at(directory.resolve("store"));
     store = await(Parley.create(storing, keeper.withRoles(Set.of(NodeRole.STORE))));
     front = await(Parley.create(serving, frontOptions(keeper.keyFile())));
@@ -122,10 +122,6 @@ class ClusterTest {
         BlockedLoops.options(), new ClusterOptions(LOOPBACK, port, 0, members, SECRET));
   }
 
-  private static <T> T await(Future<T> future) {
-    return ParleyTest.await(future);
-  }
-
   private static ParleyClient client() {
     URI url = URI.create("http://" + LOOPBACK + ":" + front.httpPort());
     return ParleyClient.create(serving, ClientOptions.of(url, SigningKey.random()));
@@ -142,9 +138,7 @@ class ClusterTest {
   }
 
   private static ApiException refusal(Future<?> future) {
-    Throwable failure = catchThrowable(() -> await(future));
-    assertThat(failure).hasCauseInstanceOf(ApiException.class);
-    return (ApiException) failure.getCause();
+    return (ApiException) Wait.failure(future);
   }
 
   @Test
@@ -170,7 +164,7 @@ class ClusterTest {
                     .withKeyFile(ParleyOptions.at(directory.resolve("store")).keyFile())
                     .withNetwork(options.network().withBootstrap(addresses))));
     try {
-      Awaitility.await()
+      await()
           .atMost(Duration.ofMinutes(2))
           .until(
               () -> await(alice.send(to(bob), Draft.text("twice"), WriteConcern.REPLICATED)),
@@ -311,28 +305,27 @@ class ClusterTest {
             .completion());
     Receipt sent = await(carol.send(to(bob), Draft.text("news"), WriteConcern.ACCEPTED));
 
-    assertThat(told.get(30, TimeUnit.SECONDS).records())
-        .anyMatch(record -> record.key().equals(sent.key()));
+    assertThat(await(told).records()).anyMatch(record -> record.key().equals(sent.key()));
   }
 
   @Test
   void events_travel_to_a_client_that_listens() throws Exception {
     BlockingQueue<LiveEvent> told = new LinkedBlockingQueue<>();
     bob.events().handler(told::add);
-    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.Ready.class);
+    assertThat(Wait.next(told)).isInstanceOf(LiveEvent.Ready.class);
 
     for (String text : List.of("one", "two")) {
       await(alice.send(to(bob), Draft.text(text), WriteConcern.ACCEPTED));
-      assertThat(told.poll(30, TimeUnit.SECONDS))
+      assertThat(Wait.next(told))
           .isInstanceOfSatisfying(
               LiveEvent.NewMessage.class,
               event -> assertThat(event.message().text()).isEqualTo(text));
     }
 
     await(bob.send(to(alice), Draft.text("yes"), WriteConcern.ACCEPTED));
-    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.NewMessage.class);
+    assertThat(Wait.next(told)).isInstanceOf(LiveEvent.NewMessage.class);
     await(alice.typing(to(bob)));
-    assertThat(told.poll(30, TimeUnit.SECONDS)).isInstanceOf(LiveEvent.Typing.class);
+    assertThat(Wait.next(told)).isInstanceOf(LiveEvent.Typing.class);
   }
 
   @Test
@@ -402,7 +395,7 @@ class ClusterTest {
 
     Parley keeper = storeOnly(turning.withAccess(Access.PRIVATE));
 
-    Awaitility.await().until(() -> door.httpPort() == -1);
+    await().until(() -> door.httpPort() == -1);
     await(door.close().eventually(keeper::close));
   }
 

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +16,6 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +45,7 @@ class DialByUrlTest {
   }
 
   private void awaitBootstrap(Parley node, Parley peer) {
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(nodes.state(node).discovery().bootstrap())
@@ -55,7 +54,7 @@ class DialByUrlTest {
   }
 
   private void awaitByWebSocket(Parley node, int peers) {
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(nodes.state(node).peers())

@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Warning.Code;
@@ -10,18 +11,14 @@ import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerListener;
 import dev.parley.libp2p.PrivateKey;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,10 +47,6 @@ class DiscoveryOnTcpTest {
     loops.requireNone();
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-  }
-
   private Host host() throws Exception {
     return host(LOCAL);
   }
@@ -66,7 +59,7 @@ class DiscoveryOnTcpTest {
   private static <T> T on(Host host, Supplier<T> action) throws Exception {
     CompletableFuture<T> done = new CompletableFuture<>();
     host.loop().execute(() -> done.complete(action.get()));
-    return done.get(30, TimeUnit.SECONDS);
+    return await(done);
   }
 
   private static IsolationWarning watch(Host host, List<Multiaddr> bootstrap) throws Exception {
@@ -79,8 +72,7 @@ class DiscoveryOnTcpTest {
 
   private static void awaitWarning(
       Host host, IsolationWarning isolation, Code code, String... words) {
-    Awaitility.await()
-        .atMost(Duration.ofSeconds(30))
+    await()
         .untilAsserted(
             () ->
                 assertThat(on(host, isolation::warnings))

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.network.NetworkClient;
@@ -11,10 +11,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,10 +32,6 @@ class DiskFloodAttackTest {
     await(vertx.close());
   }
 
-  private static ConditionFactory soon() {
-    return Awaitility.await().atMost(Duration.ofMinutes(2)).ignoreExceptions();
-  }
-
   @Test
   void an_admin_sees_who_floods_removes_it_and_gets_the_space_back(@TempDir Path directory) {
     try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
@@ -52,11 +45,13 @@ class DiskFloodAttackTest {
       network.flood(hostile, ada.address(), FLOOD_BYTES);
 
       for (NetworkClient at : admin) {
-        soon().until(() -> await(at.storage(10)).strangers() > FLOOD_BYTES);
+        await().ignoreExceptions().until(() -> await(at.storage(10)).strangers() > FLOOD_BYTES);
       }
       HONEST.forEach(node -> assertThat(network.diskBytes(node)).isGreaterThan(FLOOD_BYTES));
       // Honest nodes pass the flood on, but at least one of them had it from its source.
-      soon().until(() -> admin.stream().anyMatch(at -> blames(await(at.storage(10)), hostile)));
+      await()
+          .ignoreExceptions()
+          .until(() -> admin.stream().anyMatch(at -> blames(await(at.storage(10)), hostile)));
 
       await(admin.get(0).remove(Signatures.addressOf(hostile.peerId())));
       await(admin.get(0).purge(new Purge(List.of(), List.of(), List.of(), true)));
@@ -64,8 +59,8 @@ class DiskFloodAttackTest {
       for (int i = 0; i < honest.size(); i++) {
         String node = HONEST.get(i);
         NetworkClient at = admin.get(i);
-        soon().until(() -> await(at.storage(10)).strangers() == 0);
-        soon().until(() -> network.diskBytes(node) < FLOOD_BYTES / 4);
+        await().ignoreExceptions().until(() -> await(at.storage(10)).strangers() == 0);
+        await().ignoreExceptions().until(() -> network.diskBytes(node) < FLOOD_BYTES / 4);
         assertThat(await(at.get()).nodes()).hasSize(honest.size());
       }
     }

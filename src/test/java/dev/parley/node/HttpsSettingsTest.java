@@ -1,6 +1,7 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,7 +111,7 @@ class HttpsSettingsTest {
 
   @Test
   void a_node_with_a_domain_cannot_be_local(Vertx vertx) {
-    assertThatThrownBy(() -> Parley.create(vertx, withoutCertificate(0, "local")).await())
+    assertThat(failure(Parley.create(vertx, withoutCertificate(0, "local"))))
         .hasMessageContaining("domain is localhost");
   }
 
@@ -119,7 +120,7 @@ class HttpsSettingsTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       ParleyOptions options = withoutCertificate(other.getLocalPort(), "open");
 
-      assertThatThrownBy(() -> Parley.create(vertx, options).await())
+      assertThat(failure(Parley.create(vertx, options)))
           .isInstanceOf(CannotStart.class)
           .hasMessageContainingAll(
               "HTTPS on 127.0.0.1:" + other.getLocalPort(), "another program", "http.url");

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,10 +30,7 @@ import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -98,9 +95,9 @@ class NetworkStorageTest {
 
     Parley second = network.start("second");
 
-    until(() -> await(reader(second).record(Domain.MESSAGES, old.key())) != null);
+    await().until(() -> await(reader(second).record(Domain.MESSAGES, old.key())) != null);
     ParleyClient client = network.client(second, network.root());
-    until(() -> await(client.status()).getLong("message_days") == 0);
+    await().until(() -> await(client.status()).getLong("message_days") == 0);
   }
 
   @Test
@@ -108,7 +105,7 @@ class NetworkStorageTest {
     Address missed = network.addPerson(Role.MEMBER).address();
     Address later = network.addPerson(Role.MEMBER).address();
     Parley joined = network.addNode("second");
-    until(() -> standing(joined, later) == Standing.MEMBER);
+    await().until(() -> standing(joined, later) == Standing.MEMBER);
     network.stop("second");
     await(network.client(network.first(), network.root()).groups().create(ChatKind.GROUP, "more"));
     await(admin.remove(missed));
@@ -116,10 +113,10 @@ class NetworkStorageTest {
     Parley full =
         network.start(
             "second", options -> options.withStore(options.store().withMinFreeDiskBytes(1L << 60)));
-    until(() -> standing(full, missed) == Standing.FORMER);
+    await().until(() -> standing(full, missed) == Standing.FORMER);
 
     await(NetworkClient.of(network.client(full, network.root())).remove(later));
-    until(() -> standing(network.first(), later) == Standing.FORMER);
+    await().until(() -> standing(network.first(), later) == Standing.FORMER);
   }
 
   private void configure(Term term, long value) {
@@ -138,9 +135,5 @@ class NetworkStorageTest {
 
   private ReaderClient reader(Parley node) {
     return new ReaderClient(vertx, node.addresses(), 1);
-  }
-
-  private static void until(Callable<Boolean> condition) {
-    Awaitility.await().atMost(Duration.ofMinutes(2)).until(condition);
   }
 }

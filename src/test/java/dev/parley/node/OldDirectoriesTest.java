@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static dev.parley.node.SampleDirectory.ADA;
 import static dev.parley.node.SampleDirectory.BEN;
 import static dev.parley.node.SampleDirectory.CEM;

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.PeerCommand;
@@ -15,7 +15,6 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +54,7 @@ class OwnNetworkDialAttackTest {
         vertx
             .eventBus()
             .request(node.addresses().peers(), new PeerCommand.AddBootstrap(address + PEER));
-    Awaitility.await().until(answer::isComplete);
+    await().until(answer::isComplete);
     assertThat(((ReplyException) answer.cause()).failureCode())
         .isEqualTo(Refused.INVALID.ordinal());
     assertThat(answer.cause()).hasMessageContaining("inside of the node's own network");

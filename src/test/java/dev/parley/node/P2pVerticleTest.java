@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcomes;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +89,7 @@ class P2pVerticleTest {
 
   private void untilReaderHas(Message message) {
     SyncQuery<?> query = new SyncQuery.ByKey(Domain.MESSAGES, List.of(message.key()), 1_000);
-    Awaitility.await()
+    await()
         .until(
             () -> {
               Future<io.vertx.core.eventbus.Message<SyncAnswer.Records>> found =
@@ -111,7 +110,7 @@ class P2pVerticleTest {
     undeploy(SYNC);
     startReader();
     undeploy(SYNC);
-    Awaitility.await().until(() -> write(Source.LOCAL, 0) != null && readerHasAny());
+    await().until(() -> write(Source.LOCAL, 0) != null && readerHasAny());
   }
 
   private boolean readerHasAny() {

@@ -1,10 +1,11 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.FreePort;
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
@@ -36,7 +37,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,20 +81,8 @@ class ParleyTest {
     return await(Parley.create(vertx, options));
   }
 
-  static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw new AssertionError(e.getCause().getMessage(), e.getCause());
-    } catch (InterruptedException | java.util.concurrent.TimeoutException e) {
-      throw new AssertionError(e);
-    }
-  }
-
   private String failure(ParleyOptions options) {
-    Throwable failure = catchThrowable(() -> create(options));
-    assertThat(failure).isInstanceOf(AssertionError.class);
-    return failure.getMessage();
+    return Wait.failure(Parley.create(vertx, options)).getMessage();
   }
 
   private ParleyClient client(Parley node, SigningKey key) {

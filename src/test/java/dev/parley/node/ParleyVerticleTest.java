@@ -1,5 +1,7 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,26 +38,25 @@ class ParleyVerticleTest {
   void the_node_runs_with_the_configuration_of_its_deployment(Vertx vertx) {
     ParleyVerticle verticle = new ParleyVerticle();
 
-    String deployment = vertx.deployVerticle(verticle, with(config())).await();
+    String deployment = await(vertx.deployVerticle(verticle, with(config())));
 
     assertThat(nodeInfo(vertx, verticle.node().httpPort()))
         .contains(verticle.node().peerId().toString());
     assertThat(directory.resolve("data/node.key")).exists();
-    vertx.undeploy(deployment).await();
+    await(vertx.undeploy(deployment));
     assertThat(vertx.deploymentIDs()).isEmpty();
   }
 
   @Test
   void a_node_without_a_port_serves_on_the_router_of_the_application(Vertx vertx) {
     ParleyVerticle verticle = new ParleyVerticle();
-    vertx
-        .deployVerticle(verticle, with(config().put("http", JsonObject.of("listen", false))))
-        .await();
+    await(
+        vertx.deployVerticle(verticle, with(config().put("http", JsonObject.of("listen", false)))));
     Router router = Router.router(vertx);
     router.route().subRouter(verticle.node().router());
 
     int port =
-        vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1").await().actualPort();
+        await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1")).actualPort();
 
     assertThat(verticle.node().httpPort()).isEqualTo(-1);
     assertThat(nodeInfo(vertx, port)).contains(verticle.node().peerId().toString());
@@ -66,7 +67,7 @@ class ParleyVerticleTest {
     DeploymentOptions three = with(config()).setInstances(3);
 
     for (int start = 0; start < 2; start++) {
-      vertx.undeploy(vertx.deployVerticle(ParleyVerticle.class, three).await()).await();
+      await(vertx.undeploy(await(vertx.deployVerticle(ParleyVerticle.class, three))));
     }
 
     assertThat(directory.resolve("data/db")).isNotEmptyDirectory();
@@ -79,7 +80,7 @@ class ParleyVerticleTest {
 
     Future<String> deployment = vertx.deployVerticle(verticle, with(config));
 
-    assertThatThrownBy(deployment::await)
+    assertThat(failure(deployment))
         .hasMessage(
             "store.retension_days (JSON) is not a setting; did you mean store.retention_days?");
     assertThatThrownBy(verticle::node).isInstanceOf(IllegalStateException.class);
@@ -93,7 +94,7 @@ class ParleyVerticleTest {
       String address = "/ip4/127.0.0.1/tcp/" + other.getLocalPort();
       JsonObject config = config().put("p2p", JsonObject.of("listen", List.of(address)));
 
-      assertThatThrownBy(vertx.deployVerticle(new ParleyVerticle(), with(config))::await)
+      assertThat(failure(vertx.deployVerticle(new ParleyVerticle(), with(config))))
           .isInstanceOf(CannotStart.class)
           .hasMessageStartingWith("cannot listen for peers on " + address + ": the port is in use");
     }
@@ -104,7 +105,7 @@ class ParleyVerticleTest {
       throws IOException {
     Files.writeString(Files.createDirectory(directory.resolve("data")).resolve("db"), "a file");
 
-    assertThatThrownBy(vertx.deployVerticle(new ParleyVerticle(), with(config()))::await)
+    assertThat(failure(vertx.deployVerticle(new ParleyVerticle(), with(config()))))
         .isInstanceOf(CannotStart.class)
         .hasMessageContaining(directory.resolve("data").toString());
   }
@@ -165,7 +166,7 @@ class ParleyVerticleTest {
   private static String nodeInfo(Vertx vertx, int port) {
     WebClient client = WebClient.create(vertx);
     try {
-      return client.get(port, "127.0.0.1", "/node").send().await().bodyAsString();
+      return await(client.get(port, "127.0.0.1", "/node").send()).bodyAsString();
     } finally {
       client.close();
     }

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,7 +68,7 @@ class PeerCommandsTest {
     Parley one = node("one");
     ask(one, new PeerCommand.AddBootstrap("/ip4/127.0.0.1/tcp/1/p2p/" + STRANGER));
     ask(one, new PeerCommand.AddBootstrap("/dns4/localhost/tcp/1/p2p/" + OTHER));
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(state(one).discovery().bootstrap())
@@ -90,8 +89,7 @@ class PeerCommandsTest {
     Parley again = node("one");
     assertThat(state(again).discovery().blocked())
         .containsExactly(new NetworkState.Blocked(peer, false));
-    Awaitility.await()
-        .until(() -> state(again).discovery().bootstrap().get(0).failure().equals("denied"));
+    await().until(() -> state(again).discovery().bootstrap().get(0).failure().equals("denied"));
     ask(again, new PeerCommand.Unblock(peer));
     untilConnected(again, 1);
   }
@@ -142,8 +140,7 @@ class PeerCommandsTest {
 
     Parley local = node(options("one", network()).withAccess(Access.LOCAL));
 
-    Awaitility.await()
-        .until(() -> state(local).discovery().bootstrap().get(0).failure().equals("denied"));
+    await().until(() -> state(local).discovery().bootstrap().get(0).failure().equals("denied"));
   }
 
   @Test
@@ -160,7 +157,7 @@ class PeerCommandsTest {
 
   private void assertRefused(Parley node, PeerCommand command, Refused why) {
     Future<Message<Object>> answer = send(node, command);
-    Awaitility.await().until(answer::isComplete);
+    await().until(answer::isComplete);
     assertThat(answer.cause()).isInstanceOf(ReplyException.class);
     assertThat(((ReplyException) answer.cause()).failureCode()).isEqualTo(why.ordinal());
   }
@@ -181,7 +178,7 @@ class PeerCommandsTest {
   }
 
   private void untilConnected(Parley node, int peers) {
-    Awaitility.await().until(() -> state(node).peers().size() == peers);
+    await().until(() -> state(node).peers().size() == peers);
   }
 
   /** A node with one message of each author. It refuses all further writes, also those of sync. */

@@ -1,5 +1,7 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
@@ -27,7 +29,6 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.io.IOException;
@@ -91,10 +92,6 @@ public final class PrivateNetwork implements AutoCloseable {
 
   public static URI url(Parley node) {
     return URI.create("http://127.0.0.1:" + node.httpPort());
-  }
-
-  public static <T> T await(Future<T> future) {
-    return ParleyTest.await(future);
   }
 
   public Hash id() {

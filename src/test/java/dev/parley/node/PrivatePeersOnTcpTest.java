@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.NetworkQuery;
@@ -24,7 +24,6 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +42,7 @@ class PrivatePeersOnTcpTest {
       List<Parley> nodes =
           List.of(network.first(), network.addNode("second"), network.addNode("third"));
       JoinLink link = network.link(Terms.NONE.with(Term.USES, PEOPLE));
-      Awaitility.await()
+      await()
           .until(
               () ->
                   areEqual(vertx, nodes)
@@ -56,7 +55,7 @@ class PrivatePeersOnTcpTest {
       }
       await(Future.all(joins));
 
-      Awaitility.await().until(() -> areEqual(vertx, nodes));
+      await().until(() -> areEqual(vertx, nodes));
       assertThat(nodes)
           .allSatisfy(node -> assertThat(network.roster(node).members()).hasSize(PEOPLE + 1));
     }
@@ -66,12 +65,12 @@ class PrivatePeersOnTcpTest {
   void a_removed_node_is_cut_off_learns_why_and_stays_in_the_contacts(Vertx vertx) {
     try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
       Parley second = network.addNode("second");
-      Awaitility.await().until(() -> areEqual(vertx, List.of(network.first(), second)));
+      await().until(() -> areEqual(vertx, List.of(network.first(), second)));
       Address address = Signatures.addressOf(second.peerId());
 
       network.byRoot(OpType.REMOVE, address, Role.NODE, Terms.NONE);
 
-      Awaitility.await()
+      await()
           .until(
               () ->
                   PrivatePeersOnTcpTest.<Roster>ask(

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
@@ -19,7 +19,6 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +42,7 @@ class ReplicatedWritesTest {
   }
 
   private static Receipt sendUntilReplicated(ParleyClient client, Recipient to) {
-    return Awaitility.await().atMost(PATIENCE).until(() -> send(client, to), Receipt::isReplicated);
+    return await().atMost(PATIENCE).until(() -> send(client, to), Receipt::isReplicated);
   }
 
   @Test
@@ -72,7 +71,7 @@ class ReplicatedWritesTest {
     Recipient self = new Recipient.Peer(key.address());
     ParleyClient atFirst = client(first, key);
     Receipt copied = send(client(second, key), self);
-    Awaitility.await().atMost(PATIENCE).until(() -> await(atFirst.isStored(copied.key())));
+    await().atMost(PATIENCE).until(() -> await(atFirst.isStored(copied.key())));
 
     assertThat(send(atFirst, self).status()).as("asks no stranger").isEqualTo("committed");
     assertThat(send(client(second, key), self).status()).as("is refused").isEqualTo("committed");

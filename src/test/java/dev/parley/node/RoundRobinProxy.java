@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

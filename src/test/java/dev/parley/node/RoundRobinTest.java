@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static dev.parley.node.PrivateNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,17 +31,14 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.streams.ReadStream;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -81,7 +78,7 @@ class RoundRobinTest {
     third = network.addNode("third");
     for (Parley node : List.of(first, second, third)) {
       ParleyClient admin = network.client(node, network.root());
-      eventually(() -> await(admin.signedStatus()).getInteger("peers") == 2);
+      await().ignoreExceptions().until(() -> await(admin.signedStatus()).getInteger("peers") == 2);
     }
   }
 
@@ -107,7 +104,7 @@ class RoundRobinTest {
     JoinLink link = network.link(Terms.NONE);
     for (Parley node : List.of(second, third)) {
       LinkClient stranger = LinkClient.of(client(url(node), SigningKey.random()));
-      eventually(() -> await(stranger.look(link)) != null);
+      await().ignoreExceptions().until(() -> await(stranger.look(link)) != null);
     }
     ParleyClient alice = client(proxy.url(), SigningKey.random());
 
@@ -177,20 +174,22 @@ class RoundRobinTest {
     LATER_MS.addAndGet(LIVE_EDGE_MS);
     // Sync confirms that the first node has all that its siblings had after the old message.
     for (Parley sibling : List.of(second, third)) {
-      eventually(() -> missed(sibling, key, missed(first, key, null).get(0).cursor()).size() == 1);
+      await()
+          .ignoreExceptions()
+          .until(() -> missed(sibling, key, missed(first, key, null).get(0).cursor()).size() == 1);
     }
     proxy.use(first);
     List<LiveEvent> events = new CopyOnWriteArrayList<>();
     client(proxy.url(), key).events().handler(events::add);
-    eventually(() -> !events.isEmpty());
+    await().ignoreExceptions().until(() -> !events.isEmpty());
     send(bob, alice, "one");
-    eventually(() -> texts(events).contains("one"));
+    await().ignoreExceptions().until(() -> texts(events).contains("one"));
 
     proxy.use(second, third);
     proxy.breakStreams();
     send(bob, alice, "two");
 
-    eventually(() -> texts(events).contains("two"));
+    await().ignoreExceptions().until(() -> texts(events).contains("two"));
     assertThat(texts(events)).containsExactly("one", "two");
     assertThat(events).noneMatch(LiveEvent.Resync.class::isInstance);
   }
@@ -207,7 +206,9 @@ class RoundRobinTest {
     network.byRoot(OpType.REMOVE, Signatures.addressOf(fourth.peerId()), Role.NODE, Terms.NONE);
     network.stop("fourth");
 
-    eventually(() -> await(alice.conversations(1, null)) != null && !proxy.errors.isEmpty());
+    await()
+        .ignoreExceptions()
+        .until(() -> await(alice.conversations(1, null)) != null && !proxy.errors.isEmpty());
     assertThat(proxy.errors).containsExactly("401 /conversations");
     assertThat(await(alice.node()).peerId()).isEqualTo(first.peerId());
   }
@@ -237,7 +238,7 @@ class RoundRobinTest {
     SigningKey key = network.addPerson(Role.MEMBER);
     for (Parley node : List.of(second, third)) {
       ParleyClient client = client(url(node), key);
-      eventually(() -> await(client.conversations(1, null)) != null);
+      await().ignoreExceptions().until(() -> await(client.conversations(1, null)) != null);
     }
     return key;
   }
@@ -254,7 +255,9 @@ class RoundRobinTest {
     ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(url(node), key));
     ReadStream<LiveEvent> stream = client.events(after);
     stream.handler(events::add);
-    eventually(() -> events.stream().anyMatch(LiveEvent.Ready.class::isInstance));
+    await()
+        .ignoreExceptions()
+        .until(() -> events.stream().anyMatch(LiveEvent.Ready.class::isInstance));
     await(client.close());
     return events;
   }
@@ -274,9 +277,5 @@ class RoundRobinTest {
         .filter(LiveEvent.NewMessage.class::isInstance)
         .map(event -> ((LiveEvent.NewMessage) event).message().text())
         .toList();
-  }
-
-  private static void eventually(Callable<Boolean> condition) {
-    Awaitility.await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(condition);
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Author;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -36,8 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node repeats at another node of the network what a user has signed for it. */
 class SiblingAttackTest {
-
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final AtomicLong LATER_MS = new AtomicLong();
   private static Vertx vertx;
@@ -113,8 +110,7 @@ class SiblingAttackTest {
     awaitStatus(second, third, 401);
     assertThat(call(second, third, "GET", "/conversations", "").code()).isEqualTo("wrong_node");
     network.stop("third");
-    Awaitility.await()
-        .atMost(PATIENCE)
+    await()
         .pollInterval(Duration.ofSeconds(1))
         .until(() -> LATER_MS.addAndGet(61_000) > 0 && lines.isDone());
     assertThat(lines.get()).contains("event: ready", "event: end");
@@ -131,8 +127,7 @@ class SiblingAttackTest {
   }
 
   private static void awaitStatus(Parley at, NodeId signedFor, int status) {
-    Awaitility.await()
-        .atMost(PATIENCE)
+    await()
         .pollInterval(Duration.ofMillis(200))
         .until(() -> call(at, signedFor, "GET", "/conversations", "").status() == status);
   }

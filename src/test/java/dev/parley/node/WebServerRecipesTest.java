@@ -1,7 +1,7 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.OwnJvm;
@@ -132,17 +132,17 @@ class WebServerRecipesTest {
             "https.certificate=" + certificate,
             "https.key=" + key);
     NetClient client = vertx.createNetClient();
-    vertx
-        .createNetServer()
-        .connectHandler(
-            outer -> {
-              outer.pause();
-              client
-                  .connect(node.httpsPort(), "127.0.0.1")
-                  .onSuccess(inner -> Future.join(outer.pipeTo(inner), inner.pipeTo(outer)));
-            })
-        .listen(port, "127.0.0.1")
-        .await();
+    await(
+        vertx
+            .createNetServer()
+            .connectHandler(
+                outer -> {
+                  outer.pause();
+                  client
+                      .connect(node.httpsPort(), "127.0.0.1")
+                      .onSuccess(inner -> Future.join(outer.pipeTo(inner), inner.pipeTo(outer)));
+                })
+            .listen(port, "127.0.0.1"));
 
     nodes.replicate(node, nodes.dialling(node, "https://localhost:" + port));
 

@@ -1,5 +1,6 @@
 package dev.parley.node;
 
+import static dev.parley.Wait.await;
 import static dev.parley.node.RawWebSocket.BINARY;
 import static dev.parley.node.RawWebSocket.CONTINUATION;
 import static dev.parley.node.RawWebSocket.FINAL;
@@ -70,7 +71,7 @@ class WebSocketAttackTest {
   @AfterAll
   void stop() {
     nodes.close();
-    ParleyTest.await(vertx.close());
+    await(vertx.close());
   }
 
   private RawWebSocket open(Parley at, String... headers) throws IOException {

@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.awaitility.Awaitility;
 
 /** Real nodes without a port for peers, so that they can meet only by WebSocket. Blocks. */
 final class WebSocketNodes implements AutoCloseable {
@@ -55,7 +54,7 @@ final class WebSocketNodes implements AutoCloseable {
   Parley dialling(Parley other, String url) {
     Multiaddr address = Multiaddr.ofUrl(URI.create(url));
     Parley node = start("access=open", "p2p.bootstrap=" + address + "/p2p/" + other.peerId());
-    Awaitility.await().until(() -> knows(other, node) && knows(node, other));
+    await().until(() -> knows(other, node) && knows(node, other));
     return node;
   }
 
@@ -93,7 +92,7 @@ final class WebSocketNodes implements AutoCloseable {
   private void awaitAt(Parley node, Message message) {
     SyncQuery<?> query = new SyncQuery.ByKey(Domain.MESSAGES, List.of(message.key()), 1_000);
     String reader = node.addresses().reader();
-    Awaitility.await()
+    await()
         .until(
             () -> await(vertx.eventBus().<SyncAnswer.Records>request(reader, query)).body(),
             found -> !found.records().isEmpty());

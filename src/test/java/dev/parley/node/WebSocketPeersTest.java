@@ -1,6 +1,6 @@
 package dev.parley.node;
 
-import static dev.parley.node.ParleyTest.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,14 +105,14 @@ class WebSocketPeersTest {
             })) {
       Parley second = network.addNode("second");
 
-      Awaitility.await()
+      await()
           .untilAsserted(
               () ->
                   assertThat(nodes.state(second).peers())
                       .extracting(NetworkState.Peer::address)
                       .containsExactly(Multiaddr.ofUrl(url).toString()));
       // Until the first ops arrive, the second node has no roster to read.
-      Awaitility.await()
+      await()
           .ignoreExceptions()
           .until(
               () -> network.roster(second).heads().equals(network.roster(network.first()).heads()));
@@ -147,7 +146,7 @@ class WebSocketPeersTest {
       await(node.close());
 
       inHandshake.awaitClose();
-      Awaitility.await().until(() -> nodes.state(peer).peers().isEmpty());
+      await().until(() -> nodes.state(peer).peers().isEmpty());
     }
   }
 

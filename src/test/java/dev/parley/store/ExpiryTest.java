@@ -1,9 +1,9 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.OwnJvm;
 import dev.parley.bus.Outcome.Status;
@@ -20,7 +20,6 @@ import dev.parley.store.rows.Column;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,7 +59,7 @@ class ExpiryTest {
   @AfterEach
   void close() {
     if (vertx != null) {
-      RunningStore.await(vertx.close());
+      await(vertx.close());
     }
     store.close();
   }
@@ -135,7 +134,7 @@ class ExpiryTest {
           expiry.slice();
           expiry.stop().onComplete(stopped);
         });
-    RunningStore.await(stopped.future());
+    await(stopped.future());
     assertThat(count()).isEqualTo(1_000 - 500 - 2 * Expiry.SLICE);
   }
 
@@ -148,10 +147,10 @@ class ExpiryTest {
     running.expireNow();
     for (int i = 0; i < 8; i++) {
       Message[] messages = messages(batch, 100 * (i + 1), LATER - (8 - i) * batch, SMALL);
-      RunningStore.await(running.submit(Source.REPLICA, false, messages));
+      await(running.submit(Source.REPLICA, false, messages));
     }
-    await().atMost(Duration.ofMinutes(1)).until(() -> count() == 8 * batch);
-    RunningStore.await(running.undeployWriter());
+    await().until(() -> count() == 8 * batch);
+    await(running.undeployWriter());
     assertThat(store.verify()).isEmpty();
   }
 
@@ -208,7 +207,7 @@ class ExpiryTest {
             () ->
                 store.database.property(Column.MESSAGES, "rocksdb.num-entries-active-mem-table")
                     == 0);
-    RunningStore.await(running.undeployWriter());
+    await(running.undeployWriter());
     store.close();
     store = new TestStore(store.options.directory(), LATER);
     assertThat(bytesOnDisk()).isGreaterThan(200 * LARGE);
@@ -236,7 +235,7 @@ class ExpiryTest {
     RunningStore running = run();
     running.expireNow();
     await().until(() -> count() == 3_000);
-    RunningStore.await(running.undeployWriter());
+    await(running.undeployWriter());
     assertThat(store.database.tables().keySet()).isEqualTo(tables);
     assertThat(Waste.bytes(store.database)).isPositive();
   }
@@ -269,9 +268,7 @@ class ExpiryTest {
 
   private void expireAndCompact(int left) {
     run().expireNow();
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> count() == left && Waste.bytes(store.database) == 0);
+    await().until(() -> count() == left && Waste.bytes(store.database) == 0);
     assertThat(store.verify()).isEmpty();
   }
 

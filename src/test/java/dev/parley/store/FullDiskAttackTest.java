@@ -1,10 +1,10 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static dev.parley.protocol.Terms.NONE;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
-import static dev.parley.store.RunningStore.await;
-import static dev.parley.store.RunningStore.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcome;

@@ -1,8 +1,8 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
 import static dev.parley.store.Records.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.OwnJvm;
 import dev.parley.bus.Addresses;
@@ -44,7 +44,7 @@ class IntegrityVerticleTest {
 
   private IntegrityVerticle look(Vertx vertx, Database database) {
     IntegrityVerticle verticle = new IntegrityVerticle(database, addresses, NOW, 1);
-    RunningStore.await(vertx.deployVerticle(verticle));
+    await(vertx.deployVerticle(verticle));
     return verticle;
   }
 
@@ -54,7 +54,7 @@ class IntegrityVerticleTest {
       IntegrityVerticle verticle = look(vertx, store.database);
       await().until(() -> verticle.rounds() == 1);
       assertThat(store.database.damage().warnings()).isEmpty();
-      RunningStore.await(vertx.close());
+      await(vertx.close());
     }
   }
 
@@ -69,7 +69,7 @@ class IntegrityVerticleTest {
       assertThat(store.database.damage().warnings())
           .extracting(Warning::code)
           .containsExactly(Warning.Code.TABLE_DAMAGED);
-      RunningStore.await(vertx.close());
+      await(vertx.close());
     }
   }
 
@@ -98,7 +98,7 @@ class IntegrityVerticleTest {
       vertx.eventBus().consumer(addresses.network(), asked -> asked.reply(state));
       look(vertx, store.database);
       await().until(() -> store.database.damage().isComplete());
-      RunningStore.await(vertx.close());
+      await(vertx.close());
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.Committed;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The verticles of a {@link TestStore} in a Vert.x, with its insides in reach. */
@@ -115,20 +116,5 @@ public final class RunningStore {
 
   Future<Void> undeployWriter() {
     return vertx.undeploy(writer);
-  }
-
-  public static <T> T await(Future<T> future) {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw new AssertionError(e.getCause());
-    } catch (InterruptedException | java.util.concurrent.TimeoutException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  /** Waits for a future that fails, and returns why. */
-  public static Throwable failure(Future<?> future) {
-    return await(future.map(value -> (Throwable) null).recover(Future::succeededFuture));
   }
 }

@@ -1,8 +1,8 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
-import static dev.parley.store.RunningStore.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.MembersPage;
@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,9 +86,7 @@ class SlowGroupAttackTest {
     }
     Query query = new Query.Members(mallory, group, 500, null);
     // What the admins did before they were removed is void, as the removals had not seen it.
-    while (await(running.<MembersPage>ask(query)).members().size() != 1) {
-      Thread.onSpinWait();
-    }
+    await().until(() -> await(running.<MembersPage>ask(query)).members().size() == 1);
   }
 
   @Test
@@ -104,7 +101,7 @@ class SlowGroupAttackTest {
     CountDownLatch release = running.holdGroupReplays();
     try {
       await(running.submit(Source.REPLICA, false, undo));
-      Awaitility.await().until(() -> roster.role(user(67)) == null);
+      await().until(() -> roster.role(user(67)) == null);
     } finally {
       release.countDown();
     }

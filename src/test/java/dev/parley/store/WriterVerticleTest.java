@@ -1,9 +1,9 @@
 package dev.parley.store;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
-import static dev.parley.store.RunningStore.await;
-import static dev.parley.store.RunningStore.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Outcome;
@@ -199,8 +199,8 @@ class WriterVerticleTest {
     release.countDown();
     await(undeployed);
     for (Future<Outcomes> answer : answers) {
-      Throwable failure = failure(answer);
-      assertThat(failure == null || failure instanceof ReplyException).isTrue();
+      await().until(answer::isComplete);
+      assertThat(answer.succeeded() || answer.cause() instanceof ReplyException).isTrue();
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.parley.transfer;
 
-import static dev.parley.node.PrivateNetwork.await;
-import static dev.parley.transfer.NodeFiles.until;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.ReaderClient;
@@ -67,7 +66,7 @@ class FileReplicationTest {
     second = new NodeFiles(vertx, network.addNode("second"));
     // A node that gets a file before the roster keeps all files for a week.
     ReaderClient reader = new ReaderClient(vertx, second.node().addresses(), 1);
-    until(() -> await(reader.roster()).root() != null);
+    await().until(() -> await(reader.roster()).root() != null);
   }
 
   @AfterEach
@@ -93,7 +92,7 @@ class FileReplicationTest {
     Attachment file = await(sent).get(0);
 
     long size = Pieces.sizeFor(content.length);
-    until(() -> await(second.bytes().stats()).bytes() == size);
+    await().until(() -> await(second.bytes().stats()).bytes() == size);
     network.stop("first");
 
     FileDownload download = FileDownload.of(chat, ada.address(), file);
@@ -118,7 +117,7 @@ class FileReplicationTest {
     NodeFiles third = new NodeFiles(vertx, network.addNode("third", this::knowsOnlyTheSecond));
 
     files.forEach(third::awaitFile);
-    until(() -> third.network().files().missing() == 0);
+    await().until(() -> third.network().files().missing() == 0);
     assertThat(first.network().files().servedBytes()).isEqualTo(served);
   }
 
@@ -139,22 +138,23 @@ class FileReplicationTest {
     List.of(withdrawn, expired, purged, kept).forEach(second::awaitFile);
 
     first.announce(ada, withdrawn, 0, Duration.ZERO);
-    until(() -> allHold(3));
+    await().until(() -> allHold(3));
 
     Terms terms = Terms.NONE.with(Term.RECORDS, purged.ref().purgeId());
     network.byRoot(OpType.PURGE, network.root().address(), Role.MEMBER, terms);
-    until(() -> first.live(purged) == null && second.live(purged) == null);
+    await().until(() -> first.live(purged) == null && second.live(purged) == null);
     // A purge can be undone until the operator deletes the copies of its records.
-    until(
-        () -> {
-          await(vertx.eventBus().request(first.node().addresses().purged(), null));
-          await(vertx.eventBus().request(second.node().addresses().purged(), null));
-          return allHold(2);
-        });
+    await()
+        .until(
+            () -> {
+              await(vertx.eventBus().request(first.node().addresses().purged(), null));
+              await(vertx.eventBus().request(second.node().addresses().purged(), null));
+              return allHold(2);
+            });
 
     passDays(2);
     Writers.expireNow(vertx);
-    until(() -> allHold(1));
+    await().until(() -> allHold(1));
 
     first.awaitFile(kept);
     second.awaitFile(kept);

@@ -1,6 +1,6 @@
 package dev.parley.transfer;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.LiveFile;
@@ -22,18 +22,9 @@ import dev.parley.protocol.SigningString;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
 
 /** The files of a real node, over its event bus. Its methods block. */
 public record NodeFiles(Vertx vertx, Parley node) {
-
-  static void until(Callable<Boolean> condition) {
-    Awaitility.await()
-        .atMost(Duration.ofMinutes(1))
-        .pollInterval(Duration.ofMillis(50))
-        .until(condition);
-  }
 
   /** Stores a record that was signed for this node some time ago; the size 0 withdraws. */
   public void announce(SigningKey author, SampleFile file, long size, Duration age) {
@@ -68,7 +59,7 @@ public record NodeFiles(Vertx vertx, Parley node) {
 
   /** Waits until the node has the whole file, and compares its bytes. It asks no peer. */
   public void awaitFile(SampleFile file) {
-    until(() -> live(file) != null && await(bytes().state(live(file))).complete());
+    await().until(() -> live(file) != null && await(bytes().state(live(file))).complete());
     for (int index = 0; index < file.pieces().size(); index++) {
       assertThat(await(bytes().piece(live(file), index))).isEqualTo(file.piece(index));
     }

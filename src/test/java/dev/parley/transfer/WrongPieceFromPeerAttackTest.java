@@ -1,7 +1,6 @@
 package dev.parley.transfer;
 
-import static dev.parley.node.PrivateNetwork.await;
-import static dev.parley.transfer.NodeFiles.until;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.LiveFile;
@@ -50,11 +49,11 @@ class WrongPieceFromPeerAttackTest {
 
     Host liar = liar(victim.live(file));
     liar.loop().execute(() -> liar.connect(address));
-    until(() -> victim.network().files().wrongPieces() > 0);
+    await().until(() -> victim.network().files().wrongPieces() > 0);
     assertThat(await(victim.bytes().stats()).bytes()).isZero();
 
     NodeFiles honest = start("honest", List.of(address));
-    until(() -> honest.live(file) != null);
+    await().until(() -> honest.live(file) != null);
     honest.put(file);
 
     victim.awaitFile(file);

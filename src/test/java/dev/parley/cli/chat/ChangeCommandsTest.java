@@ -1,8 +1,8 @@
 package dev.parley.cli.chat;
 
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.KeyFiles;
 import dev.parley.cli.Shell;
@@ -252,8 +252,8 @@ class ChangeCommandsTest {
     Supplier<List<Optional<byte[]>>> pictures =
         () ->
             List.of(
-                TestNode.await(reader.picture(Address.parse(alice))),
-                TestNode.await(reader.groups().picture(Hash.parse(group))));
+                await(reader.picture(Address.parse(alice))),
+                await(reader.groups().picture(Hash.parse(group))));
 
     ok("alice", "picture", file);
     ok("alice", "group", "picture", group, file);
@@ -266,6 +266,6 @@ class ChangeCommandsTest {
     assertThat(as("alice", "picture", home.resolve("alice").toString()).err())
         .contains("web client");
     assertThat(as("alice", "picture").code()).isEqualTo(2);
-    TestNode.await(reader.close());
+    await(reader.close());
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
@@ -33,7 +33,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -96,7 +95,7 @@ class ChatSessionTest {
   @AfterEach
   void stop() throws Exception {
     keyboard.println("/quit");
-    assertThat(conversation.get(30, TimeUnit.SECONDS)).isZero();
+    assertThat(await(conversation)).isZero();
     aliceLink.close();
     bobLink.close();
     node.close();
@@ -145,7 +144,7 @@ class ChatSessionTest {
   @Test
   void keeping_messages_unread_sends_no_read_receipts() throws Exception {
     keyboard.println("/quit");
-    assertThat(conversation.get(30, TimeUnit.SECONDS)).isZero();
+    assertThat(await(conversation)).isZero();
     chat(false);
     bobSends("are you there?");
     keyboard.println("/to " + bob.address());

@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
@@ -8,7 +9,6 @@ import dev.parley.http.WebClientVerticle;
 import dev.parley.node.Parley;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.RandomRecords;
-import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -35,14 +35,14 @@ class ClientComparisonTest {
 
   @AfterEach
   void stop() {
-    Await.await(vertx.close());
+    await(vertx.close());
   }
 
   /** Compares with a node that may change the headers and the content of each file. */
   private Result verify(BiFunction<String, HttpServerResponse, String> change, String... more) {
-    Await.await(vertx.deployVerticle(honest));
+    await(vertx.deployVerticle(honest));
     int port =
-        Await.await(
+        await(
                 vertx
                     .createHttpServer()
                     .requestHandler(request -> serve(request, change))

@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.node.DataCommands.digests;
 import static dev.parley.cli.node.DataCommands.run;
 import static dev.parley.cli.node.DataCommands.succeeds;
-import static dev.parley.node.PrivateNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Submission.Source;

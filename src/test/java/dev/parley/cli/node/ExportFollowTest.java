@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.node.DataCommands.importBytes;
 import static dev.parley.cli.node.DataCommands.run;
 import static dev.parley.cli.node.DataCommands.succeeds;
-import static dev.parley.node.PrivateNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +64,7 @@ class ExportFollowTest {
 
     /** Waits until a cursor follows that many different records, and returns all lines to it. */
     List<String> linesWith(int records) {
-      return Awaitility.await()
+      return await()
           .atMost(Duration.ofMinutes(2))
           .until(
               this::lines,

@@ -1,10 +1,10 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.node.DataCommands.digests;
 import static dev.parley.cli.node.DataCommands.importBytes;
 import static dev.parley.cli.node.DataCommands.run;
 import static dev.parley.cli.node.DataCommands.succeeds;
-import static dev.parley.node.PrivateNetwork.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +40,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -237,7 +236,7 @@ class ExportImportTest {
       Path root = network.data("first").resolve("root.key");
       succeeds("network", moved, "--root-key", root, "add", node.peerId());
 
-      Awaitility.await().ignoreExceptions().untilAsserted(() -> write(network.client(node, ada)));
+      await().ignoreExceptions().untilAsserted(() -> write(network.client(node, ada)));
     }
   }
 

@@ -1,9 +1,9 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static dev.parley.cli.node.DataCommands.digests;
 import static dev.parley.cli.node.DataCommands.importBytes;
 import static dev.parley.cli.node.DataCommands.succeeds;
-import static dev.parley.node.PrivateNetwork.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

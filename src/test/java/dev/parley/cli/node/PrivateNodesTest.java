@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
@@ -9,7 +10,6 @@ import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +65,7 @@ class PrivateNodesTest {
 
     assertThat(new Shell().run("verify", "--node", url, "--against", other).err())
         .contains("only operators may ask");
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(succeeds("verify", "--node", url, "--against", other, "--data", data))

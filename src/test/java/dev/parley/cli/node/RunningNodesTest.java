@@ -1,5 +1,6 @@
 package dev.parley.cli.node;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
@@ -19,7 +20,6 @@ import dev.parley.node.NetworkOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
 import dev.parley.protocol.NodeId;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -264,9 +264,5 @@ class RunningNodesTest {
 
   private static String url(Parley node) {
     return "http://127.0.0.1:" + node.httpPort();
-  }
-
-  private static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().join();
   }
 }

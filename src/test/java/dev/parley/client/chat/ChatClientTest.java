@@ -1,6 +1,7 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +25,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -53,10 +52,8 @@ class ChatClientTest {
   void a_search_without_a_history_fails() {
     ChatClient forgetful = chatters.user().start(ChatStorage.inMemory());
 
-    assertThat(forgetful.search("lunch", MessageFilter.latest(1)).toCompletionStage())
-        .failsWithin(30, TimeUnit.SECONDS)
-        .withThrowableThat()
-        .withMessageContaining("keeps no history");
+    assertThat(failure(forgetful.search("lunch", MessageFilter.latest(1))))
+        .hasMessageContaining("keeps no history");
   }
 
   @Test
@@ -131,7 +128,7 @@ class ChatClientTest {
             });
 
     // The stream tells nothing of its connection, so Alice writes until it is there.
-    Awaitility.await().until(() -> alice.says(bob.dialog, "hi") != null && !seen.isEmpty());
+    await().until(() -> alice.says(bob.dialog, "hi") != null && !seen.isEmpty());
     await(
         alice
             .chat
@@ -143,7 +140,7 @@ class ChatClientTest {
                 Fallback.NONE));
     Hash last = alice.says(bob.dialog, "bye");
 
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThat(alice.reads(bob.dialog))
@@ -170,8 +167,7 @@ class ChatClientTest {
             })
         .fetch(1);
 
-    Awaitility.await()
-        .untilAsserted(() -> assertThat(texts).containsExactly("one", "two", "three"));
+    await().untilAsserted(() -> assertThat(texts).containsExactly("one", "two", "three"));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,7 +71,7 @@ class ChatModelTest {
   }
 
   private void eventually(Runnable assertion) {
-    Awaitility.await().untilAsserted(() -> thread.execute(assertion));
+    await().untilAsserted(() -> thread.execute(assertion));
   }
 
   private List<Action> updates() {

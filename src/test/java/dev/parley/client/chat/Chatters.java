@@ -1,7 +1,8 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
@@ -31,10 +32,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A node with users who chat through it. */
@@ -155,7 +154,7 @@ final class Chatters implements AutoCloseable {
     }
 
     ChatEvent next() throws InterruptedException {
-      return Objects.requireNonNull(events.poll(30, TimeUnit.SECONDS), "no event");
+      return Wait.next(events);
     }
 
     ChatMessage nextMessage() throws InterruptedException {

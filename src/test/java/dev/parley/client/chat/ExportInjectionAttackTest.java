@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Content;

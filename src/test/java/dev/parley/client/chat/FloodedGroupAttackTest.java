@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Author;
@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,8 +82,7 @@ class FloodedGroupAttackTest {
 
     chatters.node.receive(pushed);
 
-    Awaitility.await()
-        .until(() -> opsOf(ada.chat).stream().anyMatch(op -> op.key().equals(leave.key())));
+    await().until(() -> opsOf(ada.chat).stream().anyMatch(op -> op.key().equals(leave.key())));
     assertThat(opsOf(ada.start(ChatStorage.inMemory()))).hasSize(5);
     assertThat(await(ada.chat.send(chat, "still here")).isEncrypted()).isTrue();
     assertThat(await(ada.chat.group(group)).members()).containsOnlyKeys(ada.address);
@@ -100,7 +98,7 @@ class FloodedGroupAttackTest {
             .mapToObj(
                 i -> forge(key, now, List.of(link.add()), Change.add(numbered(i), Role.MEMBER)))
             .toList());
-    Awaitility.await().until(() -> await(ada.chat.links().list(group)).get(0).used() == 10_000);
+    await().until(() -> await(ada.chat.links().list(group)).get(0).used() == 10_000);
 
     assertThat(await(ada.chat.send(chat, "so many")).isEncrypted()).isFalse();
     assertThat(await(ada.chat.group(group)).members()).hasSize(10_001);

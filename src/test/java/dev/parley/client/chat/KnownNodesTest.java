@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static dev.parley.node.PrivateNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,12 +21,9 @@ import dev.parley.store.Records;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +45,9 @@ class KnownNodesTest {
     Parley second = network.addNode("second");
     home = url(second);
     NetworkClient atHome = NetworkClient.of(network.client(second, ada));
-    soon().until(() -> await(atHome.fallbacks()).containsKey(url(network.first())));
+    await()
+        .ignoreExceptions()
+        .until(() -> await(atHome.fallbacks()).containsKey(url(network.first())));
   }
 
   @AfterEach
@@ -57,14 +56,10 @@ class KnownNodesTest {
     await(vertx.close());
   }
 
-  private static ConditionFactory soon() {
-    return Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions();
-  }
-
   private ChatClient learningClient() {
     ChatClient chat = ChatClient.create(vertx, ClientOptions.of(home, ada), storage);
     await(chat.conversations(InboxFilter.ALL, 1, null));
-    soon().until(() -> !storage.nodes().read().isEmpty());
+    await().ignoreExceptions().until(() -> !storage.nodes().read().isEmpty());
     return chat;
   }
 
@@ -80,13 +75,16 @@ class KnownNodesTest {
     await(chat.encrypted().keys().publish());
     await(bob.encrypted().keys().publish());
     Recipient toAda = new Recipient.Peer(ada.address());
-    soon().until(() -> !events.isEmpty());
-    soon().until(() -> await(bob.encrypted().plain().identity(ada.address())).isPresent());
+    await().ignoreExceptions().until(() -> !events.isEmpty());
+    await()
+        .ignoreExceptions()
+        .until(() -> await(bob.encrypted().plain().identity(ada.address())).isPresent());
 
     network.stop("second");
 
     // A message that is sent before the stream has moved may be covered by a resync instead.
-    soon()
+    await()
+        .ignoreExceptions()
         .until(
             () -> {
               await(bob.send(toAda, "Still there?"));

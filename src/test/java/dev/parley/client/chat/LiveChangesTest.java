@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Content;
@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -67,11 +66,7 @@ class LiveChangesTest {
   }
 
   private void eventually(Runnable assertion) {
-    Awaitility.await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(() -> thread.execute(assertion));
+    await().untilAsserted(() -> thread.execute(assertion));
   }
 
   private Entry entry(Hash id) {
@@ -170,7 +165,7 @@ class LiveChangesTest {
           assertThat(entry(reply).quote().isKnown()).isFalse();
         });
     // The files cannot be read while one of them is being replaced.
-    Awaitility.await()
+    await()
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(alice.files()).doesNotContain("soon gone"));
   }

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,7 +231,7 @@ class LockOutTest {
     await(ada.keyChanges().lockOut(nextKey, nextStorage));
 
     assertThat(await(next.network().get()).isAdmin()).isTrue();
-    Awaitility.await().until(() -> !hasPower(club.network.id(), ada));
+    await().until(() -> !hasPower(club.network.id(), ada));
     assertThat(hasPower(rowing, ada)).isTrue();
     await(ben.keyChanges().putInPlace(rowing, newKeys(ben).get(0)));
     assertThat(hasPower(rowing, ada)).isFalse();
@@ -248,10 +247,10 @@ class LockOutTest {
     Parley second = club.network.addNode("second");
     BiPredicate<Parley, SigningKey> serves =
         (node, key) -> await(club.at(node, key).conversations(1, null).map(true).otherwise(false));
-    Awaitility.await().until(() -> serves.test(second, doraKey));
+    await().until(() -> serves.test(second, doraKey));
 
     lockOut();
 
-    Awaitility.await().until(() -> !serves.test(second, doraKey) && serves.test(second, nextKey));
+    await().until(() -> !serves.test(second, doraKey) && serves.test(second, nextKey));
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,7 +54,7 @@ class ModelFilesTest {
   }
 
   private void eventually(Runnable assertion) {
-    Awaitility.await().untilAsserted(() -> thread.execute(assertion));
+    await().untilAsserted(() -> thread.execute(assertion));
   }
 
   @Test
@@ -86,13 +85,13 @@ class ModelFilesTest {
     Outgoing message = Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7}));
     thread.execute(() -> model.send(chat, message));
     eventually(() -> assertThat(chat.entries().last().isPending()).isFalse());
-    Awaitility.await().until(() -> !bob.reads(alice.dialog).isEmpty());
+    await().until(() -> !bob.reads(alice.dialog).isEmpty());
     FileDownload file = bob.reads(alice.dialog).get(0).downloads().get(0);
     assertThat(await(bob.chat.files().read(file))).containsExactly(7);
 
     thread.execute(() -> model.delete(chat, List.of(chat.entries().last())));
 
-    Awaitility.await().until(() -> bob.reads(alice.dialog).get(0).deletedBy() != null);
+    await().until(() -> bob.reads(alice.dialog).get(0).deletedBy() != null);
     assertThatThrownBy(() -> await(bob.chat.files().read(file))).hasMessageContaining("deleted");
   }
 }

@@ -1,8 +1,10 @@
 package dev.parley.client.chat;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
@@ -11,7 +13,6 @@ import io.vertx.core.streams.ReadStream;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,11 +34,11 @@ class OutageTest {
       ReadStream<ChatEvent> stream = bob.start(bob.storage).events(before);
       BlockingQueue<ChatEvent> events = new LinkedBlockingQueue<>();
       stream.pause().handler(events::add).fetch(1);
-      ChatEvent first = events.poll(30, TimeUnit.SECONDS);
+      ChatEvent first = Wait.next(events);
 
       chatters.node.close();
       stream.resume();
-      ChatEvent outage = events.poll(30, TimeUnit.SECONDS);
+      ChatEvent outage = Wait.next(events);
       chatters.node = chatters.node.startAgain();
 
       assertThat(outage)
@@ -45,10 +46,10 @@ class OutageTest {
               ChatEvent.Other.class,
               it -> assertThat(it.event()).isInstanceOf(LiveEvent.Interrupted.class));
       assertThat(outage.cursor()).isEqualTo(first.cursor());
-      assertThat(events.poll(60, TimeUnit.SECONDS))
+      assertThat(Wait.next(events))
           .isInstanceOfSatisfying(
               ChatEvent.Received.class, it -> assertThat(it.message().text()).isEqualTo("second"));
-      assertThat(events.poll(60, TimeUnit.SECONDS))
+      assertThat(Wait.next(events))
           .isInstanceOfSatisfying(
               ChatEvent.Other.class,
               it -> assertThat(it.event()).isInstanceOf(LiveEvent.Ready.class));
@@ -78,9 +79,6 @@ class OutageTest {
   }
 
   private static void assertIsClosed(Future<?> call) {
-    assertThat(call.toCompletionStage())
-        .failsWithin(30, TimeUnit.SECONDS)
-        .withThrowableThat()
-        .withMessageContaining("the client is closed");
+    assertThat(failure(call)).hasMessageContaining("the client is closed");
   }
 }

@@ -1,11 +1,13 @@
 package dev.parley.client.chat;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.parley.OwnJvm;
+import dev.parley.Wait;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
@@ -28,17 +30,17 @@ class OutageWarningTest {
   void a_bot_with_a_wrong_url_logs_one_warning(Vertx vertx) throws Exception {
     Semaphore requests = new Semaphore(0);
     HttpServer other =
-        vertx
-            .createHttpServer()
-            .requestHandler(
-                request ->
-                    request
-                        .response()
-                        .setStatusCode(404)
-                        .end()
-                        .onComplete(sent -> requests.release()))
-            .listen(0, "127.0.0.1")
-            .await();
+        await(
+            vertx
+                .createHttpServer()
+                .requestHandler(
+                    request ->
+                        request
+                            .response()
+                            .setStatusCode(404)
+                            .end()
+                            .onComplete(sent -> requests.release()))
+                .listen(0, "127.0.0.1"));
     URI url = URI.create("http://127.0.0.1:" + other.actualPort());
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
     AppenderBase<ILoggingEvent> appender =
@@ -56,8 +58,7 @@ class OutageWarningTest {
           .incoming()
           .handler(message -> {});
 
-      assertThat(warnings.poll(30, TimeUnit.SECONDS))
-          .contains(url + " does not look like a Parley node");
+      assertThat(Wait.next(warnings)).contains(url + " does not look like a Parley node");
       assertThat(requests.tryAcquire(3, 30, TimeUnit.SECONDS)).isTrue();
       assertThat(warnings).isEmpty();
     } finally {

@@ -1,5 +1,6 @@
 package dev.parley.client.chat;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ClientOptions;
@@ -35,8 +36,8 @@ class ReadReceiptTest {
     try (TestNode node = TestNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
       ParleyClient client =
           ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
-      Duration kept = ReadReceipt.keptBy(TestNode.await(client.status()));
-      TestNode.await(client.close());
+      Duration kept = ReadReceipt.keptBy(await(client.status()));
+      await(client.close());
 
       assertThat(ReadReceipt.of(read(HLC + 1, 6), HLC, kept)).isPresent();
       assertThat(ReadReceipt.of(read(HLC + 1, 8), HLC, kept)).isEmpty();

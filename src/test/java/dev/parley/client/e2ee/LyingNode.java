@@ -1,6 +1,6 @@
 package dev.parley.client.e2ee;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.client.TestNode;
 import io.vertx.core.Vertx;

@@ -1,10 +1,9 @@
 package dev.parley.client.e2ee;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.node.NetworkOptions;
@@ -18,11 +17,9 @@ import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +35,6 @@ class SplitNetworkIT {
       NetworkOptions.DEFAULT
           .withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
           .withRememberPeers(false);
-
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path data;
 
@@ -81,11 +76,11 @@ class SplitNetworkIT {
     Hash group =
         await(alice.client().plain().groups().create(ChatKind.GROUP, "Tea", members)).chat();
     Parley there = node("there", here.peerAddresses());
-    Awaitility.await().atMost(PATIENCE).until(() -> knows(at(there, bob), group));
+    await().until(() -> knows(at(there, bob), group));
     // Identities are compared after the ops, and Bob needs the keys of the others.
     List<Address> others = List.of(alice.address(), carol.address());
     ParleyClient atThere = at(there, bob).client().plain();
-    Awaitility.await().atMost(PATIENCE).until(() -> await(atThere.identities(others)).size() == 2);
+    await().until(() -> await(atThere.identities(others)).size() == 2);
     await(there.close());
 
     Parley apart = node("there", List.of());
@@ -99,9 +94,7 @@ class SplitNetworkIT {
 
     Parley again = node("there", here.peerAddresses());
     TestDevice carolAgain = at(here, carol);
-    Awaitility.await()
-        .atMost(PATIENCE)
-        .until(() -> knows(carolAgain, group) && carolAgain.texts(group).size() == 2);
+    await().until(() -> knows(carolAgain, group) && carolAgain.texts(group).size() == 2);
     alice.seesChange(group);
     alice.send(group, "welcome back");
 
@@ -114,7 +107,7 @@ class SplitNetworkIT {
 
   private static boolean knows(TestDevice member, Hash group) {
     try {
-      return !TestNode.await(member.client().plain().groups().ops(group)).isEmpty();
+      return !await(member.client().plain().groups().ops(group)).isEmpty();
     } catch (RuntimeException e) {
       return false;
     }

@@ -1,8 +1,8 @@
 package dev.parley.client.files;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static dev.parley.client.files.FileUser.content;
-import static dev.parley.client.files.FileUser.failure;
 import static dev.parley.client.files.FileUser.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,6 +1,7 @@
 package dev.parley.client.files;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
@@ -21,7 +22,6 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /** A running program of a user who sends and fetches files. */
@@ -90,15 +90,6 @@ record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
     byte[] content = new byte[size];
     new Random(size).nextBytes(content);
     return content;
-  }
-
-  static Throwable failure(Future<?> future) {
-    try {
-      await(future);
-    } catch (CompletionException e) {
-      return e.getCause();
-    }
-    throw new AssertionError("it has succeeded");
   }
 
   static FileException.Reason reason(Future<?> future) {

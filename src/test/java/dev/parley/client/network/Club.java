@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;

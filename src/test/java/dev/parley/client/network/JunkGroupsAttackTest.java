@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,7 +90,7 @@ class JunkGroupsAttackTest {
 
     await(admin.purge(purgeOfEve()));
 
-    Awaitility.await().until(() -> bytesOfEve() == realBytes);
+    await().until(() -> bytesOfEve() == realBytes);
     assertThat(await(ben.groups().ops(used))).hasSize(2);
     assertThat(await(ben.groups().ops(ofBen))).hasSize(2);
   }
@@ -101,14 +100,14 @@ class JunkGroupsAttackTest {
     Hash group = create(eve, ben);
     ParleyClient junior = person(Role.ADMIN);
     await(NetworkClient.of(junior).purge(purgeOfEve()));
-    Awaitility.await().until(() -> bytesOfEve() == 0);
+    await().until(() -> bytesOfEve() == 0);
 
     await(
         club.root()
             .groups()
             .send(await(club.root().groups().prepareUndo(club.network.id(), junior.address()))));
 
-    Awaitility.await().ignoreExceptions().until(() -> await(ben.groups().ops(group)).size() == 2);
+    await().ignoreExceptions().until(() -> await(ben.groups().ops(group)).size() == 2);
   }
 
   @Test

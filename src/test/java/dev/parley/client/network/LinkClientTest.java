@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -26,7 +26,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -248,7 +247,7 @@ class LinkClientTest {
 
     club.clock.advance(Duration.ofMinutes(11));
     ada.events().handler(event -> {});
-    Awaitility.await().until(() -> listed(ada, group, usedUp) == null);
+    await().until(() -> listed(ada, group, usedUp) == null);
     assertThat(listed(ada, club.network.id(), usedUp)).isNull();
     assertThat(listed(ada, group, live)).isNotNull();
     assertThat(members()).contains(joined);

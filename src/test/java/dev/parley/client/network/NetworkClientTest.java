@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -22,9 +22,7 @@ import dev.parley.protocol.Term;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,13 +80,13 @@ class NetworkClientTest {
     CompletableFuture<Void> ready = new CompletableFuture<>();
     CompletableFuture<Throwable> ended = new CompletableFuture<>();
     ben.events().exceptionHandler(ended::complete).handler(event -> ready.complete(null));
-    ready.get(30, TimeUnit.SECONDS);
+    await(ready);
 
     await(admin.remove(ben.address()));
 
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), guest);
     assertThat(await(admin.letInBy(ben.address()))).containsExactly(guest);
-    assertThat(ended.get(30, TimeUnit.SECONDS))
+    assertThat(await(ended))
         .hasMessageContaining("Ask a member for a link")
         .matches(failure -> !Retries.isTemporary(failure));
   }
@@ -202,7 +200,7 @@ class NetworkClientTest {
     Recipient toAda = new Recipient.Peer(ada.address());
     await(admin.configure(new NetworkSettings(365, 30, 1, 0, true)));
 
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> await(ben.send(toAda, "x".repeat(30_000))))

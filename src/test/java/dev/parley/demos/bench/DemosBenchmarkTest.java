@@ -1,5 +1,6 @@
 package dev.parley.demos.bench;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
@@ -9,7 +10,6 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -49,7 +49,7 @@ class DemosBenchmarkTest {
         ParleyOptions.at(data)
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
-    Parley node = Await.await(Parley.create(vertx, options));
+    Parley node = await(Parley.create(vertx, options));
     String server = node.listeners().get("demos-signaling").url();
 
     Result result =

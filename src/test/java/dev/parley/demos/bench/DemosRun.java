@@ -1,5 +1,7 @@
 package dev.parley.demos.bench;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.load.CpuWindow;
 import dev.parley.load.LatencyRecorder;
 import dev.parley.load.LoadReport;

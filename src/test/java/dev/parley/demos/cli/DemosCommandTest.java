@@ -1,7 +1,7 @@
 package dev.parley.demos.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
@@ -11,7 +11,6 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +49,7 @@ class DemosCommandTest {
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withSignaling(signaling)));
-    node = Await.await(Parley.create(vertx, options));
+    node = await(Parley.create(vertx, options));
     server = node.listeners().get("demos-signaling").url();
     for (String name : List.of("alice", "bob", "eve")) {
       new Shell().run("demos", "keys", "new", "--keys", seed(name));
@@ -84,10 +82,6 @@ class DemosCommandTest {
     return ended;
   }
 
-  private static Result result(CompletableFuture<Result> ended) throws Exception {
-    return ended.get(60, TimeUnit.SECONDS);
-  }
-
   @Test
   void received_messages_are_printed_with_control_characters_escaped() throws Exception {
     CompletableFuture<Result> bob = listening("bob-plain");
@@ -96,7 +90,7 @@ class DemosCommandTest {
 
     assertThat(sent.err()).isEmpty();
     assertThat(sent.out().strip()).isEqualTo("sent");
-    assertThat(result(bob).out().strip()).isEqualTo("alice-plain> hi \\u{1b}[31m⏎there");
+    assertThat(await(bob).out().strip()).isEqualTo("alice-plain> hi \\u{1b}[31m⏎there");
   }
 
   @Test
@@ -107,7 +101,7 @@ class DemosCommandTest {
         new JsonObject(as("alice-json", "send", "bob-json", "hi \u001b", "--json").out());
 
     assertThat(sent).isEqualTo(new JsonObject().put("to", "bob-json").put("status", "forwarded"));
-    JsonObject arrived = new JsonObject(result(bob).out());
+    JsonObject arrived = new JsonObject(await(bob).out());
     arrived.remove("stored");
     assertThat(arrived)
         .isEqualTo(
@@ -137,7 +131,7 @@ class DemosCommandTest {
   void text_may_come_from_standard_input() throws Exception {
     CompletableFuture<Result> bob = listening("bob-stdin");
     new Shell().input("one\ntwo\n").run(words("alice-stdin", "send", "bob-stdin", "-"));
-    assertThat(result(bob).out().strip()).isEqualTo("alice-stdin> one⏎two");
+    assertThat(await(bob).out().strip()).isEqualTo("alice-stdin> one⏎two");
   }
 
   @Test
@@ -199,7 +193,7 @@ class DemosCommandTest {
     await().untilAsserted(() -> assertThat(screen.toString()).contains("alice-chat is offline"));
     keyboard.println("/quit");
 
-    assertThat(result(bob).code()).isZero();
+    assertThat(await(bob).code()).isZero();
     assertThat(as("alice-chat", "listen", "--count", "1", "--seconds", "30").out())
         .contains("bob-chat> yes");
   }

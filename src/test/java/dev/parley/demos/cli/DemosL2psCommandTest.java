@@ -1,5 +1,6 @@
 package dev.parley.demos.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
@@ -11,7 +12,6 @@ import dev.parley.demos.server.SocketOptions;
 import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -43,7 +43,7 @@ class DemosL2psCommandTest {
         ParleyOptions.at(directory.resolve("node"))
             .withRoles(Set.of())
             .withExtensions(List.of(DemosServerOptions.NONE.withL2ps(l2ps)));
-    node = Await.await(Parley.create(vertx, options));
+    node = await(Parley.create(vertx, options));
     server = node.listeners().get("demos-l2ps").url();
     HexSecretFile.create(directory.resolve("key"), new byte[32]);
     HexSecretFile.create(directory.resolve("other"), "0123456789abcdef".repeat(2).getBytes());

@@ -1,5 +1,6 @@
 package dev.parley.demos.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -47,9 +48,10 @@ class DemosLogCommandTest {
     Addresses addresses = Addresses.of(NodeId.of(key.peerId().bytes()));
     Signer signer = new Signer(Bytes.of(key.publicKey().encoded()), key::sign);
     mail = Mail.open(MailOptions.at(data, StoreOptions.at(data), signer), InstantSource.system());
-    mail.deploy(vertx, addresses).await();
+    await(mail.deploy(vertx, addresses));
     MailClient client = new MailClient(vertx, addresses, 100);
-    Future.<Object>future(
+    await(
+        Future.<Object>future(
             done ->
                 vertx.runOnContext(
                     turn ->
@@ -58,15 +60,14 @@ class DemosLogCommandTest {
                                 client.post(letter("l2ps:one", "ann"), true, 10),
                                 client.post(letter("l2ps:one", "eve"), true, 10))
                             .<Object>mapEmpty()
-                            .onComplete(done)))
-        .await();
+                            .onComplete(done))));
   }
 
   @AfterEach
   void close() {
-    mail.undeploy(vertx).await();
+    await(mail.undeploy(vertx));
     mail.close();
-    vertx.close().await();
+    await(vertx.close());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.parley.demos.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.TestSize;
@@ -18,7 +19,6 @@ import dev.parley.demos.server.l2ps.L2psServerOptions;
 import dev.parley.demos.server.signaling.SignalingServerOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.shell.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -94,14 +94,14 @@ class DemosMailIT {
                     DemosServerOptions.NONE
                         .withSignaling(SignalingServerOptions.DEFAULT.withSockets(sockets))
                         .withL2ps(l2ps)));
-    return Await.await(Parley.create(vertx, options));
+    return await(Parley.create(vertx, options));
   }
 
   @Test
   void no_queued_message_is_lost_on_the_signaling_server_of_this_node() throws IOException {
     Parley node = node();
     signaling(node.listeners().get("demos-signaling").url());
-    Await.await(node.close());
+    await(node.close());
   }
 
   @Test
@@ -115,7 +115,7 @@ class DemosMailIT {
   void no_queued_message_is_lost_on_the_l2ps_server_of_this_node() throws IOException {
     Parley node = node();
     l2ps(node.listeners().get("demos-l2ps").url());
-    Await.await(node.close());
+    await(node.close());
   }
 
   @Test
@@ -129,7 +129,7 @@ class DemosMailIT {
   void a_client_terminated_while_messages_arrive_gets_the_rest_later() throws Exception {
     try (OriginalServer server = OriginalServer.start(vertx)) {
       KnownKeysFile known = new KnownKeysFile(vertx, Path.of(seed(0) + ".peers"), server.url());
-      Await.await(known.remember("p1", keys(1).kem().publicKey()));
+      await(known.remember("p1", keys(1).kem().publicKey()));
       String lines = IntStream.range(0, MANY).mapToObj(MESSAGE).collect(Collectors.joining("\n"));
       assertThat(
               new Shell()
@@ -167,7 +167,7 @@ class DemosMailIT {
   private void signaling(String server) throws IOException {
     KnownKeysFile known = new KnownKeysFile(vertx, Path.of(seed(0) + ".peers"), server);
     for (int i = 1; i <= PEOPLE; i++) {
-      Await.await(known.remember("p" + i, keys(i).kem().publicKey()));
+      await(known.remember("p" + i, keys(i).kem().publicKey()));
     }
     for (int message = 0; message < MESSAGES; message++) {
       for (int i = 1; i <= PEOPLE; i++) {
@@ -234,14 +234,14 @@ class DemosMailIT {
                 "net",
                 InstantSource.system()),
             message -> Future.failedFuture("not read here"));
-    Await.await(client.connect());
+    await(client.connect());
     for (int message = 0; message < MESSAGES; message++) {
       for (int i = 1; i <= PEOPLE; i++) {
         String to = DemosKeysCommand.address(keys(i));
-        Await.await(client.send(to, MESSAGE.apply(message), NetworkKey.of(new byte[32])));
+        await(client.send(to, MESSAGE.apply(message), NetworkKey.of(new byte[32])));
       }
     }
-    Await.await(client.close());
+    await(client.close());
   }
 
   private Result onL2ps(String server, int who, String action, String... more) {

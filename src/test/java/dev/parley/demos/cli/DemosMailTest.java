@@ -1,12 +1,12 @@
 package dev.parley.demos.cli;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
 import dev.parley.crypto.HexSecretFile;
 import dev.parley.demos.proof.ProofKeys;
-import dev.parley.shell.Await;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +40,7 @@ class DemosMailTest {
   @AfterAll
   static void stop() {
     server.close();
-    Await.await(vertx.close());
+    await(vertx.close());
   }
 
   private static ProofKeys keys(String who) {
@@ -66,7 +66,7 @@ class DemosMailTest {
   /** Five messages that wait for somebody, whose key the sender has known before. */
   private static void fiveWaitFor(String who) {
     KnownKeysFile known = new KnownKeysFile(vertx, directory.resolve("alice.peers"), server.url());
-    Await.await(known.remember(who, keys(who).kem().publicKey()));
+    await(known.remember(who, keys(who).kem().publicKey()));
     for (int i = 0; i < 5; i++) {
       assertThat(as("alice", "send", who, "message " + i).out()).startsWith("queued");
     }

@@ -1,6 +1,7 @@
 package dev.parley.demos.cli;
 
-import dev.parley.shell.Await;
+import static dev.parley.Wait.await;
+
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -33,7 +34,7 @@ final class OriginalServer implements AutoCloseable {
     HttpServer server = vertx.createHttpServer();
     OriginalServer original = new OriginalServer(server);
     server.webSocketHandler(original::accept);
-    Await.await(server.listen(0, "127.0.0.1"));
+    await(server.listen(0, "127.0.0.1"));
     return original;
   }
 
@@ -135,6 +136,6 @@ final class OriginalServer implements AutoCloseable {
   @Override
   public void close() {
     Future<Void> closed = server.close();
-    Await.await(closed);
+    await(closed);
   }
 }

@@ -1,9 +1,8 @@
 package dev.parley.demos.client;
 
-import static dev.parley.demos.client.ScriptedServer.await;
+import static dev.parley.Wait.await;
 import static dev.parley.demos.client.ScriptedServer.frame;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.demos.proof.ProofAlgorithm;
 import dev.parley.demos.proof.ProofKeys;

@@ -1,10 +1,11 @@
 package dev.parley.demos.client;
 
-import static dev.parley.demos.client.ScriptedServer.await;
+import static dev.parley.Wait.await;
 import static dev.parley.demos.client.ScriptedServer.frame;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Wait;
 import dev.parley.demos.client.HistoryPage.Entry;
 import dev.parley.demos.client.L2psListener.Arrival;
 import dev.parley.demos.proof.NetworkKey;
@@ -29,7 +30,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -290,7 +290,7 @@ class L2psClientTest {
     server.push(frame("message", message).put("timestamp", 9));
 
     Encrypted encrypted = new Encrypted("c", "n", "");
-    assertThat(arrivals.poll(20, TimeUnit.SECONDS))
+    assertThat(Wait.next(arrivals))
         .isEqualTo(new Arrival("aa", encrypted, "h1", Instant.ofEpochMilli(9), true, false));
     assertThat(await(client.history("bb", Instant.EPOCH, 10)))
         .isEqualTo(

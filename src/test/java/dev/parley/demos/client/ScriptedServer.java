@@ -1,8 +1,8 @@
 package dev.parley.demos.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.parley.Wait.await;
 
-import io.vertx.core.Future;
+import dev.parley.Wait;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.ServerWebSocket;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** A WebSocket server that does what a test says, over a real socket. */
@@ -84,16 +83,11 @@ final class ScriptedServer implements AutoCloseable {
 
   /** The next frame of this type; those before it are passed over. */
   JsonObject next(String type) {
-    try {
-      JsonObject frame;
-      do {
-        frame = received.poll(20, TimeUnit.SECONDS);
-        assertThat(frame).describedAs("a frame of type %s", type).isNotNull();
-      } while (!frame.getString("type").equals(type));
-      return frame;
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    JsonObject frame;
+    do {
+      frame = Wait.next(received);
+    } while (!frame.getString("type").equals(type));
+    return frame;
   }
 
   void push(String frame) {
@@ -111,10 +105,6 @@ final class ScriptedServer implements AutoCloseable {
   DemosOptions options() {
     return DemosOptions.of(URI.create("ws://127.0.0.1:" + server.actualPort()))
         .withRetries(Duration.ofMillis(20), Duration.ofMillis(100));
-  }
-
-  static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(20, TimeUnit.SECONDS).join();
   }
 
   @Override

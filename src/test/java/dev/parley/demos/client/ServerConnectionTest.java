@@ -1,6 +1,6 @@
 package dev.parley.demos.client;
 
-import static dev.parley.demos.client.ScriptedServer.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;

@@ -1,11 +1,9 @@
 package dev.parley.demos.client;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.parley.Wait;
 import io.vertx.core.Future;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /** Keeps what a client is told, in order. */
 final class SignalingRecorder implements SignalingListener {
@@ -55,15 +53,10 @@ final class SignalingRecorder implements SignalingListener {
 
   /** The next event of this kind; those before it are passed over. */
   <T> T next(Class<T> kind) {
-    try {
-      Object event;
-      do {
-        event = events.poll(20, TimeUnit.SECONDS);
-        assertThat(event).describedAs("a %s", kind.getSimpleName()).isNotNull();
-      } while (!kind.isInstance(event));
-      return kind.cast(event);
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    Object event;
+    do {
+      event = Wait.next(events);
+    } while (!kind.isInstance(event));
+    return kind.cast(event);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.demos.mail;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.demos.bus.Letter;
@@ -61,7 +63,7 @@ public final class MailBenchmark {
     MailOptions options =
         MailOptions.at(data, StoreOptions.at(data).withDurability(durability), signer);
     Mail mail = Mail.open(options, InstantSource.system());
-    mail.deploy(vertx, addresses).await();
+    await(mail.deploy(vertx, addresses));
     long cpu = cpuNanos();
     long start = System.nanoTime();
     post(vertx, count, atOnce);
@@ -70,12 +72,12 @@ public final class MailBenchmark {
     System.out.printf(
         "durability=%s at_once=%d letters=%d per_second=%.0f cpu_us_a_letter=%.1f%n",
         durability, atOnce, count, count / seconds, micros);
-    mail.undeploy(vertx).await();
+    await(mail.undeploy(vertx));
     mail.close();
     if (reopen) {
       reopen(options);
     }
-    vertx.close().await();
+    await(vertx.close());
     delete(data);
   }
 

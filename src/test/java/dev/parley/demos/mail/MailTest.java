@@ -6,6 +6,7 @@ import static dev.parley.demos.mail.TestMail.letter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.Wait;
 import dev.parley.base.Malformed;
 import dev.parley.bus.Refusal;
 import dev.parley.demos.bus.Letter;
@@ -19,7 +20,6 @@ import dev.parley.demos.bus.WaitingLetter;
 import dev.parley.protocol.Bytes;
 import dev.parley.store.ExpiryClock;
 import dev.parley.store.Records;
-import dev.parley.store.RunningStore;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.Durability;
 import dev.parley.store.db.StoreHealth;
@@ -417,7 +417,7 @@ class MailTest {
     Future<PostResult> refused =
         mail.ask(client -> client.post(letter("ann", "bob", "i", "hi"), true, 200));
 
-    assertThat(Refusal.of(RunningStore.failure(refused))).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(Wait.failure(refused))).isEqualTo(Refusal.UNAVAILABLE);
     assertThat(mail.get(client -> client.stats()).writable()).isFalse();
     assertThat(mail.waiting("bob")).containsExactly("hi");
     mail.close();

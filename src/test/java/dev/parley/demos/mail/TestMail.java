@@ -1,5 +1,7 @@
 package dev.parley.demos.mail;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.bus.PeerClocks;
@@ -10,7 +12,6 @@ import dev.parley.demos.mail.SignedCheckpoint.Signer;
 import dev.parley.protocol.Bytes;
 import dev.parley.store.ExpiryClock;
 import dev.parley.store.Records;
-import dev.parley.store.RunningStore;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.db.StoreOptions;
@@ -66,7 +67,7 @@ final class TestMail implements AutoCloseable {
             options,
             () -> Instant.ofEpochMilli(now.get()),
             () -> TimeUnit.MILLISECONDS.toNanos(now.get() - jumped.get()));
-    RunningStore.await(mail.deploy(vertx, addresses));
+    await(mail.deploy(vertx, addresses));
   }
 
   /** The clock of a node that was off for long, and whose peers have the same time. */
@@ -94,7 +95,7 @@ final class TestMail implements AutoCloseable {
   }
 
   <T> T get(Function<MailClient, Future<T>> question) {
-    return RunningStore.await(ask(question));
+    return await(ask(question));
   }
 
   PostResult post(Letter letter, boolean away) {
@@ -138,7 +139,7 @@ final class TestMail implements AutoCloseable {
 
   @Override
   public void close() {
-    RunningStore.await(mail.undeploy(vertx));
+    await(mail.undeploy(vertx));
     mail.close();
   }
 }

@@ -1,11 +1,11 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.demos.server.SocketCounters.Reason;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** One address that opens connection after connection. */
@@ -22,14 +22,14 @@ class ConnectionFloodAttackTest {
       for (int i = 0; i < 50; i++) {
         flood.add(TestSocket.connect(server.port(), EVE));
       }
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MANY_FROM_IP) == 45);
+      await().until(() -> server.counters.cutFor(Reason.TOO_MANY_FROM_IP) == 45);
       assertThat(server.counters.open()).isEqualTo(5);
       try (TestSocket honest = TestSocket.connect(server.port(), "X-Forwarded-For: 192.0.2.2")) {
         honest.send("hello");
         assertThat(honest.read()).isEqualTo("hello");
       }
       flood.forEach(TestSocket::close);
-      Awaitility.await().until(() -> server.counters.open() == 0);
+      await().until(() -> server.counters.open() == 0);
       try (TestSocket again = TestSocket.connect(server.port(), EVE)) {
         again.send("after the flood");
         assertThat(again.read()).isEqualTo("after the flood");
@@ -45,7 +45,7 @@ class ConnectionFloodAttackTest {
       for (int i = 0; i < 10; i++) {
         flood.add(TestSocket.open(server.port(), 0));
       }
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MANY_FROM_IP) == 5);
+      await().until(() -> server.counters.cutFor(Reason.TOO_MANY_FROM_IP) == 5);
       flood.forEach(TestSocket::close);
     }
   }
@@ -63,7 +63,7 @@ class ConnectionFloodAttackTest {
         assertThat(server.counters.cutFor(Reason.FULL)).isEqualTo(1);
       }
       flood.forEach(TestSocket::close);
-      Awaitility.await().until(() -> server.counters.open() == 0);
+      await().until(() -> server.counters.open() == 0);
       try (TestSocket after = TestSocket.connect(server.port())) {
         after.send("room again");
         assertThat(after.read()).isEqualTo("room again");

@@ -1,5 +1,7 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.demos.server.SocketServer.PlainAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,7 +43,7 @@ final class EchoServer extends VerticleBase implements SocketHandler, AutoClosea
 
   static EchoServer start(Vertx vertx, SocketOptions options) {
     EchoServer echo = new EchoServer(vertx, options);
-    vertx.deployVerticle(echo).await();
+    await(vertx.deployVerticle(echo));
     return echo;
   }
 
@@ -62,7 +64,7 @@ final class EchoServer extends VerticleBase implements SocketHandler, AutoClosea
 
   @Override
   public void close() {
-    owner.close().await();
+    await(owner.close());
   }
 
   @Override

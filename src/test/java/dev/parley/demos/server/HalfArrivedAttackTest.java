@@ -1,11 +1,11 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.demos.server.SocketCounters.Reason;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Many connections that each send most of a large message, and wait. */
@@ -39,7 +39,7 @@ class HalfArrivedAttackTest {
       }
       // At most one fits into a quarter of four megabytes. The last two may be cut together,
       // because the memory of a socket is free only when it has closed.
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) >= 19);
+      await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) >= 19);
       attackers.forEach(TestSocket::close);
     }
   }
@@ -60,7 +60,7 @@ class HalfArrivedAttackTest {
         assertThat(honest.read()).startsWith("small");
       }
       // Seven fit into four megabytes.
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) >= 13);
+      await().until(() -> server.counters.cutFor(Reason.TOO_MUCH_ARRIVING) >= 13);
       attackers.forEach(TestSocket::close);
     }
   }

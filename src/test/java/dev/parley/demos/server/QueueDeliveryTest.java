@@ -1,7 +1,9 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.bus.Addresses;
 import dev.parley.demos.bus.MailBus;
 import dev.parley.demos.bus.MailChange;
@@ -42,7 +44,7 @@ class QueueDeliveryTest {
 
   @AfterEach
   void close() {
-    vertx.close().await();
+    await(vertx.close());
   }
 
   @Test
@@ -55,8 +57,8 @@ class QueueDeliveryTest {
     vertx.eventBus().<MailChange.Batch>consumer(MailBus.writer(addresses), removals::add);
 
     BlockingQueue<WaitingLetter> first = connect();
-    assertThat(first.poll(10, TimeUnit.SECONDS)).isEqualTo(LETTER);
-    Message<MailChange.Batch> removal = removals.poll(10, TimeUnit.SECONDS);
+    assertThat(Wait.next(first)).isEqualTo(LETTER);
+    Message<MailChange.Batch> removal = Wait.next(removals);
 
     BlockingQueue<WaitingLetter> second = connect();
     assertThat(second.poll(100, TimeUnit.MILLISECONDS)).isNull();

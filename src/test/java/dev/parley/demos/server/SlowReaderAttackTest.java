@@ -1,9 +1,9 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.demos.server.SocketCounters.Reason;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Clients that make the server send much, and read nothing of it. */
@@ -19,7 +19,7 @@ class SlowReaderAttackTest {
 
       honest.send("hello");
       assertThat(honest.read()).isEqualTo("hello");
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.READ_TOO_SLOWLY) == 1);
+      await().until(() -> server.counters.cutFor(Reason.READ_TOO_SLOWLY) == 1);
       assertThat(attacker.isHungUp()).isTrue();
     }
   }
@@ -55,7 +55,7 @@ class SlowReaderAttackTest {
         attackers[i].upgrade("/");
         attackers[i].send("flood");
       }
-      Awaitility.await().until(() -> server.counters.cutFor(Reason.READ_TOO_SLOWLY) == 4);
+      await().until(() -> server.counters.cutFor(Reason.READ_TOO_SLOWLY) == 4);
       for (TestSocket attacker : attackers) {
         attacker.close();
       }

@@ -1,8 +1,10 @@
 package dev.parley.demos.server;
 
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.demos.server.SocketCounters.Reason;
 import dev.parley.demos.server.TestSocket.Frame;
 import io.vertx.core.Vertx;
@@ -12,7 +14,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,7 @@ class SocketServerTest {
         TestSocket client = TestSocket.connect(server.port())) {
       client.send("hold 1");
       client.send("second");
-      assertThat(server.handled.poll(10, TimeUnit.SECONDS)).isEqualTo("hold 1");
+      assertThat(Wait.next(server.handled)).isEqualTo("hold 1");
       client.send(TestSocket.PING, new byte[0]);
       assertThat(client.readFrame().opcode()).isEqualTo(TestSocket.PONG);
       assertThat(server.handled).isEmpty();
@@ -115,7 +116,7 @@ class SocketServerTest {
       client.send("hold 1");
       client.send("second");
       client.send(TestSocket.CLOSE, new byte[] {0x03, (byte) 0xe8});
-      assertThat(server.handled.poll(10, TimeUnit.SECONDS)).isEqualTo("hold 1");
+      assertThat(Wait.next(server.handled)).isEqualTo("hold 1");
       server.release("hold 1");
 
       assertThat(client.read()).isEqualTo("hold 1");
@@ -127,7 +128,7 @@ class SocketServerTest {
                 assertThat(close.payload()).startsWith(0x03, 0xe8);
               });
       assertThat(client.readFrame()).isNull();
-      assertThat(server.closed.poll(10, TimeUnit.SECONDS)).isNotNull();
+      Wait.next(server.closed);
     }
   }
 
@@ -137,12 +138,12 @@ class SocketServerTest {
       try (TestSocket client = TestSocket.connect(server.port())) {
         client.send("hold 1");
         client.send("second");
-        assertThat(server.handled.poll(10, TimeUnit.SECONDS)).isEqualTo("hold 1");
+        assertThat(Wait.next(server.handled)).isEqualTo("hold 1");
       }
       server.release("hold 1");
 
-      assertThat(server.handled.poll(10, TimeUnit.SECONDS)).isEqualTo("second");
-      assertThat(server.closed.poll(10, TimeUnit.SECONDS)).isNotNull();
+      assertThat(Wait.next(server.handled)).isEqualTo("second");
+      Wait.next(server.closed);
     }
   }
 
@@ -221,14 +222,14 @@ class SocketServerTest {
         TestSocket idle = TestSocket.connect(server.port());
         TestSocket busy = TestSocket.connect(server.port())) {
       busy.send("hold 1");
-      assertThat(server.handled.poll(10, TimeUnit.SECONDS)).isEqualTo("hold 1");
+      assertThat(Wait.next(server.handled)).isEqualTo("hold 1");
       var stopped = server.stopServing();
       assertThat(idle.readFrame().payload()).startsWith(0x03, 0xe9);
       server.release("hold 1");
 
       assertThat(busy.read()).isEqualTo("hold 1");
       assertThat(busy.readFrame().payload()).startsWith(0x03, 0xe9);
-      stopped.await(10, TimeUnit.SECONDS);
+      await(stopped);
       assertThat(server.closed).hasSize(2);
     }
   }

@@ -1,7 +1,7 @@
 package dev.parley.http.api;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.bus.Addresses;
 import dev.parley.bus.Submission;
@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 class WaitReplicatedTest {
 
   private static final Bytes NONCE = Bytes.of(new byte[Limits.NONCE_BYTES]);
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final ChatKind GROUP = ChatKind.GROUP;
 
   private static TestNode node;
@@ -80,7 +79,7 @@ class WaitReplicatedTest {
   @AfterEach
   void disconnect() {
     node.later.set(Duration.ZERO);
-    TestNode.await(peers.unregister());
+    await(peers.unregister());
   }
 
   private ConfirmResult result(SignedRecord record) {
@@ -162,12 +161,12 @@ class WaitReplicatedTest {
     try {
       FutureTask<Reply> reply = new FutureTask<>(() -> alice.send(bob, "hello"));
       new Thread(reply).start();
-      await().atMost(PATIENCE).until(() -> commit.isDone() && !asked.isEmpty());
+      await().until(() -> commit.isDone() && !asked.isEmpty());
       assertThat(new TestUser(node).send(bob, "passes").status()).isEqualTo(202);
       assertThat(reply).isNotDone();
 
       commit.join().run();
-      assertThat(reply).succeedsWithin(PATIENCE).extracting(Reply::status).isEqualTo(201);
+      assertThat(await(reply).status()).isEqualTo(201);
     } finally {
       node.vertx().eventBus().removeOutboundInterceptor(slowDisk);
     }
@@ -203,7 +202,7 @@ class WaitReplicatedTest {
 
   @Test
   void a_node_without_a_peer_to_peer_side_answers_202() {
-    TestNode.await(peers.unregister());
+    await(peers.unregister());
 
     assertThat(answer(alice.send(bob, "hello"))).isEqualTo("202 committed");
   }

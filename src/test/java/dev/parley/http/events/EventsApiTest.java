@@ -1,7 +1,7 @@
 package dev.parley.http.events;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.bus.EventPage.Resync;
 import dev.parley.bus.Refusal;

@@ -1,5 +1,6 @@
 package dev.parley.http.files;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.files.SampleFile;
@@ -8,7 +9,6 @@ import dev.parley.http.TestUser.Reply;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -74,7 +74,7 @@ class ForeignFileAttackTest {
     assertThat(mallory.missing(hers)).isEqualTo("[[0,1]]");
     mallory.announce(hers, 0, ben);
 
-    Awaitility.await().until(() -> !Files.exists(node.files().file(hers.ref())));
+    await().until(() -> !Files.exists(node.files().file(hers.ref())));
     assertThat(ben.piece(file, 0).body()).isEqualTo(file.piece(0).view());
   }
 }

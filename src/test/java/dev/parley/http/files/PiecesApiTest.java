@@ -1,5 +1,6 @@
 package dev.parley.http.files;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.files.SampleFile;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -86,7 +86,7 @@ class PiecesApiTest {
     ada.announce(file, 0, ben);
 
     assertThat(ben.state(file).code()).isEqualTo("no_file");
-    Awaitility.await().until(() -> !Files.exists(node.files().file(file.ref())));
+    await().until(() -> !Files.exists(node.files().file(file.ref())));
   }
 
   @Test
@@ -111,7 +111,7 @@ class PiecesApiTest {
   @Test
   void files_pass_the_proxy_of_the_web_client() {
     WebClientVerticle proxy = new WebClientVerticle(URI.create(node.url("")), 0);
-    TestNode.await(node.vertx().deployVerticle(proxy));
+    await(node.vertx().deployVerticle(proxy));
 
     assertRoundTripAt("http://127.0.0.1:" + proxy.page().getPort(), HttpClient.Version.HTTP_1_1);
   }
@@ -123,8 +123,7 @@ class PiecesApiTest {
     router.route("/read/*").handler(BodyHandler.create(false));
     router.route("/read/*").subRouter(node.router());
     int port =
-        TestNode.await(
-                node.vertx().createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+        await(node.vertx().createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
             .actualPort();
 
     assertRoundTripAt("http://127.0.0.1:" + port + "/chat", HttpClient.Version.HTTP_2);

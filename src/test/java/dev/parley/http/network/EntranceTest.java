@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.network.TestNetwork.change;
 import static dev.parley.http.network.TestNetwork.group;
 import static dev.parley.http.network.TestNetwork.heads;
@@ -31,7 +32,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +115,7 @@ class EntranceTest {
     HttpOptions options = TestNode.options().withPush(PushOptions.DEFAULT.withDirectory(other));
 
     try (TestNetwork started = new TestNetwork(other.resolve("db"), options)) {
-      Awaitility.await()
+      await()
           .until(() -> started.node.meters.get("parley.push.subscriptions").gauge().value() == 0);
     }
 
@@ -132,7 +132,7 @@ class EntranceTest {
             op(ben, network.roster, OpType.REMOVE, ben.address(), Role.MEMBER, Terms.NONE, heads));
 
     assertThat(left.status()).as(left.body()).isEqualTo(202);
-    Awaitility.await().until(() -> ben.get("/conversations").status() == 403);
+    await().until(() -> ben.get("/conversations").status() == 403);
   }
 
   @Test
@@ -171,8 +171,7 @@ class EntranceTest {
     assertThat(network.stranger().get("/conversations").code()).isEqualTo("not_invited");
     assertThat(admin.get("/health/ready").status()).isEqualTo(503);
     assertThat(admin.get("/network").json().getJsonArray("nodes")).isEmpty();
-    Awaitility.await()
-        .until(() -> network.operator.now().get("/operator").body().contains("node_removed"));
+    await().until(() -> network.operator.now().get("/operator").body().contains("node_removed"));
 
     add(node, Role.NODE);
     assertThat(admin.send(admin.address(), "note").status()).isEqualTo(202);

@@ -1,10 +1,10 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.network.TestNetwork.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
-import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.pool.Pool;
@@ -18,7 +18,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -82,13 +81,13 @@ class GuestAttackTest {
     String address = Addresses.of(network.node.id).guests();
     GuestMailboxes other =
         new GuestMailboxes(network.node.vertx(), address, Pool.NONE, InstantSource.system());
-    TestNode.await(other.listen());
+    await(other.listen());
 
     open(meeting);
-    Awaitility.await().until(() -> other.messages(meeting.address()) != null);
+    await().until(() -> other.messages(meeting.address()) != null);
     send(device, meeting, 9, 64);
 
-    Awaitility.await().until(() -> other.messages(meeting.address()).size() == 1);
+    await().until(() -> other.messages(meeting.address()).size() == 1);
   }
 
   @Test
@@ -116,7 +115,7 @@ class GuestAttackTest {
     assertThat(read(cem, ben)).hasSize(1);
 
     change(network.admin, network.roster, OpType.REMOVE, cem.address(), Role.MEMBER, Terms.NONE);
-    Awaitility.await().until(() -> cem.get("/network").status() == 403);
+    await().until(() -> cem.get("/network").status() == 403);
     assertThat(read(cem, ben)).isEmpty();
   }
 

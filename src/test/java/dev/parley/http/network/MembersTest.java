@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -8,7 +9,6 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Roster;
 import dev.parley.bus.Standing;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.TestNode;
 import dev.parley.http.server.Siblings;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PrivateKey;
@@ -48,14 +48,14 @@ class MembersTest {
     BusCodec.registerAll(vertx.eventBus());
     Addresses addresses =
         Addresses.of(NodeId.parse("16Uiu2HAmLfizdwU2229Fs9mY9bwp4Wpyy4HTPEwStkH29RtB1YRm"));
-    TestNode.await(vertx.eventBus().consumer(addresses.reader(), queries::add).completion());
+    await(vertx.eventBus().consumer(addresses.reader(), queries::add).completion());
     reader = new ReaderClient(vertx, addresses, 10);
     members.update(roster(1, 0));
   }
 
   @AfterEach
   void stop() {
-    TestNode.await(vertx.close());
+    await(vertx.close());
   }
 
   private Roster roster(long version, long lastRemoval) {
@@ -71,7 +71,7 @@ class MembersTest {
   void a_member_is_cached_until_somebody_is_removed() throws InterruptedException {
     Future<Set<Address>> outsiders = members.outsiders(reader, List.of(ben));
     answer(Standing.MEMBER);
-    assertThat(TestNode.await(outsiders)).isEmpty();
+    assertThat(await(outsiders)).isEmpty();
 
     members.update(roster(2, 0));
     assertThat(members.isCached(ben)).isTrue();
@@ -87,7 +87,7 @@ class MembersTest {
     answer(Standing.MEMBER);
     answer(Standing.FORMER);
 
-    assertThat(TestNode.await(outsiders)).containsExactly(ben);
+    assertThat(await(outsiders)).containsExactly(ben);
     assertThat(members.isCached(ben)).isFalse();
   }
 }

@@ -1,6 +1,6 @@
 package dev.parley.http.network;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestUser;
@@ -9,9 +9,7 @@ import dev.parley.node.PrivateNetwork;
 import io.vertx.core.Vertx;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,9 +28,7 @@ class NodeOriginsTest {
                 options.withHttp(options.http().withCorsOrigins(List.of("https://a.example"))))) {
       String second = PrivateNetwork.url(network.addNode("second")).toString();
 
-      Awaitility.await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> second.equals(allowed(network.first(), second)));
+      await().until(() -> second.equals(allowed(network.first(), second)));
       assertThat(allowed(network.first(), "http://127.0.0.1:1")).isNull();
     } finally {
       await(vertx.close());

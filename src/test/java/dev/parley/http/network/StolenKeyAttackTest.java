@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.network.TestNetwork.awaitRefusal;
 import static dev.parley.http.network.TestNetwork.join;
 import static dev.parley.http.network.TestNetwork.signed;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,7 +158,7 @@ class StolenKeyAttackTest {
             List.of(promotion));
     network.receive(List.of(signed(network.admin, undo)));
 
-    Awaitility.await().until(() -> status(ben) == 200);
+    await().until(() -> status(ben) == 200);
   }
 
   @Test
@@ -278,7 +278,7 @@ class StolenKeyAttackTest {
       Map<String, String> thief =
           owner.requestHeaders("GET", "/network", "", System.currentTimeMillis());
       thief.put("X-Forwarded-For", "203.0.113.7");
-      Awaitility.await()
+      await()
           .pollInterval(Duration.ofMillis(1))
           .until(() -> owner.call("GET", "/network", null, thief).status() == 429);
 

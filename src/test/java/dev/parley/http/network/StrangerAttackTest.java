@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.network.TestNetwork.change;
 import static dev.parley.http.network.TestNetwork.group;
 import static dev.parley.http.network.TestNetwork.heads;
@@ -37,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -151,7 +151,7 @@ class StrangerAttackTest {
   void without_a_signature_he_gets_only_pages_and_nothing_about_peers() {
     assertThat(Stream.of(Endpoint.values()).filter(one -> one.access() == Endpoint.Access.OPEN))
         .containsExactlyInAnyOrder(Endpoint.NODE, Endpoint.LIVE, Endpoint.READY, Endpoint.METRICS);
-    Awaitility.await().until(() -> unsigned("/health/ready").status() == 200);
+    await().until(() -> unsigned("/health/ready").status() == 200);
 
     JsonObject node = unsigned("/node").json();
     assertThat(node.fieldNames())
@@ -238,10 +238,10 @@ class StrangerAttackTest {
     Router application = Router.router(vertx);
     application.route("/chat*").subRouter(network.node.router());
     int port =
-        TestNode.await(vertx.createHttpServer().requestHandler(application).listen(0, "127.0.0.1"))
+        await(vertx.createHttpServer().requestHandler(application).listen(0, "127.0.0.1"))
             .actualPort();
     WebClientVerticle proxy = new WebClientVerticle(URI.create(network.node.url("")), 0);
-    TestNode.await(vertx.deployVerticle(proxy));
+    await(vertx.deployVerticle(proxy));
 
     try {
       for (String url :

@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.network.TestNetwork.awaitRefusal;
 import static dev.parley.http.network.TestNetwork.join;
 import static dev.parley.http.network.TestNetwork.signed;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,8 +70,7 @@ class SuccessorsTest {
           .isTrue();
       assertThat(succeed(next, dora).json().getString("role")).isEqualTo("member");
     }
-    Awaitility.await()
-        .until(() -> network.node.meters.get("parley.push.subscriptions").gauge().value() == 0);
+    await().until(() -> network.node.meters.get("parley.push.subscriptions").gauge().value() == 0);
   }
 
   @Test

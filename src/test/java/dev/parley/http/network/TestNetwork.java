@@ -1,5 +1,6 @@
 package dev.parley.http.network;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -36,7 +37,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 
 /** A private node whose roster has the root key, the node and one admin. */
 final class TestNetwork implements AutoCloseable {
@@ -158,7 +158,7 @@ final class TestNetwork implements AutoCloseable {
   /** Removes a member, and waits until the entrance knows. */
   void remove(TestUser member) {
     change(admin, roster, OpType.REMOVE, member.address(), Role.MEMBER, Terms.NONE);
-    Awaitility.await().until(() -> member.now().get("/conversations").status() == 403);
+    await().until(() -> member.now().get("/conversations").status() == 403);
   }
 
   /** A leave of the roster that names the heads, the author's adds and a successor. */
@@ -194,7 +194,7 @@ final class TestNetwork implements AutoCloseable {
   }
 
   static void awaitRefusal(TestUser user) {
-    Awaitility.await().until(() -> user.now().get("/conversations").status() == 403);
+    await().until(() -> user.now().get("/conversations").status() == 403);
   }
 
   static Reply succeed(TestUser successor, TestUser old) {
@@ -272,8 +272,7 @@ final class TestNetwork implements AutoCloseable {
 
   /** How many bytes the store has of a user. */
   long storedBy(TestUser user) {
-    return TestNode.await(
-        new ReaderClient(node.vertx(), Addresses.of(node.id), 1).storedBy(user.address()));
+    return await(new ReaderClient(node.vertx(), Addresses.of(node.id), 1).storedBy(user.address()));
   }
 
   @Override

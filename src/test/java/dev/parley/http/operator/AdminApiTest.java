@@ -1,11 +1,11 @@
 package dev.parley.http.operator;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.FakeNetwork.equalAt;
 import static dev.parley.http.FakeNetwork.id;
 import static dev.parley.http.FakeNetwork.peer;
 import static dev.parley.http.FakeNetwork.state;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.bus.PeerCommand;
 import dev.parley.bus.PeerCommand.Refused;

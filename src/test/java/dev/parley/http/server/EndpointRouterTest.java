@@ -1,6 +1,6 @@
 package dev.parley.http.server;
 
-import static dev.parley.http.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.RawConnection;

@@ -1,5 +1,6 @@
 package dev.parley.http.tls;
 
+import static dev.parley.Wait.await;
 import static dev.parley.http.tls.RawHttp2.END_HEADERS;
 import static dev.parley.http.tls.RawHttp2.END_STREAM;
 import static io.netty.handler.codec.http2.Http2FrameTypes.CONTINUATION;
@@ -10,7 +11,6 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.PING;
 import static io.netty.handler.codec.http2.Http2FrameTypes.RST_STREAM;
 import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;

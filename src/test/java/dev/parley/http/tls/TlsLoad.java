@@ -1,6 +1,6 @@
 package dev.parley.http.tls;
 
-import static dev.parley.http.TestNode.await;
+import static dev.parley.Wait.await;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.parley.http.TestNode;
@@ -107,7 +107,7 @@ public final class TlsLoad {
   private <T> T onLoop(Supplier<Future<T>> task) {
     Promise<T> done = Promise.promise();
     loop.runOnContext(turn -> task.get().onComplete(done));
-    return done.future().await();
+    return await(done.future());
   }
 
   private static Future<Void> send(

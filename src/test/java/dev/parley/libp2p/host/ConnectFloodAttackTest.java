@@ -1,7 +1,7 @@
 package dev.parley.libp2p.host;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.Heap;
 import dev.parley.OwnJvm;
@@ -24,7 +24,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -59,14 +58,14 @@ class ConnectFloodAttackTest {
       }
       if (i % 16 == 0) {
         // Lets the victim accept. Behind a full backlog, each connect would wait for a second.
-        get(stats(victim));
+        await(stats(victim));
       }
       if (i == CONNECTS / 2) {
         assertThat(connect(honest, address).remotePeer()).isEqualTo(victim.peerId());
       }
     }
     long growth = Heap.used() - before;
-    HostStats stats = get(stats(victim));
+    HostStats stats = await(stats(victim));
     for (Socket socket : open) {
       socket.close();
     }
@@ -80,7 +79,7 @@ class ConnectFloodAttackTest {
   }
 
   private static long refusedBy(Host host) throws Exception {
-    return get(stats(host)).refused().values().stream().mapToLong(Long::longValue).sum();
+    return await(stats(host)).refused().values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** The loopback network has many addresses, so the attacker has another than the honest host. */
@@ -99,7 +98,7 @@ class ConnectFloodAttackTest {
   private static Host start(Vertx vertx) throws Exception {
     PrivateKey key = PrivateKey.generate(KeyType.ED25519, new SecureRandom());
     HostOptions options = HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0"));
-    return get(Libp2p.host(vertx, options).toCompletionStage().toCompletableFuture());
+    return await(Libp2p.host(vertx, options));
   }
 
   private static Connection connect(Host from, Multiaddr to) throws Exception {
@@ -107,14 +106,10 @@ class ConnectFloodAttackTest {
     from.loop()
         .execute(
             () -> from.connect(to).onComplete(result::complete, result::completeExceptionally));
-    return get(result);
+    return await(result);
   }
 
   private static CompletableFuture<HostStats> stats(Host host) {
     return CompletableFuture.supplyAsync(host::stats, host.loop());
-  }
-
-  private static <T> T get(CompletableFuture<T> future) throws Exception {
-    return future.get(20, TimeUnit.SECONDS);
   }
 }

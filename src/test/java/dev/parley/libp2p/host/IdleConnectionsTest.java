@@ -1,5 +1,6 @@
 package dev.parley.libp2p.host;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Heap;
@@ -18,9 +19,7 @@ import io.vertx.junit5.VertxExtension;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,8 +48,8 @@ class IdleConnectionsTest {
     for (Host client : clients) {
       onLoop(client, () -> client.connect(address));
     }
-    Awaitility.await().until(() -> identified(server) == CONNECTIONS);
-    Awaitility.await().until(() -> clients.stream().allMatch(host -> identified(host) == 1));
+    await().until(() -> identified(server) == CONNECTIONS);
+    await().until(() -> clients.stream().allMatch(host -> identified(host) == 1));
 
     long each = (Heap.used() - before) / CONNECTIONS;
     assertThat(each).isLessThan(MAX_BYTES_EACH);
@@ -68,7 +67,7 @@ class IdleConnectionsTest {
   private static <T> T onLoop(Host host, Supplier<Future<T>> call) {
     Promise<T> result = Promise.promise();
     host.loop().execute(() -> call.get().onComplete(result));
-    return result.future().timeout(1, TimeUnit.MINUTES).await();
+    return await(result.future());
   }
 
   private static Host start(Vertx vertx, String... listen) throws Exception {
@@ -80,9 +79,6 @@ class IdleConnectionsTest {
     HostOptions options =
         HostOptions.of(key, addresses)
             .withLimits(ConnectionLimits.DEFAULT.withPerAddress(2 * CONNECTIONS));
-    return Libp2p.host(vertx, options)
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(10, TimeUnit.SECONDS);
+    return await(Libp2p.host(vertx, options));
   }
 }

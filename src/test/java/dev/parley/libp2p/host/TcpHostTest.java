@@ -1,5 +1,6 @@
 package dev.parley.libp2p.host;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,8 +31,6 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,7 @@ class TcpHostTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    await(vertx.close());
   }
 
   @Test
@@ -92,9 +91,9 @@ class TcpHostTest {
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Host bob = host("/ip6/::/tcp/0", KeyType.ED25519);
     int port = bob.addresses().get(0).port();
-    await(bob, bob::close);
+    onLoop(bob, bob::close);
 
-    get(
+    await(
         Libp2p.host(
                 vertx,
                 HostOptions.of(
@@ -113,6 +112,7 @@ class TcpHostTest {
     Host host = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
     assertThatThrownBy(() -> host(host.addresses().get(0).toString(), KeyType.ED25519))
+        .cause()
         .isInstanceOf(Libp2pException.class)
         .hasMessageContaining("cannot listen on");
   }
@@ -123,7 +123,7 @@ class TcpHostTest {
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr address = bob.addresses().get(0);
     said(ann, address);
-    await(bob, bob::close);
+    onLoop(bob, bob::close);
 
     host(address.toString(), KeyType.ED25519);
 
@@ -136,7 +136,8 @@ class TcpHostTest {
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
     Multiaddr wrong = bob.addresses().get(0).withPeer(key(KeyType.ED25519).peerId());
 
-    assertThatThrownBy(() -> await(ann, () -> ann.connect(wrong)))
+    assertThatThrownBy(() -> onLoop(ann, () -> ann.connect(wrong)))
+        .cause()
         .isInstanceOfSatisfying(
             Libp2pException.class,
             failure -> assertThat(failure.reason()).isEqualTo(Reason.IDENTITY));
@@ -148,8 +149,8 @@ class TcpHostTest {
     CompletableFuture<Context> handled = new CompletableFuture<>();
     CompletableFuture<Host> started = new CompletableFuture<>();
     String id =
-        vertx
-            .deployVerticle(
+        await(
+            vertx.deployVerticle(
                 new VerticleBase() {
                   @Override
                   public Future<?> start() {
@@ -167,10 +168,7 @@ class TcpHostTest {
                               started.complete(host);
                             });
                   }
-                })
-            .toCompletionStage()
-            .toCompletableFuture()
-            .get(10, TimeUnit.SECONDS);
+                }));
     Host bob = started.get();
     Multiaddr address = bob.addresses().get(0);
     Host ann = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
@@ -178,8 +176,9 @@ class TcpHostTest {
     assertThat(said(ann, address)).isEqualTo("hello");
     assertThat(handled.get()).isSameAs(home.get());
 
-    vertx.undeploy(id).toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
-    assertThatThrownBy(() -> await(ann, () -> ann.connect(address)))
+    await(vertx.undeploy(id));
+    assertThatThrownBy(() -> onLoop(ann, () -> ann.connect(address)))
+        .cause()
         .isInstanceOf(Libp2pException.class);
   }
 
@@ -187,7 +186,7 @@ class TcpHostTest {
   void a_host_outside_a_verticle_ends_with_vertx() throws Exception {
     Host host = host("/ip4/127.0.0.1/tcp/0", KeyType.ED25519);
 
-    get(vertx.close());
+    await(vertx.close());
 
     assertThat(((PeerHost) host).closed().isComplete()).isTrue();
   }
@@ -199,7 +198,7 @@ class TcpHostTest {
     stop();
     vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(nativeSockets));
     Host bob =
-        get(
+        await(
             Libp2p.host(
                 vertx,
                 options("/ip4/127.0.0.1/tcp/0", KeyType.ED25519)
@@ -226,7 +225,7 @@ class TcpHostTest {
   }
 
   private Host host(String listen, KeyType type) throws Exception {
-    Host host = get(Libp2p.host(vertx, options(listen, type)));
+    Host host = await(Libp2p.host(vertx, options(listen, type)));
     echo(host);
     return host;
   }
@@ -243,7 +242,7 @@ class TcpHostTest {
 
   private static String said(Host from, Multiaddr to) throws Exception {
     CompletableFuture<String> heard = new CompletableFuture<>();
-    Connection connection = await(from, () -> from.connect(to));
+    Connection connection = onLoop(from, () -> from.connect(to));
     from.loop()
         .execute(
             () ->
@@ -253,25 +252,13 @@ class TcpHostTest {
                           stream.handler(bytes -> heard.complete(bytes.toString()));
                           stream.write(Buffer.buffer("hello"));
                         }));
-    return heard.get(10, TimeUnit.SECONDS);
+    return await(heard);
   }
 
-  private static <T> T await(Host host, Supplier<Future<T>> call) throws Exception {
+  private static <T> T onLoop(Host host, Supplier<Future<T>> call) throws Exception {
     CompletableFuture<T> result = new CompletableFuture<>();
     host.loop()
         .execute(() -> call.get().onComplete(result::complete, result::completeExceptionally));
-    return get(result);
-  }
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return get(future.toCompletionStage().toCompletableFuture());
-  }
-
-  private static <T> T get(CompletableFuture<T> future) throws Exception {
-    try {
-      return future.get(20, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw (Exception) e.getCause();
-    }
+    return await(result);
   }
 }

@@ -1,5 +1,7 @@
 package dev.parley.libp2p.interop;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.Host;
 import dev.parley.libp2p.HostOptions;
@@ -27,17 +29,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /** A host of ours with all that the tests need, for a thread that may wait. */
 final class JavaPeer implements AutoCloseable {
 
   static final String AGENT = "parley-interop";
-
-  private static final long PATIENCE_SECONDS = 40;
 
   private final Host host;
   private final SigningPolicy signing;
@@ -53,7 +50,7 @@ final class JavaPeer implements AutoCloseable {
     PrivateKey key = PrivateKey.generate(type, new SecureRandom());
     HostOptions options =
         HostOptions.of(key, Multiaddr.parse("/ip4/127.0.0.1/tcp/0")).withAgentVersion(AGENT);
-    Host host = await(Libp2p.host(vertx, options).toCompletionStage().toCompletableFuture());
+    Host host = await(Libp2p.host(vertx, options));
     return call(
         host,
         () -> {
@@ -133,22 +130,7 @@ final class JavaPeer implements AutoCloseable {
 
   /** Waits until something is true, as seen on the host's loop. */
   void until(Callable<Boolean> condition) {
-    CompletableFuture<Void> met = new CompletableFuture<>();
-    met.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    host.loop().execute(() -> poll(condition, met));
-    await(met);
-  }
-
-  private void poll(Callable<Boolean> condition, CompletableFuture<Void> met) {
-    try {
-      if (condition.call()) {
-        met.complete(null);
-      } else if (!met.isDone()) {
-        host.loop().schedule(10, () -> poll(condition, met));
-      }
-    } catch (Exception e) {
-      met.completeExceptionally(e);
-    }
+    await().until(() -> async(() -> Future.succeededFuture(condition.call())));
   }
 
   /** Joins a topic and keeps what is delivered. */
@@ -202,21 +184,5 @@ final class JavaPeer implements AutoCloseable {
               }
             });
     return await(done);
-  }
-
-  private static <T> T await(CompletableFuture<T> done) {
-    try {
-      return done.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      }
-      throw new AssertionError(e.getCause());
-    } catch (TimeoutException e) {
-      throw new AssertionError("waited " + PATIENCE_SECONDS + " s in vain", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError(e);
-    }
   }
 }

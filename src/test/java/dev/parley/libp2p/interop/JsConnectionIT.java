@@ -252,6 +252,7 @@ class JsConnectionIT {
                     js.id(),
                     "/parley/test/nobody/1",
                     stream -> TestProtocols.echo(stream, new byte[1])))
+        .cause()
         .isInstanceOf(Libp2pException.class);
     assertThat(java.ping(js.id())).isNotNegative();
   }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.interop;
 
+import dev.parley.Wait;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 final class JsProcess implements AutoCloseable {
 
   /** Generous: a machine may be busy with other things. */
-  static final long PATIENCE_SECONDS = 40;
+  static final long PATIENCE_SECONDS = Wait.LIMIT.toSeconds();
 
   private static final int SHOWN_ERRORS = 4_000;
 

@@ -35,6 +35,7 @@ class JsRefusalIT {
     Multiaddr wrong = js.address().withPeer(somebody());
 
     assertThatThrownBy(() -> java.dial(wrong))
+        .cause()
         .isInstanceOfSatisfying(
             Libp2pException.class,
             failure -> assertThat(failure.reason()).isEqualTo(Reason.IDENTITY));
@@ -59,6 +60,7 @@ class JsRefusalIT {
     JavaPeer java = peers.java(KeyType.SECP256K1);
 
     assertThatThrownBy(() -> java.dial(js.address()))
+        .cause()
         .isInstanceOfSatisfying(
             Libp2pException.class,
             failure -> assertThat(failure.reason()).isEqualTo(Reason.IDENTITY));

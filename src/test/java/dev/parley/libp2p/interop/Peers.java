@@ -1,5 +1,7 @@
 package dev.parley.libp2p.interop;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.pubsub.SigningPolicy;
 import io.vertx.core.Vertx;
@@ -41,7 +43,7 @@ final class Peers implements AutoCloseable {
     try {
       ends.forEach(Runnable::run);
     } finally {
-      vertx.close().toCompletionStage().toCompletableFuture().join();
+      await(vertx.close());
     }
   }
 }

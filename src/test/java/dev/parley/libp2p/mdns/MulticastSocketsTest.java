@@ -1,5 +1,6 @@
 package dev.parley.libp2p.mdns;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,7 +14,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +31,7 @@ class MulticastSocketsTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    await(vertx.close());
   }
 
   @Test
@@ -54,8 +55,8 @@ class MulticastSocketsTest {
                 .onComplete(opened::complete, opened::completeExceptionally));
     Multicast lan;
     try {
-      lan = opened.get(10, TimeUnit.SECONDS);
-    } catch (ExecutionException nowhere) {
+      lan = await(opened);
+    } catch (CompletionException nowhere) {
       assumeTrue(false, () -> "no multicast here: " + nowhere.getCause());
       return;
     }

@@ -1,6 +1,7 @@
 package dev.parley.libp2p.net;
 
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Libp2pException;
@@ -10,8 +11,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
@@ -37,15 +36,11 @@ record Dials(VertxLoop loop, Map<String, String> environment, SSLContext tls, lo
         new SocketTransports(loop, ConnectionLimits.DEFAULT, environment, () -> tls);
     Multiaddr target = Multiaddr.parseOrUrl(address);
     loop.execute(() -> transports.dial(target, timeoutMillis).compose(use).onComplete(done));
-    try {
-      return done.future().await(30, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      throw new AssertionError("the dial or the link did not end", e);
-    }
+    return await(done.future());
   }
 
   Libp2pException failure(String address) {
-    return catchThrowableOfType(
-        Libp2pException.class, () -> use(address, link -> Future.succeededFuture()));
+    return (Libp2pException)
+        catchThrowable(() -> use(address, link -> Future.succeededFuture())).getCause();
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.net;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.Libp2pException;
@@ -29,27 +30,29 @@ class HostileServerAttackTest {
 
   @AfterAll
   static void stop() {
-    VERTX.close().await();
+    await(VERTX.close());
   }
 
   /** Starts a server and returns its URL. The attack gets the headers of a correct answer. */
   private String server(BiConsumer<NetSocket, String> attack) {
     return "http://127.0.0.1:"
-        + VERTX
-            .createNetServer()
-            .connectHandler(
-                socket -> {
-                  socket.exceptionHandler(reset -> {}).closeHandler(disconnected::tryComplete);
-                  socket.handler(
-                      RecordParser.newDelimited(
-                          "\r\n\r\n",
-                          request -> {
-                            socket.handler(frames -> {});
-                            attack.accept(socket, accepting(request.toString()));
-                          }));
-                })
-            .listen(0, "127.0.0.1")
-            .await()
+        + await(
+                VERTX
+                    .createNetServer()
+                    .connectHandler(
+                        socket -> {
+                          socket
+                              .exceptionHandler(reset -> {})
+                              .closeHandler(disconnected::tryComplete);
+                          socket.handler(
+                              RecordParser.newDelimited(
+                                  "\r\n\r\n",
+                                  request -> {
+                                    socket.handler(frames -> {});
+                                    attack.accept(socket, accepting(request.toString()));
+                                  }));
+                        })
+                    .listen(0, "127.0.0.1"))
             .actualPort();
   }
 
@@ -93,7 +96,7 @@ class HostileServerAttackTest {
             });
 
     assertThat(DIALS.failure(url)).hasMessageContaining("too long");
-    disconnected.future().await();
+    await(disconnected.future());
   }
 
   @ParameterizedTest
@@ -107,7 +110,7 @@ class HostileServerAttackTest {
     String url = server((socket, head) -> socket.write(head + header + "\r\n\r\n"));
 
     assertThat(DIALS.failure(url).reason()).isEqualTo(Reason.VIOLATION);
-    disconnected.future().await();
+    await(disconnected.future());
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.parley.libp2p.net;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -19,7 +20,6 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +49,7 @@ class TcpTransportTest {
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    await(vertx.close());
   }
 
   @Test
@@ -92,15 +92,17 @@ class TcpTransportTest {
   @Test
   void a_name_that_nobody_knows_cannot_be_dialled() {
     assertThatThrownBy(() -> dial("/dns4/nobody.invalid/tcp/4001"))
+        .cause()
         .satisfies(failure -> assertThat(reason(failure)).isEqualTo(Reason.UNREACHABLE));
   }
 
   @Test
   void a_port_where_nobody_listens_cannot_be_dialled() throws Exception {
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", TcpTransportTest::echo);
-    await(listener::close);
+    onLoop(listener::close);
 
     assertThatThrownBy(() -> dial(listener.address().toString()))
+        .cause()
         .satisfies(failure -> assertThat(reason(failure)).isEqualTo(Reason.UNREACHABLE));
   }
 
@@ -109,7 +111,7 @@ class TcpTransportTest {
     Listener first = listen("/ip4/127.0.0.1/tcp/" + FreePort.next(), TcpTransportTest::echo);
 
     Listener second =
-        await(
+        onLoop(
             () ->
                 first
                     .close()
@@ -123,6 +125,7 @@ class TcpTransportTest {
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", TcpTransportTest::echo);
 
     assertThatThrownBy(() -> listen(listener.address().toString(), TcpTransportTest::echo))
+        .cause()
         .hasMessageContaining("cannot listen on " + listener.address());
   }
 
@@ -172,7 +175,7 @@ class TcpTransportTest {
 
     loop.execute(() -> link.write(text("abcdef")));
 
-    assertThat(rest.get(5, TimeUnit.SECONDS)).isEqualTo("cdef");
+    assertThat(await(rest)).isEqualTo("cdef");
   }
 
   @Test
@@ -180,14 +183,14 @@ class TcpTransportTest {
     CompletableFuture<Link> accepted = new CompletableFuture<>();
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", accepted::complete);
     Link writer = dial(listener.address().toString());
-    Link reader = accepted.get(5, TimeUnit.SECONDS);
+    Link reader = await(accepted);
     CompletableFuture<Long> sent = new CompletableFuture<>();
     loop.execute(() -> reader.pause());
 
     loop.execute(() -> fill(writer, 0, sent));
 
     // Whatever the system buffers on the way, it is bounded; and reading makes room again.
-    assertThat(sent.get(10, TimeUnit.SECONDS)).isLessThan(64L << 20);
+    assertThat(await(sent)).isLessThan(64L << 20);
     CompletableFuture<Boolean> drained = new CompletableFuture<>();
     loop.execute(
         () -> {
@@ -195,7 +198,7 @@ class TcpTransportTest {
           reader.reader(bytes -> bytes.skipBytes(bytes.readableBytes()));
           reader.resume();
         });
-    assertThat(drained.get(10, TimeUnit.SECONDS)).isFalse();
+    assertThat(await(drained)).isFalse();
   }
 
   /** Writes until the link has been full for a while. */
@@ -222,7 +225,7 @@ class TcpTransportTest {
     CompletableFuture<Link> accepted = new CompletableFuture<>();
     Listener listener = listen("/ip4/127.0.0.1/tcp/0", accepted::complete);
     Link writer = dial(listener.address().toString());
-    accepted.get(5, TimeUnit.SECONDS);
+    await(accepted);
     CompletableFuture<Throwable> closed = new CompletableFuture<>();
 
     loop.execute(
@@ -233,7 +236,7 @@ class TcpTransportTest {
           }
         });
 
-    assertThat(reason(closed.get(5, TimeUnit.SECONDS))).isEqualTo(Reason.LIMIT);
+    assertThat(reason(await(closed))).isEqualTo(Reason.LIMIT);
   }
 
   @Test
@@ -267,8 +270,8 @@ class TcpTransportTest {
           link.end();
         });
 
-    assertThat(answer.get(5, TimeUnit.SECONDS)).isEqualTo("the answer");
-    assertThat(closed.get(5, TimeUnit.SECONDS)).isEqualTo("null");
+    assertThat(await(answer)).isEqualTo("the answer");
+    assertThat(await(closed)).isEqualTo("null");
   }
 
   @Test
@@ -292,7 +295,7 @@ class TcpTransportTest {
           link.close(null);
         });
 
-    assertThat(heard.get(5, TimeUnit.SECONDS)).isEqualTo("farewell");
+    assertThat(await(heard)).isEqualTo("farewell");
   }
 
   @Test
@@ -306,11 +309,11 @@ class TcpTransportTest {
           link.closeHandler(cause -> first.complete("closed"));
           link.close(null);
         });
-    first.get(5, TimeUnit.SECONDS);
+    await(first);
 
     loop.execute(() -> link.closeHandler(cause -> second.complete("closed")));
 
-    assertThat(second.get(5, TimeUnit.SECONDS)).isEqualTo("closed");
+    assertThat(await(second)).isEqualTo("closed");
   }
 
   @Test
@@ -329,7 +332,7 @@ class TcpTransportTest {
 
     loop.execute(() -> link.write(text("x")));
 
-    assertThat(isOnContext.get(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(await(isOnContext)).isTrue();
   }
 
   private String echoed(String listen, String said) throws Exception {
@@ -346,7 +349,7 @@ class TcpTransportTest {
                           .toString()));
           link.write(text(said));
         });
-    return heard.get(5, TimeUnit.SECONDS);
+    return await(heard);
   }
 
   private static void echo(Link link) {
@@ -358,21 +361,17 @@ class TcpTransportTest {
   }
 
   private Listener listen(String address, Consumer<Link> accepted) throws Exception {
-    return await(() -> transport.listen(Multiaddr.parse(address), accepted));
+    return onLoop(() -> transport.listen(Multiaddr.parse(address), accepted));
   }
 
   private Link dial(String address) throws Exception {
-    return await(() -> transport.dial(Multiaddr.parse(address), TIMEOUT));
+    return onLoop(() -> transport.dial(Multiaddr.parse(address), TIMEOUT));
   }
 
-  private <T> T await(Supplier<Future<T>> call) throws Exception {
+  private <T> T onLoop(Supplier<Future<T>> call) throws Exception {
     CompletableFuture<T> result = new CompletableFuture<>();
     loop.execute(() -> call.get().onComplete(result::complete, result::completeExceptionally));
-    try {
-      return result.get(20, TimeUnit.SECONDS);
-    } catch (java.util.concurrent.ExecutionException e) {
-      throw (Exception) e.getCause();
-    }
+    return await(result);
   }
 
   private static Reason reason(Throwable failure) {

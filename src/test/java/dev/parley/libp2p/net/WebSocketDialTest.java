@@ -1,6 +1,7 @@
 package dev.parley.libp2p.net;
 
 import static dev.parley.ConnectProxy.NAME;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.ConnectProxy;
@@ -60,15 +61,15 @@ class WebSocketDialTest {
 
   @AfterAll
   static void stop() {
-    vertx.close().await();
+    await(vertx.close());
   }
 
   private static int listen(HttpServerOptions options) {
-    return vertx
-        .createHttpServer(options)
-        .requestHandler(WebSocketDialTest::answer)
-        .listen(0, "127.0.0.1")
-        .await()
+    return await(
+            vertx
+                .createHttpServer(options)
+                .requestHandler(WebSocketDialTest::answer)
+                .listen(0, "127.0.0.1"))
         .actualPort();
   }
 

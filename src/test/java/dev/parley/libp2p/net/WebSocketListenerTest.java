@@ -1,8 +1,9 @@
 package dev.parley.libp2p.net;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import dev.parley.Wait;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Link;
 import dev.parley.netty.Channels;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,12 +41,14 @@ class WebSocketListenerTest {
     loop = VertxLoop.of(vertx);
     listener = new WebSocketListener(loop, ConnectionLimits.DEFAULT, null, links::add);
     port =
-        vertx
-            .createHttpServer()
-            .requestHandler(
-                request -> listener.accept(Channels.detach(request.connection()), FORWARDED, "key"))
-            .listen(0, "127.0.0.1")
-            .await()
+        await(
+                vertx
+                    .createHttpServer()
+                    .requestHandler(
+                        request ->
+                            listener.accept(
+                                Channels.detach(request.connection()), FORWARDED, "key"))
+                    .listen(0, "127.0.0.1"))
             .actualPort();
   }
 
@@ -99,7 +101,7 @@ class WebSocketListenerTest {
   @Test
   void a_peer_that_never_reads_stops_the_writer_and_is_closed_above_the_limit() throws Exception {
     upgrade();
-    Link link = links.poll(1, TimeUnit.MINUTES);
+    Link link = Wait.next(links);
     CompletableFuture<Throwable> closed = new CompletableFuture<>();
     loop.execute(() -> link.closeHandler(closed::complete));
 
@@ -116,6 +118,6 @@ class WebSocketListenerTest {
     }
 
     assertThat(wasFull).isTrue();
-    assertThat(closed.get(1, TimeUnit.MINUTES)).hasMessageContaining("reads too slowly");
+    assertThat(await(closed)).hasMessageContaining("reads too slowly");
   }
 }

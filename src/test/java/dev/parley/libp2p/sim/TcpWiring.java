@@ -1,5 +1,6 @@
 package dev.parley.libp2p.sim;
 
+import dev.parley.Wait;
 import dev.parley.libp2p.ConnectionLimits;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.Multiaddr;
@@ -8,7 +9,6 @@ import dev.parley.libp2p.net.TcpTransport;
 import dev.parley.libp2p.net.VertxLoop;
 import io.vertx.core.Vertx;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,9 +16,7 @@ import java.util.function.Supplier;
 /** Real sockets on this machine. */
 final class TcpWiring implements Wiring {
 
-  private static final long PATIENCE_SECONDS = 20;
   private static final long SETTLE_MILLIS = 50;
-  private static final long LOOK_MILLIS = 2;
 
   private final Vertx vertx = Vertx.vertx();
   private final VertxLoop loop = VertxLoop.of(vertx);
@@ -54,53 +52,23 @@ final class TcpWiring implements Wiring {
 
   @Override
   public <T> T on(Supplier<T> task) {
-    return get(CompletableFuture.supplyAsync(task, loop));
+    return Wait.await(CompletableFuture.supplyAsync(task, loop));
   }
 
   @Override
   public void until(String what, BooleanSupplier condition) {
-    CompletableFuture<Void> held = new CompletableFuture<>();
-    loop.execute(() -> look(condition, held));
-    try {
-      get(held);
-    } catch (AssertionError e) {
-      throw new AssertionError("not so in time: " + what, e);
-    }
-  }
-
-  private void look(BooleanSupplier condition, CompletableFuture<Void> held) {
-    if (held.isDone()) {
-      return;
-    }
-    try {
-      if (condition.getAsBoolean()) {
-        held.complete(null);
-        return;
-      }
-      loop.schedule(LOOK_MILLIS, () -> look(condition, held));
-    } catch (RuntimeException | AssertionError e) {
-      held.completeExceptionally(e);
-    }
+    Wait.await().alias(what).until(() -> on(condition::getAsBoolean));
   }
 
   @Override
   public void settle() {
     CompletableFuture<Void> later = new CompletableFuture<>();
     loop.schedule(SETTLE_MILLIS, () -> later.complete(null));
-    get(later);
+    Wait.await(later);
   }
 
   @Override
   public void close() {
-    get(vertx.close().toCompletionStage().toCompletableFuture());
-  }
-
-  private static <T> T get(CompletableFuture<T> future) {
-    try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      future.cancel(false);
-      throw new AssertionError("it failed, or took too long", e);
-    }
+    Wait.await(vertx.close());
   }
 }

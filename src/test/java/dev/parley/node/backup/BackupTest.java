@@ -1,5 +1,6 @@
 package dev.parley.node.backup;
 
+import static dev.parley.Wait.await;
 import static dev.parley.node.backup.SampleNode.damage;
 import static dev.parley.node.backup.SampleNode.digestOf;
 import static dev.parley.node.backup.SampleNode.filesIn;
@@ -29,7 +30,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,7 +99,7 @@ class BackupTest {
     List<Backup> backups = new ArrayList<>();
     List<Integer> acknowledged = new ArrayList<>();
     try {
-      Awaitility.await().until(() -> digests.size() > 200);
+      await().until(() -> digests.size() > 200);
       for (int i = 0; i < 5; i++) {
         acknowledged.add(digests.size() - 1);
         backups.add(backUp().backup());

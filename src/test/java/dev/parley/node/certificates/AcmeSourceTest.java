@@ -1,5 +1,6 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Warning;
@@ -48,16 +49,16 @@ class AcmeSourceTest {
             .setCertValue(Buffer.buffer(own.certificate()))
             .setKeyValue(Buffer.buffer(own.key()));
     int port =
-        vertx
-            .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(pem))
-            .exceptionHandler(ignored -> {})
-            .requestHandler(
-                request -> {
-                  requests.add(request.path());
-                  answer.handle(request);
-                })
-            .listen(0, "127.0.0.1")
-            .await()
+        await(
+                vertx
+                    .createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(pem))
+                    .exceptionHandler(ignored -> {})
+                    .requestHandler(
+                        request -> {
+                          requests.add(request.path());
+                          answer.handle(request);
+                        })
+                    .listen(0, "127.0.0.1"))
             .actualPort();
     Path root = Files.writeString(directory.resolve("root.pem"), own.certificate());
     URI url = URI.create("https://127.0.0.1:" + port + "/dir");
@@ -66,7 +67,7 @@ class AcmeSourceTest {
 
   @AfterEach
   void stop() {
-    vertx.close().await();
+    await(vertx.close());
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.e2ee.TestClock;
 import dev.parley.node.Parley;
@@ -51,7 +51,7 @@ final class DomainNode implements AutoCloseable {
   /** Starts or restarts it. */
   void start(String name) {
     if (node != null) {
-      node.close().await();
+      await(node.close());
     }
     domain = name;
     JsonObject settings =
@@ -63,7 +63,7 @@ final class DomainNode implements AutoCloseable {
             .put("http", JsonObject.of("port", 0, "instances", 2))
             .put("p2p", JsonObject.of("listen", List.of("/ip4/127.0.0.1/tcp/0")))
             .put("https", https);
-    node = Parley.create(vertx, ParleyOptions.fromJson(settings).withClock(clock)).await();
+    node = await(Parley.create(vertx, ParleyOptions.fromJson(settings).withClock(clock)));
   }
 
   /** A new TLS session, checked as a browser checks it. */
@@ -136,8 +136,8 @@ final class DomainNode implements AutoCloseable {
   @Override
   public void close() {
     if (node != null) {
-      node.close().await();
+      await(node.close());
     }
-    vertx.close().await();
+    await(vertx.close());
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import dev.parley.Programs;

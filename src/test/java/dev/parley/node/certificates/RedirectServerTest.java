@@ -1,5 +1,6 @@
 package dev.parley.node.certificates;
 
+import static dev.parley.Wait.await;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,11 +17,11 @@ class RedirectServerTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final RedirectServer server = new RedirectServer(vertx, "https://chat.example.org");
-  private final int port = server.listen("127.0.0.1", 0).await();
+  private final int port = await(server.listen("127.0.0.1", 0));
 
   @AfterEach
   void stop() {
-    vertx.close().await();
+    await(vertx.close());
   }
 
   @Test

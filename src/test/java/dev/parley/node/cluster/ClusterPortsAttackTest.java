@@ -1,10 +1,10 @@
 package dev.parley.node.cluster;
 
+import static dev.parley.Wait.await;
 import static dev.parley.node.cluster.TestMember.LOOPBACK;
 import static dev.parley.node.cluster.TestMember.SECRET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.FreePort;
 import io.vertx.core.Future;
@@ -175,7 +175,7 @@ class ClusterPortsAttackTest {
     ServerSocket listener = stranger.listen(0);
     // As if the process had died, and the stranger had taken its port before the others noticed.
     NodeInfo taken = new NodeInfo(LOOPBACK, listener.getLocalPort(), null);
-    TestMember.await(Future.<Void>future(done -> bob.table().setNodeInfo(taken, done)));
+    await(Future.<Void>future(done -> bob.table().setNodeInfo(taken, done)));
 
     Future<?> first = ada.vertx().eventBus().request("bob", "first secret");
     assertThat(stranger.impersonate(listener, Port.BUS.tls(Stranger.GUESS))).isEmpty();

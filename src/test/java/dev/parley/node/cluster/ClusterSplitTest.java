@@ -1,8 +1,8 @@
 package dev.parley.node.cluster;
 
+import static dev.parley.Wait.await;
 import static dev.parley.node.cluster.TestMember.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import org.jgroups.protocols.DISCARD;

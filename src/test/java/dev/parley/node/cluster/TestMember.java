@@ -1,8 +1,9 @@
 package dev.parley.node.cluster;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.FreePort;
 import dev.parley.node.HostPort;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
@@ -10,8 +11,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 import org.infinispan.factories.GlobalComponentRegistry;
 import org.infinispan.manager.EmbeddedCacheManager;
 import org.infinispan.remoting.transport.Transport;
@@ -36,7 +35,8 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
     int port = FreePort.next();
     int busPort = FreePort.next();
     ClusterOptions options = new ClusterOptions(LOOPBACK, port, busPort, others, secret);
-    return new TestMember(await(Cluster.join(new VertxOptions(), options)), port, busPort);
+    return new TestMember(
+        await(Cluster.join(new VertxOptions(), options), PATIENCE), port, busPort);
   }
 
   /** The names of all members, which begin with their host and port. */
@@ -45,7 +45,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
   }
 
   public void awaitMembers(int count) {
-    Awaitility.await().atMost(PATIENCE).until(() -> members().size() == count);
+    await().atMost(PATIENCE).until(() -> members().size() == count);
   }
 
   RoutingTable table() {
@@ -76,7 +76,7 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
 
   /** Waits until somebody answers at an address of the event bus. */
   public void awaitAnswer(String address) {
-    Awaitility.await()
+    await()
         .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() -> await(vertx.eventBus().request(address, "hello")) != null);
@@ -84,10 +84,6 @@ public record TestMember(Vertx vertx, int port, int busPort) implements AutoClos
 
   @Override
   public void close() {
-    await(vertx.close());
-  }
-
-  static <T> T await(Future<T> future) {
-    return future.toCompletionStage().toCompletableFuture().orTimeout(2, TimeUnit.MINUTES).join();
+    await(vertx.close(), PATIENCE);
   }
 }

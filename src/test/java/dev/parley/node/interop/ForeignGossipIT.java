@@ -1,6 +1,6 @@
 package dev.parley.node.interop;
 
-import static dev.parley.node.interop.JavaNode.await;
+import static dev.parley.Wait.await;
 import static dev.parley.node.interop.JavaNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 

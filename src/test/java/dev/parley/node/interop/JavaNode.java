@@ -1,5 +1,7 @@
 package dev.parley.node.interop;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.MeshQuery;
 import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
@@ -36,16 +38,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 
 /** A node with all that belongs to it, for a thread that may wait. */
 final class JavaNode implements AutoCloseable {
 
-  private static final long PATIENCE_SECONDS = 40;
   private static final int BUCKETS = 65_536;
 
   private final Vertx vertx;
@@ -154,22 +153,7 @@ final class JavaNode implements AutoCloseable {
 
   static void eventually(ThrowingRunnable holds) {
     // To list the records takes a seek for each bucket, so it is not done often.
-    Awaitility.await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(500))
-        .atMost(PATIENCE_SECONDS, TimeUnit.SECONDS)
-        .untilAsserted(holds);
-  }
-
-  static <T> T await(Future<T> future) {
-    try {
-      return future
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (Exception e) {
-      throw new AssertionError(e);
-    }
+    await().pollInterval(Duration.ofMillis(500)).untilAsserted(holds);
   }
 
   /** Stops, and fails if an event loop was blocked meanwhile. */

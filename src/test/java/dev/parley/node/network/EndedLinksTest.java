@@ -1,6 +1,6 @@
 package dev.parley.node.network;
 
-import static dev.parley.node.PrivateNetwork.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Invitation;

@@ -1,10 +1,11 @@
 package dev.parley.store.events;
 
+import static dev.parley.Wait.await;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
-import static dev.parley.store.RunningStore.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.bus.EventPage;
 import dev.parley.bus.EventQuery;
 import dev.parley.bus.LiveEvents;
@@ -19,7 +20,6 @@ import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class EventVerticleTest {
   }
 
   private LiveEvents next() throws InterruptedException {
-    return told.poll(30, TimeUnit.SECONDS);
+    return Wait.next(told);
   }
 
   @Test

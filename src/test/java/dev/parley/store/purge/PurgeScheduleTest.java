@@ -1,9 +1,9 @@
 package dev.parley.store.purge;
 
+import static dev.parley.Wait.await;
+import static dev.parley.Wait.failure;
 import static dev.parley.store.Records.dialog;
 import static dev.parley.store.Records.signed;
-import static dev.parley.store.RunningStore.await;
-import static dev.parley.store.RunningStore.failure;
 import static dev.parley.store.purge.Club.BEN;
 import static dev.parley.store.purge.Club.CLEO;
 import static dev.parley.store.purge.Club.STRANGER;
@@ -36,7 +36,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -127,10 +126,10 @@ class PurgeScheduleTest {
 
     await(submit(purge));
 
-    Awaitility.await()
+    await()
         .until(() -> !isIn(database, inTable) && !isIn(database, inLog) && !isIn(database, title));
     assertThat(isIn(club.undo, inTable)).isTrue();
-    Awaitility.await().until(() -> store.reads().stats().purgedBytes() > 60_000);
+    await().until(() -> store.reads().stats().purgedBytes() > 60_000);
 
     await(vertx.eventBus().request(addresses.purged(), null));
 
@@ -149,6 +148,6 @@ class PurgeScheduleTest {
     assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.UNAVAILABLE);
     await(submit(purge));
 
-    Awaitility.await().until(() -> store.reads().answer(new Query.StoredBy(STRANGER)).equals(0L));
+    await().until(() -> store.reads().answer(new Query.StoredBy(STRANGER)).equals(0L));
   }
 }

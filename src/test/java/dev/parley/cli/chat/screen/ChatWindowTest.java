@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.screen;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
@@ -29,7 +29,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +38,6 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +74,7 @@ class ChatWindowTest {
             .withHistory(LocalHistory.in(data.resolve(user.address().toString()), user));
     OwnKeys.create(storage.keys(), new SecureRandom());
     ChatClient client = ChatClient.create(vertx, ClientOptions.of(node.url(), user), storage);
-    done(client.encrypted().keys().status());
+    await(client.encrypted().keys().status());
     return client;
   }
 
@@ -84,11 +82,7 @@ class ChatWindowTest {
   void close() throws Exception {
     window.close();
     node.close();
-    done(vertx.close());
-  }
-
-  private static <T> T done(Future<T> answer) {
-    return answer.toCompletionStage().toCompletableFuture().join();
+    await(vertx.close());
   }
 
   private void type(String text) throws IOException {
@@ -101,7 +95,7 @@ class ChatWindowTest {
 
   private void bobSends(String text) {
     Recipient to = new Recipient.Peer(alice.address());
-    done(bobClient.send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
+    await(bobClient.send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
   }
 
   @Test
@@ -113,10 +107,10 @@ class ChatWindowTest {
     type("yes 👋\r");
     sees("Sent");
     Recipient to = new Recipient.Peer(alice.address());
-    ReadPage page = done(bobClient.messages(to, MessageFilter.latest(10)));
+    ReadPage page = await(bobClient.messages(to, MessageFilter.latest(10)));
     assertThat(page.messages()).extracting(read -> read.message().text()).contains("yes 👋");
     assertThat(page.page().peerRead()).isNotNull();
-    done(bobClient.plain().markRead(to, page.messages().get(0).record().hlc()));
+    await(bobClient.plain().markRead(to, page.messages().get(0).record().hlc()));
     sees("Read ");
   }
 
@@ -144,7 +138,7 @@ class ChatWindowTest {
   @Test
   void a_muted_group_rings_only_for_a_mention() throws Exception {
     Map<Address, Role> members = Map.of(alice.address(), Role.MEMBER);
-    Hash id = done(bobClient.plain().groups().create(ChatKind.GROUP, "Rowing", members)).chat();
+    Hash id = await(bobClient.plain().groups().create(ChatKind.GROUP, "Rowing", members)).chat();
     Recipient group = new Recipient.Group(id);
     type("/to " + id + "\r");
     sees("2 members");
@@ -156,21 +150,21 @@ class ChatWindowTest {
     sees("Say hello");
     window.screen.reset();
 
-    done(bobClient.send(group, Draft.text("anybody?"), WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(group, Draft.text("anybody?"), WriteConcern.COMMITTED, Fallback.NONE));
     sees("1 unread");
     assertThat(window.screen.toString(StandardCharsets.UTF_8)).doesNotContain("\u0007");
 
     Markup markup = new Markup(false, List.of(new Mention(0, 2, alice.address())));
     Draft mention = Content.Text.of("@A").withMarkup(markup).toDraft();
-    done(bobClient.send(group, mention, WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(group, mention, WriteConcern.COMMITTED, Fallback.NONE));
     sees(" @ 2 ");
     assertThat(window.screen.toString(StandardCharsets.UTF_8)).containsOnlyOnce("\u0007");
   }
 
   @Test
   void the_screen_follows_the_shared_settings() throws Exception {
-    done(aliceClient.devices().setReadReceipts(false));
-    done(aliceClient.devices().setNickname(bob.address(), "Bobby"));
+    await(aliceClient.devices().setReadReceipts(false));
+    await(aliceClient.devices().setNickname(bob.address(), "Bobby"));
     bobSends("ahoy");
     sees("Bobby");
     type("/to Bobby\r");
@@ -179,12 +173,12 @@ class ChatWindowTest {
     sees("Pinned.");
     type("/archive\r");
     sees("Archived.");
-    done(aliceClient.devices().nameThisDevice("Desk"));
+    await(aliceClient.devices().nameThisDevice("Desk"));
     type("/devices\r");
     sees("this device");
 
     assertThat(
-            done(bobClient.messages(new Recipient.Peer(alice.address()), MessageFilter.latest(1)))
+            await(bobClient.messages(new Recipient.Peer(alice.address()), MessageFilter.latest(1)))
                 .page()
                 .peerRead())
         .isNull();
@@ -210,7 +204,7 @@ class ChatWindowTest {
     type("/group add " + SigningKey.random().address() + "\r");
 
     sees("larger groups are not encrypted");
-    assertThat(done(bobClient.plain().groups().members(group, 500, null)).members())
+    assertThat(await(bobClient.plain().groups().members(group, 500, null)).members())
         .hasSize(EncryptedClient.MAX_MEMBERS);
   }
 
@@ -219,7 +213,7 @@ class ChatWindowTest {
     Hash group = openFullGroup();
     GroupClient groups = bobClient.plain().groups();
     Address member =
-        done(groups.members(group, 500, null)).members().stream()
+        await(groups.members(group, 500, null)).members().stream()
             .filter(one -> one.role() == Role.MEMBER)
             .findFirst()
             .orElseThrow()
@@ -230,7 +224,7 @@ class ChatWindowTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(done(groups.members(group, 500, null)).members())
+                assertThat(await(groups.members(group, 500, null)).members())
                     .anyMatch(one -> one.address().equals(member) && one.role() == Role.ADMIN));
   }
 
@@ -247,7 +241,7 @@ class ChatWindowTest {
     await()
         .untilAsserted(
             () ->
-                assertThat(done(bobClient.plain().conversations(10, null)).conversations())
+                assertThat(await(bobClient.plain().conversations(10, null)).conversations())
                     .anyMatch(one -> "Pair".equals(one.title())));
   }
 
@@ -256,7 +250,7 @@ class ChatWindowTest {
     while (others.size() < EncryptedClient.MAX_MEMBERS - 1) {
       others.put(SigningKey.random().address(), Role.MEMBER);
     }
-    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crowd", others)).chat();
+    Hash group = await(bobClient.plain().groups().create(ChatKind.GROUP, "Crowd", others)).chat();
     type("/to " + group.toHex() + "\r");
     sees("Crowd");
     return group;
@@ -268,7 +262,7 @@ class ChatWindowTest {
     Path own = Files.write(data.resolve("my table.txt"), table);
     Recipient to = new Recipient.Peer(alice.address());
     FileUpload upload = FileUpload.of("tide.txt", table);
-    done(
+    await(
         FileClient.of(bobClient, DeviceStore.inMemory())
             .send(
                 to,
@@ -310,14 +304,15 @@ class ChatWindowTest {
 
   @Test
   void a_group_shows_replies_and_changes_and_hides_a_blocked_member() throws Exception {
-    done(bobClient.setName("Bob"));
+    await(bobClient.setName("Bob"));
     Hash group =
-        done(bobClient
-                .plain()
-                .groups()
-                .create(ChatKind.GROUP, "Crew", Map.of(alice.address(), Role.MEMBER)))
+        await(
+                bobClient
+                    .plain()
+                    .groups()
+                    .create(ChatKind.GROUP, "Crew", Map.of(alice.address(), Role.MEMBER)))
             .chat();
-    done(
+    await(
         bobClient.send(
             new Recipient.Group(group), Draft.text("tea?"), WriteConcern.COMMITTED, Fallback.NONE));
     sees("Crew");
@@ -342,32 +337,32 @@ class ChatWindowTest {
     type("\u001b1hello\r");
     sees("Sent");
     EncryptedClient other = client(bob).encrypted();
-    done(other.keys().reset());
+    await(other.keys().reset());
     Recipient to = new Recipient.Peer(alice.address());
-    assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);
+    assertThat(await(other.askForKeys(to, alice.address()))).isEqualTo(2);
     sees("asks for the keys of earlier messages");
     type("/give\r");
     sees("read 2 messages");
-    assertThat(done(other.askForKeys(to, alice.address()))).isEqualTo(2);
+    assertThat(await(other.askForKeys(to, alice.address()))).isEqualTo(2);
     type("/give\r");
     sees("has the keys now.");
-    assertThat(done(other.askForKeys(to, alice.address()))).isZero();
+    assertThat(await(other.askForKeys(to, alice.address()))).isZero();
   }
 
   @Test
   void keys_that_were_given_make_the_open_chat_readable() throws Exception {
-    Hash group = done(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
+    Hash group = await(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
     Recipient crew = new Recipient.Group(group);
-    done(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
-    done(bobClient.send(crew, Draft.text("and more"), WriteConcern.COMMITTED, Fallback.NONE));
-    done(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
+    await(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(crew, Draft.text("and more"), WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
     sees("Crew");
     type("\u001b1");
     sees("2 messages from before you joined (/ask WHO to read them)");
     type("\u001b[5~\u001b[6~");
     sees("added you.");
 
-    done(bobClient.send(done(bobClient.offerKeys(crew, alice.address()))));
+    await(bobClient.send(await(bobClient.offerKeys(crew, alice.address()))));
 
     sees("before Alice");
   }
@@ -382,7 +377,7 @@ class ChatWindowTest {
 
   private Hash bobWrites(Content content) {
     Recipient to = new Recipient.Peer(alice.address());
-    return done(bobClient.send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
+    return await(bobClient.send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
         .receipt()
         .key();
   }
@@ -412,7 +407,7 @@ class ChatWindowTest {
     window.close();
     Hash first = bobWrites(Content.Text.of("the first one"));
     Hash secret = bobWrites(Content.Text.of("the secret one"));
-    done(aliceClient.messages(new Recipient.Peer(bob.address()), MessageFilter.latest(1)));
+    await(aliceClient.messages(new Recipient.Peer(bob.address()), MessageFilter.latest(1)));
     bobWrites(new Content.Delete(List.of(secret)));
     for (int i = 0; i < 110; i++) {
       bobSends("filler");
@@ -425,7 +420,8 @@ class ChatWindowTest {
     type("\u0006secret");
     await()
         .until(
-            () -> done(aliceClient.search("secret", MessageFilter.latest(1))).messages().isEmpty());
+            () ->
+                await(aliceClient.search("secret", MessageFilter.latest(1))).messages().isEmpty());
     sees("Nothing found for \"secret\"");
     type("\u0003\u001ba");
     sees("as I said");
@@ -442,16 +438,16 @@ class ChatWindowTest {
   void chats_that_were_never_opened_are_fetched_for_the_search() throws Exception {
     window.close();
     bobSends("the key is under the oar");
-    done(
+    await(
         aliceClient.send(
             new Recipient.Peer(bob.address()),
             Outgoing.of("thanks").withConcern(WriteConcern.COMMITTED)));
     window = new TestWindow(aliceClient, data);
 
-    Awaitility.await()
+    await()
         .untilAsserted(
             () ->
-                assertThat(done(aliceClient.search("oar", MessageFilter.latest(5))).messages())
+                assertThat(await(aliceClient.search("oar", MessageFilter.latest(5))).messages())
                     .hasSize(1));
   }
 }

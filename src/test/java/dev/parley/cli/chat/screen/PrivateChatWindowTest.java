@@ -1,6 +1,6 @@
 package dev.parley.cli.chat.screen;
 
-import static dev.parley.client.TestNode.await;
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.Recipient;
@@ -20,7 +20,6 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +77,7 @@ class PrivateChatWindowTest {
         window.type("/newkey " + dora.address() + "\r");
 
         window.sees("It goes on with the new key.");
-        Awaitility.await()
+        await()
             .untilAsserted(
                 () -> assertThat(window.sees("with the old key")).contains("with the new key"));
       } finally {
@@ -101,7 +100,7 @@ class PrivateChatWindowTest {
         atAda.sees("hello");
         atBen.sees("tea?");
 
-        Awaitility.await()
+        await()
             .untilAsserted(
                 () -> {
                   atAda.type("m");
@@ -122,15 +121,13 @@ class PrivateChatWindowTest {
     ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     ChatClient chat = ChatClient.of(network.client(node, network.addPerson(Role.MEMBER)), storage);
-    Awaitility.await()
-        .ignoreExceptions()
-        .untilAsserted(() -> await(chat.encrypted().keys().check()));
+    await().ignoreExceptions().untilAsserted(() -> await(chat.encrypted().keys().check()));
     return chat;
   }
 
   private static void writes(TestWindow window, ChatClient from, ChatClient to, String text)
       throws IOException {
-    Awaitility.await()
+    await()
         .ignoreExceptions()
         .untilAsserted(() -> await(from.send(new Recipient.Peer(to.address()), text)));
     window.sees("Connected");

@@ -1,7 +1,7 @@
 package dev.parley.cli.chat.screen;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.parley.client.chat.ChatClient;
 import java.io.ByteArrayOutputStream;
@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -59,6 +58,6 @@ final class TestWindow {
 
   void close() throws Exception {
     type("\u0003\u0003");
-    assertThat(exitCode.get(30, TimeUnit.SECONDS)).isEqualTo(KeyActions.INTERRUPTED);
+    assertThat(await(exitCode)).isEqualTo(KeyActions.INTERRUPTED);
   }
 }

@@ -1,5 +1,6 @@
 package dev.parley.demos.server.l2ps;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
@@ -15,7 +16,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,7 +128,7 @@ class L2psServerTest {
         assertThat(came.getBoolean("offline")).isTrue();
       }
       // It has them a moment before the disk knows it.
-      Awaitility.await().untilAsserted(() -> assertStatuses(bob, 1, "sent", 20));
+      await().untilAsserted(() -> assertStatuses(bob, 1, "sent", 20));
     }
     server.restart();
     try (Peer bob = Peer.registered(server, 2)) {

@@ -1,5 +1,7 @@
 package dev.parley.demos.server.l2ps;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.demos.mail.Mail;
@@ -69,7 +71,7 @@ final class RunningServer implements AutoCloseable {
         Mail.open(
             MailOptions.at(data, StoreOptions.at(data), signer),
             () -> Instant.ofEpochMilli(now.get()));
-    mail.deploy(vertx, addresses).await();
+    await(mail.deploy(vertx, addresses));
     server =
         new L2psVerticle(
             new L2psServices(
@@ -78,7 +80,7 @@ final class RunningServer implements AutoCloseable {
                 "test",
                 () -> Instant.ofEpochMilli(now.get()),
                 new SimpleMeterRegistry()));
-    deployment = vertx.deployVerticle(server).await();
+    deployment = await(vertx.deployVerticle(server));
   }
 
   int port() {
@@ -86,8 +88,8 @@ final class RunningServer implements AutoCloseable {
   }
 
   void stop() {
-    vertx.undeploy(deployment).await();
-    mail.undeploy(vertx).await();
+    await(vertx.undeploy(deployment));
+    await(mail.undeploy(vertx));
     mail.close();
   }
 
@@ -99,7 +101,7 @@ final class RunningServer implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    vertx.close().await();
+    await(vertx.close());
     loops.requireNone();
   }
 }

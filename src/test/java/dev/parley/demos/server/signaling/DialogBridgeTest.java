@@ -1,5 +1,6 @@
 package dev.parley.demos.server.signaling;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.FreePort;
@@ -30,7 +31,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -54,12 +54,12 @@ class DialogBridgeTest {
   void start() {
     vertx = Vertx.vertx(BlockedLoops.options());
     loops = BlockedLoops.watch(vertx);
-    node = Parley.create(vertx, options(true)).await();
+    node = await(Parley.create(vertx, options(true)));
   }
 
   @AfterEach
   void stop() {
-    vertx.close().await();
+    await(vertx.close());
     loops.requireNone();
   }
 
@@ -74,7 +74,8 @@ class DialogBridgeTest {
   }
 
   private TestClient connect() {
-    return new TestClient(TestSocket.connect(node.listeners().get("demos-signaling").port()));
+    return new TestClient(TestSocket.connect(node.listeners().get("demos-signaling").port()))
+        .deafToDepartures();
   }
 
   private JsonObject agreement(ProofKey key, SigningKey user, String address, long timeMs) {
@@ -99,12 +100,10 @@ class DialogBridgeTest {
   }
 
   private List<Message> dialogs(ParleyClient client) {
-    return client.conversations(10, null).await().conversations().stream()
+    return await(client.conversations(10, null)).conversations().stream()
         .flatMap(
             one ->
-                client
-                    .messages(one.recipient(), MessageFilter.latest(10))
-                    .await()
+                await(client.messages(one.recipient(), MessageFilter.latest(10)))
                     .messages()
                     .stream())
         .toList();
@@ -146,7 +145,7 @@ class DialogBridgeTest {
     awaitAway();
     sendToAlice("one");
     ParleyClient user = client();
-    Awaitility.await().until(() -> dialogs(user).size() == 1);
+    await().until(() -> dialogs(user).size() == 1);
     Message written = dialogs(user).get(0);
     JsonObject control =
         new JsonObject(new String(written.control().view(), StandardCharsets.UTF_8));
@@ -167,11 +166,11 @@ class DialogBridgeTest {
 
   @Test
   void a_private_node_bridges_only_to_members_and_signs_as_a_node_of_its_roster() {
-    node.close().await();
+    await(node.close());
     int metrics = FreePort.next();
     ParleyOptions options = options(true).withAccess(Access.PRIVATE);
     HttpOptions http = options.http().withOperations(new OperationsListener("127.0.0.1", metrics));
-    node = Parley.create(vertx, options.withHttp(http)).await();
+    node = await(Parley.create(vertx, options.withHttp(http)));
     try (TestClient alice = connect()) {
       alice.register("alice");
       requireTied(alice, agreement());
@@ -179,11 +178,11 @@ class DialogBridgeTest {
     awaitAway();
     sendToAlice("to a stranger");
     ParleyClient user = client();
-    Awaitility.await().until(() -> metrics(metrics).matches("(?s).*unbridged_total\\S* 1\\.0.*"));
-    LinkClient.of(user).join(node.firstLink()).await();
+    await().until(() -> metrics(metrics).matches("(?s).*unbridged_total\\S* 1\\.0.*"));
+    await(LinkClient.of(user).join(node.firstLink()));
     sendToAlice("to a member");
 
-    Awaitility.await().until(() -> dialogs(user).size() == 1);
+    await().until(() -> dialogs(user).size() == 1);
     assertThat(dialogs(user).get(0).author()).isEqualTo(Signatures.addressOf(node.peerId()));
   }
 
@@ -193,11 +192,11 @@ class DialogBridgeTest {
       alice.register("alice");
       requireTied(alice, agreement());
     }
-    node.close().await();
-    node = Parley.create(vertx, options(true)).await();
+    await(node.close());
+    node = await(Parley.create(vertx, options(true)));
     sendToAlice("one");
     ParleyClient user = client();
-    Awaitility.await().until(() -> dialogs(user).size() == 1);
+    await().until(() -> dialogs(user).size() == 1);
 
     try (TestClient alice = connect()) {
       alice.register("alice");
@@ -252,8 +251,8 @@ class DialogBridgeTest {
 
   @Test
   void the_bridge_is_off_by_default() {
-    node.close().await();
-    node = Parley.create(vertx, options(false)).await();
+    await(node.close());
+    node = await(Parley.create(vertx, options(false)));
     try (TestClient alice = connect()) {
       alice.register("alice");
       alice.send("bridge", agreement());
@@ -270,7 +269,7 @@ class DialogBridgeTest {
 
   private void awaitAway() {
     try (TestClient asking = connect()) {
-      Awaitility.await()
+      await()
           .until(
               () ->
                   !asking

@@ -1,5 +1,6 @@
 package dev.parley.demos.server.signaling;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
@@ -18,8 +19,8 @@ class IdSquattingAttackTest {
   void messages_that_wait_for_an_id_are_not_given_to_another_key_after_a_restart_either() {
     try (RunningSignaling server = RunningSignaling.start(data)) {
       server.connect("alice").close();
-      try (TestClient bob = server.connect()) {
-        org.awaitility.Awaitility.await().until(() -> isAway(bob, "alice"));
+      try (TestClient bob = server.connect().deafToDepartures()) {
+        await().until(() -> isAway(bob, "alice"));
         bob.register("bob");
         bob.message("alice", "for her alone");
         bob.expectQueued("alice");

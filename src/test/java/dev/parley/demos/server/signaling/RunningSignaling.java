@@ -1,5 +1,7 @@
 package dev.parley.demos.server.signaling;
 
+import static dev.parley.Wait.await;
+
 import dev.parley.bus.Addresses;
 import dev.parley.bus.BusCodec;
 import dev.parley.demos.mail.Mail;
@@ -85,12 +87,12 @@ final class RunningSignaling implements AutoCloseable {
 
   /** The disk is gone from now on. */
   void loseDisk() {
-    mail.undeploy(vertx).await();
+    await(mail.undeploy(vertx));
   }
 
   void shut() {
-    vertx.undeploy(deployment).await();
-    mail.undeploy(vertx).await();
+    await(vertx.undeploy(deployment));
+    await(mail.undeploy(vertx));
     mail.close();
   }
 
@@ -103,16 +105,16 @@ final class RunningSignaling implements AutoCloseable {
   public void close() {
     shut();
     loops.requireNone();
-    vertx.close().await();
+    await(vertx.close());
   }
 
   private void open() {
     mail = Mail.open(mailOptions, InstantSource.system());
-    mail.deploy(vertx, addresses()).await();
+    await(mail.deploy(vertx, addresses()));
     server =
         new SignalingVerticle(
             new SignalingServices(
                 options, addresses(), NODE.toString(), InstantSource.system(), meters, null));
-    deployment = vertx.deployVerticle(server).await();
+    deployment = await(vertx.deployVerticle(server));
   }
 }

@@ -1,12 +1,12 @@
 package dev.parley.demos.server.signaling;
 
+import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.demos.server.SocketLimits;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +91,7 @@ class UnprovenDeliveryAttackTest {
         alice.message("eve", sent++ + MUCH);
         alice.expectProgress();
       }
-      Awaitility.await().until(() -> server.clients() == 1);
+      await().until(() -> server.clients() == 1);
       assertThat(sent).isLessThan(100);
     }
   }
