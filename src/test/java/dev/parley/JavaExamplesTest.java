@@ -3,11 +3,11 @@ package dev.parley;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
@@ -79,7 +79,7 @@ public class JavaExamplesTest {
 
   @TempDir private static Path directory;
 
-  private static TestNode node;
+  private static ApiNode node;
   private static URLClassLoader compiled;
 
   /** The variables that a snippet may use without declaring them. */
@@ -196,7 +196,7 @@ public class JavaExamplesTest {
 
     URL[] classPath = {directory.toUri().toURL()};
     compiled = new URLClassLoader(classPath, Given.class.getClassLoader());
-    node = TestNode.start(directory.resolve("node"));
+    node = ApiNode.start(directory.resolve("node"));
   }
 
   @AfterAll

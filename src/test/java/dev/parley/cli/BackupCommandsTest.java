@@ -8,7 +8,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.client.WriteConcern;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.BackupOptions;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -61,13 +61,13 @@ class BackupCommandsTest {
 
   @Test
   void a_backup_under_load_has_all_that_was_acknowledged_before(Vertx vertx) throws Exception {
-    Parley node = await(Parley.create(vertx, PrivateNetwork.options(Path.of(data))));
+    Parley node = await(Parley.create(vertx, TestNetwork.options(Path.of(data))));
     CountDownLatch enough = new CountDownLatch(200);
     Writing writing = new Writing(vertx, WriteConcern.COMMITTED, 2_000, enough);
     writing.pauses(Duration.ofMillis(150));
-    Future<Void> load = writing.until(PrivateNetwork.url(node));
+    Future<Void> load = writing.until(TestNetwork.url(node));
     await().until(() -> enough.getCount() == 0);
-    List<Hash> before = writing.storedOn(PrivateNetwork.url(node));
+    List<Hash> before = writing.storedOn(TestNetwork.url(node));
 
     succeeds("backup", "--data", data, "--to", backups);
 
@@ -77,16 +77,16 @@ class BackupCommandsTest {
     await(node.close());
     succeeds("restore", "--from", backups, "--data", restored.toString());
     succeeds("verify", "--data", restored.toString(), "--signatures");
-    Parley again = await(Parley.create(vertx, PrivateNetwork.options(restored)));
+    Parley again = await(Parley.create(vertx, TestNetwork.options(restored)));
     assertThat(again.peerId()).isEqualTo(node.peerId());
-    assertThat(writing.storedOn(PrivateNetwork.url(again))).containsAll(before);
+    assertThat(writing.storedOn(TestNetwork.url(again))).containsAll(before);
     await(again.close());
   }
 
   @Test
   void a_private_network_comes_back_and_a_damaged_backup_is_refused(Vertx vertx)
       throws IOException {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       network.addPerson(Role.MEMBER);
       assertThat(succeeds("doctor", "--data", data)).contains("No backup yet");
       assertThat(succeeds("backup", "--data", data, "--to", backups)).contains("0001_");
@@ -116,14 +116,13 @@ class BackupCommandsTest {
   void doctor_reports_a_failing_schedule_until_its_directory_is_there(Vertx vertx)
       throws IOException {
     BackupOptions often = new BackupOptions(Path.of(backups), Duration.ofMillis(300), 2);
-    Parley node =
-        await(Parley.create(vertx, PrivateNetwork.options(Path.of(data)).withBackup(often)));
+    Parley node = await(Parley.create(vertx, TestNetwork.options(Path.of(data)).withBackup(often)));
     await()
         .untilAsserted(
             () ->
                 assertThat(fails(1, "doctor", "--data", data))
                     .contains("The scheduled backup has failed", backups));
-    try (var health = PrivateNetwork.url(node).resolve("/health/ready").toURL().openStream()) {
+    try (var health = TestNetwork.url(node).resolve("/health/ready").toURL().openStream()) {
       assertThat(new String(health.readAllBytes(), UTF_8))
           .contains("backup_failed")
           .doesNotContain(backups);
@@ -159,7 +158,7 @@ class BackupCommandsTest {
   }
 
   private static String backUpNewNode(Vertx vertx, String data, String to) {
-    await(await(Parley.create(vertx, PrivateNetwork.options(Path.of(data)))).close());
+    await(await(Parley.create(vertx, TestNetwork.options(Path.of(data)))).close());
     return new JsonObject(succeeds("backup", "--data", data, "--to", to, "--json"))
         .getString("backup");
   }

@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Wait;
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -12,7 +13,6 @@ import dev.parley.client.LiveEvent.Ready;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
@@ -47,14 +47,14 @@ class ExamplesIT {
   @TempDir private static Path directory;
 
   private static Vertx vertx;
-  private static TestNode node;
+  private static ApiNode node;
   private static Recipient bot;
   private static ParleyClient alice;
 
   @BeforeAll
   static void start() throws Exception {
     vertx = Vertx.vertx();
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
     bot =
         new Recipient.Peer(Address.parse(Shell.newKey(directory.resolve("bot.json"), PASSPHRASE)));
     alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));

@@ -1,12 +1,12 @@
 package dev.parley.cli;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.PrivateNetwork.url;
+import static dev.parley.node.TestNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.network.NetworkClient;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
@@ -24,7 +24,7 @@ class FailoverCommandTest {
   @Test
   void a_command_goes_on_at_a_node_that_an_earlier_command_has_learned_and_says_so() {
     Vertx vertx = Vertx.vertx();
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       String key = directory.resolve("ada.json").toString();
       String ada = Shell.newKey(Path.of(key), Map.of("PARLEY_PASSPHRASE", "try"));
       network.byRoot(OpType.ADD, Address.parse(ada), Role.MEMBER, Terms.NONE);

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import dev.parley.crypto.SigningKey;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -26,13 +26,13 @@ class GroupDownloadTest {
   @TempDir private static Path directory;
 
   private static Vertx vertx;
-  private static TestNode node;
+  private static ApiNode node;
   private static Cable cable;
 
   @BeforeAll
   static void start() {
     vertx = Vertx.vertx();
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
     cable = await(Cable.lay(vertx, node.url().getPort()));
     KeyFiles.create(directory.resolve("key.json").toString(), "secret");
   }

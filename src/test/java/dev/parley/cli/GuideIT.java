@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.Programs;
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import dev.parley.export.SampleRecords;
 import dev.parley.npm.NodePrograms;
 import java.io.File;
@@ -42,11 +42,11 @@ class GuideIT {
       "-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -R-XX:TieredStopAtLevel=1";
 
   @TempDir private static Path directory;
-  private static TestNode node;
+  private static ApiNode node;
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
   }
 
   @AfterAll

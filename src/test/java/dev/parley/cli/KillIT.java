@@ -8,7 +8,7 @@ import dev.parley.TestSize;
 import dev.parley.cli.Ledger.Contents;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.node.backup.Backup;
 import dev.parley.node.backup.BackupCheck;
 import dev.parley.node.backup.BackupDirectory;
@@ -152,8 +152,8 @@ class KillIT {
   }
 
   private void found() throws IOException {
-    try (PrivateNetwork network =
-        PrivateNetwork.found(vertx, directory, options -> options.withClock(clock))) {
+    try (TestNetwork network =
+        TestNetwork.found(vertx, directory, options -> options.withClock(clock))) {
       Terms days =
           Terms.NONE
               .with(Term.MESSAGE_DAYS, Ledger.MESSAGE_DAYS)

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ class LauncherIT {
     Map<String, String> environment =
         new HashMap<>(Map.of("PARLEY_PASSPHRASE", "x", "PARLEY_KEEP_KEY", "0"));
     String key = directory.resolve("key.json").toString();
-    try (TestNode node = TestNode.start(directory.resolve("data"))) {
+    try (ApiNode node = ApiNode.start(directory.resolve("data"))) {
       String[] inbox = {"chat", "--key", key, "--node", node.url().toString(), "inbox"};
       assertThat(run(environment, inbox)).startsWith("1 parley chat inbox: ");
       assertThat(archives()).isEmpty();

@@ -3,7 +3,7 @@ package dev.parley.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell.Result;
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +17,14 @@ class LookalikeNameAttackTest {
 
   @TempDir private Path directory;
 
-  private TestNode node;
+  private ApiNode node;
   private String alice;
   private String bob;
   private String mallory;
 
   @BeforeEach
   void start() {
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
     alice = key("alice");
     bob = key("bob");
     mallory = key("mallory");

@@ -7,7 +7,7 @@ import dev.parley.cli.Shell.Result;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.Mnemonic;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class LostCommandTest {
             "--key",
             directory.resolve(user).toString(),
             "--node",
-            PrivateNetwork.url(club.network.first()).toString()));
+            TestNetwork.url(club.network.first()).toString()));
     return new Shell()
         .environment("PARLEY_PASSPHRASE", PASSPHRASE)
         .run(words.toArray(String[]::new));

@@ -2,7 +2,7 @@ package dev.parley.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +21,13 @@ class TextAsArgumentAttackTest {
 
   @TempDir private static Path directory;
 
-  private static TestNode node;
+  private static ApiNode node;
   private static Path secret;
   private static String eve;
 
   @BeforeAll
   static void start() throws IOException {
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
     secret = Files.writeString(directory.resolve("passphrase"), "secret");
     KeyFiles.create(directory.resolve("bot.json").toString(), "secret");
     eve = KeyFiles.create(directory.resolve("eve.json").toString(), "secret");

@@ -35,7 +35,7 @@ class BlockingClientTest {
 
   @Test
   void sends_reads_and_reports_refusals_like_the_asynchronous_client() {
-    try (TestNode node = TestNode.start(data)) {
+    try (ApiNode node = ApiNode.start(data)) {
       ParleyClient alice = client(node.url());
       ParleyClient bob = client(node.url());
       Recipient toBob = new Recipient.Peer(bob.address());

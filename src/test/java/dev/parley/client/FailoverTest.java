@@ -30,8 +30,8 @@ class FailoverTest {
 
   private static final URI ABSENT = URI.create("http://127.0.0.1:1");
 
-  private static TestNode one;
-  private static TestNode other;
+  private static ApiNode one;
+  private static ApiNode other;
 
   private final SigningKey alice = SigningKey.random();
   private final SigningKey bob = SigningKey.random();
@@ -42,8 +42,8 @@ class FailoverTest {
 
   @BeforeAll
   static void startNodes(@TempDir Path data) {
-    one = TestNode.start(data.resolve("one"));
-    other = TestNode.start(data.resolve("other"));
+    one = ApiNode.start(data.resolve("one"));
+    other = ApiNode.start(data.resolve("other"));
   }
 
   @AfterAll
@@ -62,7 +62,7 @@ class FailoverTest {
     return ParleyClient.create(vertx, ClientOptions.of(List.of(nodes), key));
   }
 
-  private List<Hash> messages(TestNode node) {
+  private List<Hash> messages(ApiNode node) {
     Recipient toAlice = new Recipient.Peer(alice.address());
     return await(client(bob, node.url()).messages(toAlice, MessageFilter.latest(10)))
         .messages()

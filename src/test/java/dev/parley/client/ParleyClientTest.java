@@ -36,7 +36,7 @@ class ParleyClientTest {
   @TempDir static Path data;
 
   private static Vertx vertx;
-  private static TestNode node;
+  private static ApiNode node;
 
   private final ParleyClient alice = client();
   private final ParleyClient bob = client();
@@ -44,7 +44,7 @@ class ParleyClientTest {
   @BeforeAll
   static void start() {
     vertx = Vertx.vertx();
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
   }
 
   @AfterAll

@@ -33,7 +33,7 @@ class RetriesTest {
   private static final AtomicLong SKIPPED_SECONDS = new AtomicLong();
   private static final InstantSource CLOCK = () -> Instant.now().plusSeconds(SKIPPED_SECONDS.get());
 
-  private static TestNode node;
+  private static ApiNode node;
 
   private final Recipient bob = new Recipient.Peer(SigningKey.random().address());
 
@@ -42,7 +42,7 @@ class RetriesTest {
 
   @BeforeAll
   static void startNode(@TempDir Path data) {
-    node = TestNode.at(data, CLOCK);
+    node = ApiNode.at(data, CLOCK);
   }
 
   @AfterAll

@@ -4,7 +4,7 @@ import static dev.parley.Wait.await;
 
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ class DrainingCloseTest {
   void closing_vertx_after_a_drain_completes(@TempDir Path data) {
     Vertx vertx = Vertx.vertx();
     ParleyOptions options =
-        PoolNodes.inPool(Duration.ofMillis(10), null).apply(PrivateNetwork.options(data));
+        PoolNodes.inPool(Duration.ofMillis(10), null).apply(TestNetwork.options(data));
     Parley node = PoolNodes.ready(await(Parley.create(vertx, options)));
 
     await(node.close().eventually(vertx::close), Duration.ofMinutes(2));

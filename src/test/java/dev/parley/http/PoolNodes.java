@@ -7,7 +7,7 @@ import dev.parley.http.TestUser.Reply;
 import dev.parley.http.pool.PoolOptions;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Message;
@@ -85,6 +85,6 @@ final class PoolNodes {
   }
 
   private static HttpRequest.Builder request(Parley node, String path) {
-    return HttpRequest.newBuilder(PrivateNetwork.url(node).resolve(path));
+    return HttpRequest.newBuilder(TestNetwork.url(node).resolve(path));
   }
 }

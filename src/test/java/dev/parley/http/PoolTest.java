@@ -17,7 +17,7 @@ import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -45,7 +45,7 @@ class PoolTest {
   private final Vertx vertx = Vertx.vertx();
   private final Map<String, Parley> nodes = new LinkedHashMap<>();
   private LocalPushService service;
-  private PrivateNetwork network;
+  private TestNetwork network;
   private SigningKey friend;
 
   /** Somebody with a browser, whose endpoint ends with the person's address. */
@@ -91,7 +91,7 @@ class PoolTest {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     service = new LocalPushService(directory);
-    network = PrivateNetwork.found(vertx, directory, this::settings);
+    network = TestNetwork.found(vertx, directory, this::settings);
     nodes.put("first", ready(network.first()));
     nodes.put("b", ready(network.addNode("b")));
     nodes.put("c", ready(network.addNode("c")));

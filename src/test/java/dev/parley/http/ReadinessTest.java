@@ -11,7 +11,7 @@ import dev.parley.http.TestUser.Reply;
 import dev.parley.node.InvalidSetting;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -32,8 +32,8 @@ class ReadinessTest {
 
   @Test
   void a_stopping_node_is_not_ready_but_still_serves(Vertx vertx) {
-    try (PrivateNetwork network =
-        PrivateNetwork.found(vertx, directory, inPool(Duration.ofSeconds(10), null))) {
+    try (TestNetwork network =
+        TestNetwork.found(vertx, directory, inPool(Duration.ofSeconds(10), null))) {
       Parley node = ready(network.first());
 
       Future<Void> closed = node.close();
@@ -46,7 +46,7 @@ class ReadinessTest {
 
   @Test
   void a_starting_node_refuses_the_balancer_but_not_for_ever_if_its_peers_are_down(Vertx vertx) {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       network.addNode("b");
 
       network.stop("b");

@@ -93,7 +93,7 @@ class AccessTest {
   @Test
   void a_node_behind_a_proxy_founds_a_network_and_begins_its_link_with_its_url() {
     URI url = URI.create("https://example.org/chat");
-    Parley node = await(Parley.create(vertx, PrivateNetwork.options(data).withUrl(url)));
+    Parley node = await(Parley.create(vertx, TestNetwork.options(data).withUrl(url)));
 
     assertThat(node.access()).isEqualTo(Access.PRIVATE);
     assertThat(node.firstLink().url()).startsWith("https://example.org/chat/#join=");

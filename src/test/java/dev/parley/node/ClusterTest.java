@@ -176,7 +176,7 @@ class ClusterTest {
 
   /** The options of an open node that lists a sibling. */
   private static ParleyOptions open(String name, Parley sibling) {
-    ParleyOptions options = PrivateNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
+    ParleyOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     OtherNode listed = new OtherNode("https://chat.example.org", sibling.peerId());
     return options.withHttp(options.http().withOtherNodes(List.of(listed)));
   }
@@ -368,8 +368,7 @@ class ClusterTest {
     Parley keeper = storeOnly(club);
     Parley door = await(starting);
     ParleyClient ada =
-        ParleyClient.create(
-            serving, ClientOptions.of(PrivateNetwork.url(door), SigningKey.random()));
+        ParleyClient.create(serving, ClientOptions.of(TestNetwork.url(door), SigningKey.random()));
 
     assertThat(door.networkId()).isEqualTo(keeper.networkId());
     assertThat(refusal(ada.conversations(1, null)).code()).isEqualTo("not_invited");

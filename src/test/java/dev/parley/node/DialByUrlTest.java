@@ -89,8 +89,8 @@ class DialByUrlTest {
   void an_operator_adds_a_peer_by_its_url_and_is_told_what_fails() {
     Parley node = nodes.start("access=open");
     Parley other = nodes.start("access=open");
-    String url = PrivateNetwork.url(other).toString();
-    String own = PrivateNetwork.url(node).toString();
+    String url = TestNetwork.url(other).toString();
+    String own = TestNetwork.url(node).toString();
 
     assertThatThrownBy(() -> ask(node, new PeerCommand.AddBootstrap(url + "/wrong")))
         .hasMessageContaining("HTTP status 404");
@@ -119,7 +119,7 @@ class DialByUrlTest {
                       .withAnnounce(hangs)
                       .withKademlia(false)
                       .withRememberPeers(false));
-      try (PrivateNetwork network = PrivateNetwork.found(vertx, directory, settings)) {
+      try (TestNetwork network = TestNetwork.found(vertx, directory, settings)) {
         network.addNode("second");
         awaitByWebSocket(network.addNode("third"), 2);
 

@@ -34,7 +34,7 @@ class DiskFloodAttackTest {
 
   @Test
   void an_admin_sees_who_floods_removes_it_and_gets_the_space_back(@TempDir Path directory) {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       List<Parley> honest =
           List.of(network.first(), network.addNode("second"), network.addNode("third"));
       Parley hostile = network.addNode("hostile");

@@ -44,12 +44,12 @@ class NetworkStorageTest {
   @TempDir Path directory;
 
   private final Vertx vertx = Vertx.vertx();
-  private PrivateNetwork network;
+  private TestNetwork network;
   private NetworkClient admin;
 
   @BeforeEach
   void found() {
-    network = PrivateNetwork.found(vertx, directory);
+    network = TestNetwork.found(vertx, directory);
     admin = NetworkClient.of(network.client(network.first(), network.root()));
   }
 

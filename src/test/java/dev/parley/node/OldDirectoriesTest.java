@@ -70,7 +70,7 @@ class OldDirectoriesTest {
     this.vertx = vertx;
     clock = InstantSource.offset(InstantSource.system(), Duration.ofHours(1).minusMillis(ageMs));
 
-    node = await(Parley.create(vertx, PrivateNetwork.options(data).withClock(clock)));
+    node = await(Parley.create(vertx, TestNetwork.options(data).withClock(clock)));
     try {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
       assertNetwork();
@@ -130,7 +130,7 @@ class OldDirectoriesTest {
 
   private ParleyClient client(SigningKey key) {
     return ParleyClient.create(
-        vertx, ClientOptions.of(PrivateNetwork.url(node), key).withClock(clock));
+        vertx, ClientOptions.of(TestNetwork.url(node), key).withClock(clock));
   }
 
   private static List<String> texts(ParleyClient client, Recipient with) {

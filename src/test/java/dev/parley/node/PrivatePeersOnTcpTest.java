@@ -38,7 +38,7 @@ class PrivatePeersOnTcpTest {
 
   @Test
   void a_hundred_people_use_one_link_at_once_on_three_nodes_and_all_nodes_end_equal(Vertx vertx) {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       List<Parley> nodes =
           List.of(network.first(), network.addNode("second"), network.addNode("third"));
       JoinLink link = network.link(Terms.NONE.with(Term.USES, PEOPLE));
@@ -63,7 +63,7 @@ class PrivatePeersOnTcpTest {
 
   @Test
   void a_removed_node_is_cut_off_learns_why_and_stays_in_the_contacts(Vertx vertx) {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       Parley second = network.addNode("second");
       await().until(() -> areEqual(vertx, List.of(network.first(), second)));
       Address address = Signatures.addressOf(second.peerId());

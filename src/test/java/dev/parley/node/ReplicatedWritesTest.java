@@ -47,7 +47,7 @@ class ReplicatedWritesTest {
 
   @Test
   void a_node_of_the_roster_confirms_while_it_runs() {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       SigningKey key = network.addPerson(Role.MEMBER);
       ParleyClient client = network.client(network.first(), key);
       Recipient group =
@@ -82,17 +82,17 @@ class ReplicatedWritesTest {
 
   /** Starts a node that dials and lists a peer, unless that is null. */
   private Parley startOpen(String name, Parley peer) {
-    ParleyOptions options = PrivateNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
+    ParleyOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
     if (peer != null) {
       List<Multiaddr> addresses = peer.peerAddresses().stream().map(Multiaddr::parse).toList();
       options = options.withNetwork(options.network().withBootstrap(addresses));
-      OtherNode other = new OtherNode(PrivateNetwork.url(peer).toString(), peer.peerId());
+      OtherNode other = new OtherNode(TestNetwork.url(peer).toString(), peer.peerId());
       options = options.withHttp(options.http().withOtherNodes(List.of(other)));
     }
     return await(Parley.create(vertx, options));
   }
 
   private ParleyClient client(Parley node, SigningKey key) {
-    return ParleyClient.create(vertx, ClientOptions.of(PrivateNetwork.url(node), key));
+    return ParleyClient.create(vertx, ClientOptions.of(TestNetwork.url(node), key));
   }
 }

@@ -1,7 +1,7 @@
 package dev.parley.node;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.PrivateNetwork.url;
+import static dev.parley.node.TestNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
@@ -54,7 +54,7 @@ class RoundRobinTest {
 
   private static final AtomicLong LATER_MS = new AtomicLong();
   private static Vertx vertx;
-  private static PrivateNetwork network;
+  private static TestNetwork network;
   private static Parley first;
   private static Parley second;
   private static Parley third;
@@ -66,7 +66,7 @@ class RoundRobinTest {
   static void startNodes(@TempDir Path directory) {
     vertx = Vertx.vertx();
     network =
-        PrivateNetwork.found(
+        TestNetwork.found(
             vertx,
             directory,
             options ->

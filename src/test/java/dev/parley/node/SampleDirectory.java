@@ -63,7 +63,7 @@ final class SampleDirectory {
     lines.add("# A test's data directory, made by SampleDirectory. Never change it.");
     lines.add("# Its keys are throwaway keys.");
     try {
-      try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+      try (TestNetwork network = TestNetwork.found(vertx, directory)) {
         fill(network);
         addFiles(new NodeFiles(vertx, network.first()));
         lines.add("time " + System.currentTimeMillis());
@@ -79,7 +79,7 @@ final class SampleDirectory {
     System.out.println("wrote " + sample);
   }
 
-  private static void fill(PrivateNetwork network) {
+  private static void fill(TestNetwork network) {
     network.byRoot(OpType.ADD, ADA.address(), Role.ADMIN, Terms.NONE);
     network.byRoot(OpType.ADD, BEN.address(), Role.MEMBER, Terms.NONE);
     network.byRoot(OpType.ADD, CEM.address(), Role.MEMBER, Terms.NONE);

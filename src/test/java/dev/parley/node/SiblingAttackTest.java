@@ -38,7 +38,7 @@ class SiblingAttackTest {
 
   private static final AtomicLong LATER_MS = new AtomicLong();
   private static Vertx vertx;
-  private static PrivateNetwork network;
+  private static TestNetwork network;
   private static Parley first;
   private static Parley second;
   private static SigningKey alice;
@@ -47,7 +47,7 @@ class SiblingAttackTest {
   static void start(@TempDir Path directory) {
     vertx = Vertx.vertx();
     network =
-        PrivateNetwork.found(
+        TestNetwork.found(
             vertx, directory, options -> options.withClock(() -> Instant.ofEpochMilli(nowMs())));
     first = network.first();
     alice = network.addPerson(Role.MEMBER);
@@ -163,7 +163,7 @@ class SiblingAttackTest {
 
   private static HttpRequest request(
       Parley at, NodeId node, String method, String path, String body, long ts, Signature sig) {
-    return HttpRequest.newBuilder(PrivateNetwork.url(at).resolve(path))
+    return HttpRequest.newBuilder(TestNetwork.url(at).resolve(path))
         .method(method, HttpRequest.BodyPublishers.ofString(body))
         .header("Content-Type", "application/json")
         .header("X-User", alice.address().toString())

@@ -93,8 +93,8 @@ class WebSocketPeersTest {
   void a_node_joins_a_private_network_whose_only_port_is_that_of_http() {
     int port = FreePort.next();
     URI url = URI.create("http://127.0.0.1:" + port);
-    try (PrivateNetwork network =
-        PrivateNetwork.found(
+    try (TestNetwork network =
+        TestNetwork.found(
             vertx,
             directory,
             options -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
+import dev.parley.client.ApiNode;
 import dev.parley.client.Attachment;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
@@ -17,7 +18,6 @@ import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
@@ -59,7 +59,7 @@ class ClientsTest {
   private final Recipient toBob = new Recipient.Peer(bobsKey.address());
 
   private Vertx vertx;
-  private TestNode node;
+  private ApiNode node;
   private ParleyClient alice;
   private ParleyClient bob;
   private Recipient toAlice;
@@ -67,7 +67,7 @@ class ClientsTest {
   @BeforeEach
   void start() {
     vertx = Vertx.vertx();
-    node = TestNode.start(directory.resolve("data"));
+    node = ApiNode.start(directory.resolve("data"));
     alice = ParleyClient.create(vertx, ClientOptions.of(node.url(), SigningKey.random()));
     bob = ParleyClient.create(vertx, ClientOptions.of(node.url(), bobsKey));
     toAlice = new Recipient.Peer(alice.address());

@@ -22,7 +22,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PeerId;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Pieces;
@@ -51,7 +51,7 @@ class FileReplicationTest {
   private final Vertx vertx = Vertx.vertx();
   @TempDir private Path directory;
   private volatile Duration ahead = Duration.ZERO;
-  private PrivateNetwork network;
+  private TestNetwork network;
   private SigningKey ada;
   private NodeFiles first;
   private NodeFiles second;
@@ -59,7 +59,7 @@ class FileReplicationTest {
   @BeforeEach
   void found() {
     network =
-        PrivateNetwork.found(
+        TestNetwork.found(
             vertx, directory, options -> options.withClock(() -> Instant.now().plus(ahead)));
     ada = network.addPerson(Role.MEMBER);
     first = new NodeFiles(vertx, network.first());

@@ -14,7 +14,7 @@ import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -61,7 +61,7 @@ class WrongPieceFromPeerAttackTest {
   }
 
   private NodeFiles start(String name, List<Multiaddr> bootstrap) {
-    ParleyOptions options = PrivateNetwork.options(directory.resolve(name));
+    ParleyOptions options = TestNetwork.options(directory.resolve(name));
     options = options.withNetwork(options.network().withBootstrap(bootstrap));
     return new NodeFiles(vertx, await(Parley.create(vertx, options)));
   }

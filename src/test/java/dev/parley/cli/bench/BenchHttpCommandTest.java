@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import dev.parley.http.server.RateLimit;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ class BenchHttpCommandTest {
 
   @TempDir static Path data;
 
-  private static TestNode node;
+  private static ApiNode node;
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
   }
 
   @AfterAll
@@ -33,7 +33,7 @@ class BenchHttpCommandTest {
     node.close();
   }
 
-  private static Result bench(TestNode target, String... words) {
+  private static Result bench(ApiNode target, String... words) {
     List<String> all = new ArrayList<>(List.of("bench", "http", "--seconds", "1"));
     all.addAll(List.of("--warmup", "0", "--connections", "4", "--ceiling", "1000"));
     all.addAll(List.of("--chats", "10", "--node", target.url().toString()));
@@ -106,7 +106,7 @@ class BenchHttpCommandTest {
 
   @Test
   void rate_limits_that_are_hit_are_named(@TempDir Path other) {
-    try (TestNode limited = TestNode.limited(other, new RateLimit(5, 5))) {
+    try (ApiNode limited = ApiNode.limited(other, new RateLimit(5, 5))) {
       Result result = bench(limited, "--rate", "200");
       assertThat(result.out()).contains("429=");
       assertThat(result.err()).contains("PARLEY_HTTP_LIMITS_IP_RATE=0");

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.KeyFiles;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.crypto.SigningKey;
@@ -40,7 +40,7 @@ class ChangeCommandsTest {
 
   @TempDir static Path data;
 
-  private static TestNode node;
+  private static ApiNode node;
 
   @TempDir private Path home;
 
@@ -49,7 +49,7 @@ class ChangeCommandsTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
   }
 
   @AfterAll

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.KeyFiles;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ class ChatCommandTest {
 
   @TempDir static Path data;
 
-  private static TestNode node;
+  private static ApiNode node;
 
   @TempDir private Path home;
 
@@ -33,7 +33,7 @@ class ChatCommandTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
   }
 
   @AfterAll

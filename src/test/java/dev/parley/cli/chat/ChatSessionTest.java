@@ -3,12 +3,12 @@ package dev.parley.cli.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.GroupClient;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
@@ -48,7 +48,7 @@ class ChatSessionTest {
   private final SigningKey bob = SigningKey.random();
   private final StringWriter screen = new StringWriter();
 
-  private TestNode node;
+  private ApiNode node;
   private BlockingClient aliceLink;
   private BlockingClient bobLink;
   private PrintWriter keyboard;
@@ -56,7 +56,7 @@ class ChatSessionTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
     aliceLink =
         BlockingClient.open(
             ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.cli.KeyFiles;
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ class HistoryCommandsTest {
 
   @TempDir private Path home;
 
-  private TestNode node;
+  private ApiNode node;
   private String url;
   private String alice;
   private String bob;
@@ -34,7 +34,7 @@ class HistoryCommandsTest {
 
   @BeforeEach
   void start() {
-    node = TestNode.start(home.resolve("node"));
+    node = ApiNode.start(home.resolve("node"));
     url = node.url().toString();
     alice = KeyFiles.create(file("alice"), "secret");
     bob = KeyFiles.create(file("bob"), "secret");

@@ -3,10 +3,10 @@ package dev.parley.cli.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
@@ -32,7 +32,7 @@ class MessageLookupTest {
     Recipient self = new Recipient.Peer(alice.address());
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, new SecureRandom());
-    try (TestNode node = TestNode.start(data);
+    try (ApiNode node = ApiNode.start(data);
         BlockingClient link =
             BlockingClient.blocking(
                 ClientOptions.of(node.url(), alice), ChatStorage.inMemory().withKeys(store))) {
@@ -54,7 +54,7 @@ class MessageLookupTest {
     Recipient self = new Recipient.Peer(alice.address());
     ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
-    try (TestNode node = TestNode.start(home.resolve("data"));
+    try (ApiNode node = ApiNode.start(home.resolve("data"));
         BlockingClient link =
             BlockingClient.blocking(ClientOptions.of(node.url(), alice), storage)) {
       Outgoing album =

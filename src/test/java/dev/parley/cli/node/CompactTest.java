@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.bus.Submission.Source;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Message;
 import dev.parley.store.InlineStore;
@@ -84,7 +84,7 @@ class CompactTest {
 
   @Test
   void a_running_node_gets_its_space_back(Vertx vertx) {
-    Parley node = await(Parley.create(vertx, PrivateNetwork.options(data)));
+    Parley node = await(Parley.create(vertx, TestNetwork.options(data)));
     try {
       assertCompacts();
     } finally {

@@ -14,7 +14,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.export.SampleRecords;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Vertx;
@@ -103,7 +103,7 @@ class ExportFollowTest {
   void start(Vertx vertx) {
     data = directory.resolve("data");
     List<Address> operators = List.of(remoteOperator.address());
-    node = await(Parley.create(vertx, PrivateNetwork.options(data).withOperators(operators)));
+    node = await(Parley.create(vertx, TestNetwork.options(data).withOperators(operators)));
   }
 
   @AfterEach
@@ -203,7 +203,7 @@ class ExportFollowTest {
   }
 
   private void get(SigningKey key, String path) {
-    ParleyClient client = ParleyClient.blocking(ClientOptions.of(PrivateNetwork.url(node), key));
+    ParleyClient client = ParleyClient.blocking(ClientOptions.of(TestNetwork.url(node), key));
     try {
       await(client.requests().get(path, json -> json));
     } finally {

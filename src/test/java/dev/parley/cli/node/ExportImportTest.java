@@ -20,7 +20,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.export.SampleRecords;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
@@ -176,7 +176,7 @@ class ExportImportTest {
     Path source = filled(records);
     records.add(samples.message("old", 1));
     Path data = directory.resolve("running");
-    Parley node = await(Parley.create(vertx, PrivateNetwork.options(data)));
+    Parley node = await(Parley.create(vertx, TestNetwork.options(data)));
     try {
       assertThat(importBytes(data, SampleRecords.file(null, records)).out())
           .isEqualTo("new=1111 known=0 expired=1 purged=0 refused=0\n");
@@ -205,7 +205,7 @@ class ExportImportTest {
 
   @Test
   void a_private_network_moves_with_the_key_of_its_node(Vertx vertx) throws IOException {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       SigningKey ada = network.addPerson(Role.MEMBER);
       write(network.client(network.first(), ada));
       network.stop("first");
@@ -225,7 +225,7 @@ class ExportImportTest {
 
   @Test
   void without_that_key_the_root_key_adds_the_new_node(Vertx vertx) {
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       SigningKey ada = network.addPerson(Role.MEMBER);
       Path moved = network.data("moved");
       Result imported = run("import", moved, "--from", export(network.data("first")));

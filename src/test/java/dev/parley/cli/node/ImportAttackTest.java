@@ -16,7 +16,7 @@ import dev.parley.export.SampleRecords;
 import dev.parley.libp2p.keys.HostKeyFile;
 import dev.parley.node.OperatorKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -244,7 +244,7 @@ class ImportAttackTest {
     Parley node =
         await(
             Parley.create(
-                vertx, PrivateNetwork.options(data).withOperators(List.of(remote.address()))));
+                vertx, TestNetwork.options(data).withOperators(List.of(remote.address()))));
     SigningKey own = OperatorKey.of(HostKeyFile.load(data.resolve("node.key")));
     try {
       assertThatThrownBy(() -> post(node, own, forged())).hasMessageContaining("has not signed");
@@ -259,7 +259,7 @@ class ImportAttackTest {
   private static void post(Parley node, SigningKey key, Message record) {
     String entry = "message:" + Base64.getEncoder().encodeToString(RecordCodec.encode(record));
     JsonObject body = JsonObject.of("records", JsonArray.of(entry));
-    ParleyClient client = ParleyClient.blocking(ClientOptions.of(PrivateNetwork.url(node), key));
+    ParleyClient client = ParleyClient.blocking(ClientOptions.of(TestNetwork.url(node), key));
     try {
       await(client.requests().query("/operator/records", body, json -> json));
     } finally {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -24,14 +24,14 @@ class PrivateNodesTest {
 
   @TempDir private Path directory;
 
-  private PrivateNetwork network;
+  private TestNetwork network;
   private String url;
   private String data;
 
   @BeforeEach
   void found(Vertx vertx) {
-    network = PrivateNetwork.found(vertx, directory);
-    url = PrivateNetwork.url(network.first()).toString();
+    network = TestNetwork.found(vertx, directory);
+    url = TestNetwork.url(network.first()).toString();
     data = network.data("first").toString();
   }
 
@@ -61,7 +61,7 @@ class PrivateNodesTest {
 
   @Test
   void verify_has_the_node_compare_for_its_operator() {
-    String other = PrivateNetwork.url(network.addNode("second")).toString();
+    String other = TestNetwork.url(network.addNode("second")).toString();
 
     assertThat(new Shell().run("verify", "--node", url, "--against", other).err())
         .contains("only operators may ask");

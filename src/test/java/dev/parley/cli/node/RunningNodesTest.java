@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.cli.Shell;
 import dev.parley.cli.Shell.Result;
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.NodeInfo;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpOptions;
@@ -173,7 +173,7 @@ class RunningNodesTest {
 
   @Test
   void a_node_without_addresses_for_peers_is_named() {
-    try (TestNode alone = TestNode.start(directory.resolve("alone"))) {
+    try (ApiNode alone = ApiNode.start(directory.resolve("alone"))) {
       String url = alone.url().toString();
       Result result = new Shell().run("verify", "--node", url(ann), "--against", url);
       assertThat(result.code()).isEqualTo(1);

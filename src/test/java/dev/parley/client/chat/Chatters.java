@@ -3,13 +3,13 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 
 import dev.parley.Wait;
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.devices.MapEntry;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -42,7 +42,7 @@ final class Chatters implements AutoCloseable {
   final Vertx vertx = Vertx.vertx();
   private final Path directory;
   final TestClock clock = new TestClock();
-  TestNode node;
+  ApiNode node;
 
   Chatters(Path directory) {
     this(directory, Limits.RETENTION);
@@ -50,7 +50,7 @@ final class Chatters implements AutoCloseable {
 
   Chatters(Path directory, Duration retention) {
     this.directory = directory;
-    this.node = TestNode.keeping(retention, directory.resolve("node"), clock);
+    this.node = ApiNode.keeping(retention, directory.resolve("node"), clock);
   }
 
   /** A user with a published key and a history. */

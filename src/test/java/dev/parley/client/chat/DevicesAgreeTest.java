@@ -4,13 +4,13 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.devices.DevicesClient;
@@ -149,7 +149,7 @@ class DevicesAgreeTest {
     Message newest = await(plain.messages(ada.dialog, MessageFilter.latest(1))).messages().get(0);
     Identity identity = await(plain.identity(ada.address)).orElseThrow();
     all.node.close();
-    all.node = TestNode.at(directory.resolve("later"), all.clock);
+    all.node = ApiNode.at(directory.resolve("later"), all.clock);
     all.node.receive(List.of(identity, newest));
 
     ChatStorage storage = ada.newStorage();

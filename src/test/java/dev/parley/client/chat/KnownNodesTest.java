@@ -1,19 +1,19 @@
 package dev.parley.client.chat;
 
 import static dev.parley.Wait.await;
-import static dev.parley.node.PrivateNetwork.url;
+import static dev.parley.node.TestNetwork.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Role;
@@ -34,13 +34,13 @@ class KnownNodesTest {
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
   private final ChatStorage storage = ChatStorage.inMemory();
-  private PrivateNetwork network;
+  private TestNetwork network;
   private SigningKey ada;
   private URI home;
 
   @BeforeEach
   void start_two_nodes() {
-    network = PrivateNetwork.found(vertx, directory);
+    network = TestNetwork.found(vertx, directory);
     ada = network.addPerson(Role.MEMBER);
     Parley second = network.addNode("second");
     home = url(second);
@@ -134,7 +134,7 @@ class KnownNodesTest {
   void a_learned_url_is_refused_if_another_node_without_siblings_answers_there() {
     ParleyClient client = ParleyClient.create(vertx, ClientOptions.of(home, ada));
     NodeId learned = await(client.node()).peerId();
-    try (TestNode other = TestNode.start(directory.resolve("other"))) {
+    try (ApiNode other = ApiNode.start(directory.resolve("other"))) {
       client.requests().nodes().learn(Map.of(other.url(), learned));
 
       network.stop("second");

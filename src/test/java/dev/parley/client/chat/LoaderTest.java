@@ -3,11 +3,11 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -31,7 +31,7 @@ class LoaderTest {
 
   @Test
   void all_accepted_conversations_are_listed(@TempDir Path data) {
-    try (TestNode node = TestNode.start(data.resolve("node"))) {
+    try (ApiNode node = ApiNode.start(data.resolve("node"))) {
       ParleyClient plain = ParleyClient.blocking(ClientOptions.of(node.url(), alice));
       for (int i = 1; i <= 210; i++) {
         await(plain.send(peer(i), Draft.text("hello"), WriteConcern.COMMITTED));

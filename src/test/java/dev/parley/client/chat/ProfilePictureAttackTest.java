@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.chat.GroupUpdate.Action;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -47,14 +47,14 @@ class ProfilePictureAttackTest {
           latin1("<svg xmlns='http://www.w3.org/2000/svg' onload='alert(1)'/>"),
           latin1("\u0089PNG\r\n\u001a\n"));
 
-  private static TestNode node;
+  private static ApiNode node;
 
   private final ChatClient alice = user();
   private final ChatClient bob = user();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    node = TestNode.start(directory);
+    node = ApiNode.start(directory);
   }
 
   @AfterAll

@@ -3,9 +3,9 @@ package dev.parley.client.chat;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.ReadPosition;
@@ -33,7 +33,7 @@ class ReadReceiptTest {
 
   @Test
   void messages_expire_when_the_node_says(@TempDir Path data) {
-    try (TestNode node = TestNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
+    try (ApiNode node = ApiNode.keeping(Duration.ofDays(7), data, InstantSource.system())) {
       ParleyClient client =
           ParleyClient.blocking(ClientOptions.of(node.url(), SigningKey.random()));
       Duration kept = ReadReceipt.keptBy(await(client.status()));

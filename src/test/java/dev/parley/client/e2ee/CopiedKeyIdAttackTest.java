@@ -3,10 +3,10 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -28,7 +28,7 @@ class CopiedKeyIdAttackTest {
 
   @Test
   void shared_keys_never_include_keys_of_other_chats() {
-    try (TestNode node = TestNode.start(data)) {
+    try (ApiNode node = ApiNode.start(data)) {
       TestDevice alice = TestDevice.create(node.url(), InstantSource.system());
       TestDevice bob = TestDevice.create(node.url(), InstantSource.system());
       TestDevice mallory = TestDevice.create(node.url(), InstantSource.system());

@@ -3,8 +3,8 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.GroupClient.History;
-import dev.parley.client.TestNode;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -28,7 +28,7 @@ class CrowdingOutAttackTest {
   @Test
   void the_names_of_strangers_do_not_evict_the_key_of_a_contact() {
     TestClock clock = new TestClock();
-    try (TestNode node = TestNode.at(directory, clock)) {
+    try (ApiNode node = ApiNode.at(directory, clock)) {
       TestDevice alice = TestDevice.create(node.url(), clock);
       TestDevice bob = TestDevice.create(node.url(), clock);
       bob.check();

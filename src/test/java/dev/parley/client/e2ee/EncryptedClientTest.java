@@ -4,10 +4,10 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
@@ -37,7 +37,7 @@ class EncryptedClientTest {
 
   private static final TestClock CLOCK = new TestClock();
 
-  private static TestNode node;
+  private static ApiNode node;
 
   private TestDevice alice;
   private TestDevice bob;
@@ -45,7 +45,7 @@ class EncryptedClientTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.at(data, CLOCK);
+    node = ApiNode.at(data, CLOCK);
   }
 
   @AfterAll

@@ -4,13 +4,13 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Author;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.MessagePage;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
-import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -45,7 +45,7 @@ class ForgedInboxAttackTest {
 
   private final TestClock clock = new TestClock();
 
-  private TestNode honest;
+  private ApiNode honest;
   private LyingNode node;
   private TestDevice alice;
   private TestDevice bob;
@@ -53,7 +53,7 @@ class ForgedInboxAttackTest {
 
   @BeforeEach
   void start() {
-    honest = TestNode.at(data, clock);
+    honest = ApiNode.at(data, clock);
     node = new LyingNode(honest);
     alice = TestDevice.create(node.url(), clock);
     bob = TestDevice.create(honest.url(), clock);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.ApiNode;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.protocol.Bytes;
@@ -32,13 +32,13 @@ class KeyRequestAttackTest {
 
   @TempDir private Path data;
 
-  private TestNode node;
+  private ApiNode node;
   private TestDevice alice;
   private TestDevice mallory;
 
   @BeforeEach
   void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
     alice = TestDevice.create(node.url(), InstantSource.system());
     mallory = TestDevice.create(node.url(), InstantSource.system());
     mallory.check();

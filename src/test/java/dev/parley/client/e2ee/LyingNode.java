@@ -2,7 +2,7 @@ package dev.parley.client.e2ee;
 
 import static dev.parley.Wait.await;
 
-import dev.parley.client.TestNode;
+import dev.parley.client.ApiNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
 public final class LyingNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
-  private final TestNode honest;
+  private final ApiNode honest;
   private final HttpClient client = vertx.createHttpClient();
   private final HttpServer server;
 
@@ -39,7 +39,7 @@ public final class LyingNode implements AutoCloseable {
 
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  public LyingNode(TestNode honest) {
+  public LyingNode(ApiNode honest) {
     this.honest = honest;
     server =
         await(

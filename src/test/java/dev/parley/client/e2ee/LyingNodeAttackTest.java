@@ -4,6 +4,7 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Author;
 import dev.parley.client.GroupClient;
 import dev.parley.client.MemberPage.Member;
@@ -11,7 +12,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.RecordJson;
-import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
@@ -46,7 +46,7 @@ class LyingNodeAttackTest {
 
   private final TestClock clock = new TestClock();
 
-  private TestNode honest;
+  private ApiNode honest;
   private LyingNode node;
   private TestDevice alice;
   private TestDevice bob;
@@ -54,7 +54,7 @@ class LyingNodeAttackTest {
 
   @BeforeEach
   void start() {
-    honest = TestNode.at(data, clock);
+    honest = ApiNode.at(data, clock);
     node = new LyingNode(honest);
     alice = TestDevice.create(node.url(), clock);
     bob = TestDevice.create(honest.url(), clock);

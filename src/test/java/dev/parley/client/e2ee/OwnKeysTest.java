@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
+import dev.parley.client.ApiNode;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.e2ee.KeyStatus.Elsewhere;
 import dev.parley.client.e2ee.KeyStatus.Ready;
 import dev.parley.client.e2ee.KeyStatus.Unpublished;
@@ -39,13 +39,13 @@ class OwnKeysTest {
   private final TestClock clock = new TestClock();
   private final Mnemonic words = Mnemonic.random(12, new SecureRandom());
 
-  private TestNode node;
+  private ApiNode node;
   private TestDevice alice;
   private TestDevice bob;
 
   @BeforeEach
   void start() {
-    node = TestNode.at(data, clock);
+    node = ApiNode.at(data, clock);
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, words);
     alice = TestDevice.of(node.url(), clock, words.key(0), store);
@@ -278,7 +278,7 @@ class OwnKeysTest {
   @Test
   void secrets_are_kept_longer_if_the_node_keeps_messages_longer() {
     node.close();
-    node = TestNode.keeping(Duration.ofDays(100), data, clock);
+    node = ApiNode.keeping(Duration.ofDays(100), data, clock);
     TestDevice carol = TestDevice.create(node.url(), clock);
     carol.check();
     Bytes old = publicKeys(carol).get(0);

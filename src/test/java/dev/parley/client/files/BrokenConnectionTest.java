@@ -3,8 +3,8 @@ package dev.parley.client.files;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.protocol.Pieces;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class BrokenConnectionTest {
   @TempDir Path directory;
 
   private final Vertx vertx = Vertx.vertx();
-  private volatile TestNode node;
+  private volatile ApiNode node;
 
   @AfterEach
   void stop() {
@@ -41,7 +41,7 @@ class BrokenConnectionTest {
 
   @Test
   void only_the_pieces_in_flight_travel_twice() throws IOException {
-    node = TestNode.start(directory.resolve("node"));
+    node = ApiNode.start(directory.resolve("node"));
     Path source = source();
     try (BreakingProxy proxy = new BreakingProxy(node.url())) {
       FileUser ada = user(proxy);

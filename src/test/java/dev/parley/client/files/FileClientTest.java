@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
+import dev.parley.client.ApiNode;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.Outgoing;
@@ -66,7 +66,7 @@ class FileClientTest {
   @TempDir static Path data;
   @TempDir Path directory;
 
-  private static TestNode node;
+  private static ApiNode node;
   private static LyingNode proxy;
 
   private FileUser ada;
@@ -74,7 +74,7 @@ class FileClientTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
     proxy = new LyingNode(node);
   }
 

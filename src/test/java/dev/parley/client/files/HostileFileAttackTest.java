@@ -7,9 +7,9 @@ import static dev.parley.client.files.FileUser.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
-import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.EncryptedClient.Fallback;
@@ -46,7 +46,7 @@ class HostileFileAttackTest {
   @TempDir static Path data;
   @TempDir Path downloads;
 
-  private static TestNode node;
+  private static ApiNode node;
   private static LyingNode liar;
   private static FileUser ada;
   private static FileUser ben;
@@ -55,7 +55,7 @@ class HostileFileAttackTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
     liar = new LyingNode(node);
     ada = FileUser.create(node.url());
     ben = FileUser.create(liar.url());

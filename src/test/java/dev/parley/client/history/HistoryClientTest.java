@@ -4,12 +4,12 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.client.UnreachableException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
@@ -38,7 +38,7 @@ class HistoryClientTest {
 
   @TempDir static Path data;
 
-  private static TestNode node;
+  private static ApiNode node;
 
   @TempDir private Path directory;
 
@@ -49,7 +49,7 @@ class HistoryClientTest {
 
   @BeforeAll
   static void start() {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
   }
 
   @AfterAll

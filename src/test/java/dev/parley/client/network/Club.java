@@ -11,7 +11,7 @@ import dev.parley.client.e2ee.TestClock;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
 import io.vertx.core.Vertx;
@@ -24,24 +24,24 @@ import java.util.stream.Stream;
 public final class Club implements AutoCloseable {
 
   public final TestClock clock = new TestClock();
-  public final PrivateNetwork network;
+  public final TestNetwork network;
 
   private final Vertx vertx = Vertx.vertx();
   private final ParleyClient connections;
 
   public Club(Path directory) {
-    network = PrivateNetwork.found(vertx, directory, options -> options.withClock(clock));
+    network = TestNetwork.found(vertx, directory, options -> options.withClock(clock));
     connections = ParleyClient.create(vertx, options(network.root()));
   }
 
   private ClientOptions options(SigningKey key) {
-    return ClientOptions.of(PrivateNetwork.url(network.first()), key).withClock(clock);
+    return ClientOptions.of(TestNetwork.url(network.first()), key).withClock(clock);
   }
 
   /** A client at any node of the network. */
   public ParleyClient at(Parley node, SigningKey key) {
     return ParleyClient.create(
-        vertx, ClientOptions.of(PrivateNetwork.url(node), key).withClock(clock));
+        vertx, ClientOptions.of(TestNetwork.url(node), key).withClock(clock));
   }
 
   public ParleyClient root() {

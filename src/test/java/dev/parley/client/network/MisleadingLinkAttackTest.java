@@ -4,10 +4,10 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.TestNode;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.crypto.JoinLink;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node learns a link's address, adds it to a group of its own, and leads the newcomer there. */
 class MisleadingLinkAttackTest {
 
-  private TestNode node;
+  private ApiNode node;
   private LyingNode liar;
   private ParleyClient eve;
   private ParleyClient mara;
@@ -37,7 +37,7 @@ class MisleadingLinkAttackTest {
 
   @BeforeEach
   void start(@TempDir Path data) {
-    node = TestNode.start(data);
+    node = ApiNode.start(data);
     liar = new LyingNode(node);
     eve = client(node.url());
     mara = client(liar.url());

@@ -1,8 +1,8 @@
 package dev.parley.http.network;
 
-import static dev.parley.http.network.TestNetwork.heads;
-import static dev.parley.http.network.TestNetwork.op;
-import static dev.parley.http.network.TestNetwork.signed;
+import static dev.parley.http.network.PrivateNode.heads;
+import static dev.parley.http.network.PrivateNode.op;
+import static dev.parley.http.network.PrivateNode.signed;
 
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.HttpLoad;
@@ -39,7 +39,7 @@ final class EntranceBenchmark {
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 40;
     int sends = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 4_000;
     Path directory = Files.createTempDirectory("entrance");
-    try (TestNetwork network = new TestNetwork(directory.resolve("private"));
+    try (PrivateNode network = new PrivateNode(directory.resolve("private"));
         TestNode open =
             TestNode.withStore(
                 directory.resolve("open"), TestNode.options().withAccess(Access.OPEN))) {
@@ -65,7 +65,7 @@ final class EntranceBenchmark {
     }
   }
 
-  private static void fill(TestNetwork network, List<SigningKey> keys) {
+  private static void fill(PrivateNode network, List<SigningKey> keys) {
     List<Hash> prev = heads(network.admin, network.roster);
     List<SignedRecord> batch = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {

@@ -1,11 +1,11 @@
 package dev.parley.http.network;
 
 import static dev.parley.Wait.await;
-import static dev.parley.http.network.TestNetwork.change;
-import static dev.parley.http.network.TestNetwork.group;
-import static dev.parley.http.network.TestNetwork.heads;
-import static dev.parley.http.network.TestNetwork.join;
-import static dev.parley.http.network.TestNetwork.op;
+import static dev.parley.http.network.PrivateNode.change;
+import static dev.parley.http.network.PrivateNode.group;
+import static dev.parley.http.network.PrivateNode.heads;
+import static dev.parley.http.network.PrivateNode.join;
+import static dev.parley.http.network.PrivateNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.HttpOptions;
@@ -13,8 +13,8 @@ import dev.parley.http.TestNode;
 import dev.parley.http.TestStream;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
-import dev.parley.http.network.TestNetwork.Chat;
-import dev.parley.http.network.TestNetwork.Link;
+import dev.parley.http.network.PrivateNode.Chat;
+import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.push.PushOptions;
 import dev.parley.protocol.Access;
@@ -41,12 +41,12 @@ import org.junit.jupiter.api.io.TempDir;
 class EntranceTest {
 
   @TempDir private Path directory;
-  private TestNetwork network;
+  private PrivateNode network;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new TestNetwork(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
   }
 
   @AfterEach
@@ -114,7 +114,7 @@ class EntranceTest {
         line.formatted(network.stranger().address(), System.currentTimeMillis()));
     HttpOptions options = TestNode.options().withPush(PushOptions.DEFAULT.withDirectory(other));
 
-    try (TestNetwork started = new TestNetwork(other.resolve("db"), options)) {
+    try (PrivateNode started = new PrivateNode(other.resolve("db"), options)) {
       await()
           .until(() -> started.node.meters.get("parley.push.subscriptions").gauge().value() == 0);
     }

@@ -1,7 +1,7 @@
 package dev.parley.http.network;
 
 import static dev.parley.Wait.await;
-import static dev.parley.http.network.TestNetwork.change;
+import static dev.parley.http.network.PrivateNode.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 class GuestAttackTest {
 
   @TempDir private static Path directory;
-  private static TestNetwork network;
+  private static PrivateNode network;
 
   @BeforeAll
   static void start() {
-    network = new TestNetwork(directory);
+    network = new PrivateNode(directory);
   }
 
   @AfterAll

@@ -1,20 +1,20 @@
 package dev.parley.http.network;
 
-import static dev.parley.http.network.TestNetwork.change;
-import static dev.parley.http.network.TestNetwork.group;
-import static dev.parley.http.network.TestNetwork.heads;
-import static dev.parley.http.network.TestNetwork.join;
-import static dev.parley.http.network.TestNetwork.joinBody;
-import static dev.parley.http.network.TestNetwork.link;
-import static dev.parley.http.network.TestNetwork.members;
-import static dev.parley.http.network.TestNetwork.op;
+import static dev.parley.http.network.PrivateNode.change;
+import static dev.parley.http.network.PrivateNode.group;
+import static dev.parley.http.network.PrivateNode.heads;
+import static dev.parley.http.network.PrivateNode.join;
+import static dev.parley.http.network.PrivateNode.joinBody;
+import static dev.parley.http.network.PrivateNode.link;
+import static dev.parley.http.network.PrivateNode.members;
+import static dev.parley.http.network.PrivateNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
-import dev.parley.http.network.TestNetwork.Chat;
-import dev.parley.http.network.TestNetwork.Link;
+import dev.parley.http.network.PrivateNode.Chat;
+import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -43,11 +43,11 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinTest {
 
   @TempDir private static Path directory;
-  private static TestNetwork network;
+  private static PrivateNode network;
 
   @BeforeAll
   static void start() {
-    network = new TestNetwork(directory);
+    network = new PrivateNode(directory);
   }
 
   @AfterAll
@@ -90,7 +90,7 @@ class JoinTest {
     Link[] link = groupLink(chat, Terms.NONE);
 
     JsonObject offer = look(link[1]).json();
-    assertThat(offer.getJsonObject("network").getString("title")).isEqualTo(TestNetwork.NAME);
+    assertThat(offer.getJsonObject("network").getString("title")).isEqualTo(PrivateNode.NAME);
     assertThat(offer.getJsonObject("group").getString("op_id")).isEqualTo(link[1].add().toHex());
     assertThat(offer.getJsonObject("inviter").getJsonObject("identity").getString("blob"))
         .isEqualTo("AQ==");

@@ -1,8 +1,8 @@
 package dev.parley.http.network;
 
-import static dev.parley.http.network.TestNetwork.change;
-import static dev.parley.http.network.TestNetwork.group;
-import static dev.parley.http.network.TestNetwork.join;
+import static dev.parley.http.network.PrivateNode.change;
+import static dev.parley.http.network.PrivateNode.group;
+import static dev.parley.http.network.PrivateNode.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Addresses;
@@ -10,7 +10,7 @@ import dev.parley.bus.confirm.ConfirmRequest;
 import dev.parley.bus.confirm.ConfirmResult;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
-import dev.parley.http.network.TestNetwork.Link;
+import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -34,11 +34,11 @@ import org.junit.jupiter.api.io.TempDir;
 class NetworkApiTest {
 
   @TempDir private static Path directory;
-  private static TestNetwork network;
+  private static PrivateNode network;
 
   @BeforeAll
   static void start() {
-    network = new TestNetwork(directory);
+    network = new PrivateNode(directory);
   }
 
   @AfterAll

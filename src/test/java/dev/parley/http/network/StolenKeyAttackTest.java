@@ -1,10 +1,10 @@
 package dev.parley.http.network;
 
 import static dev.parley.Wait.await;
-import static dev.parley.http.network.TestNetwork.awaitRefusal;
-import static dev.parley.http.network.TestNetwork.join;
-import static dev.parley.http.network.TestNetwork.signed;
-import static dev.parley.http.network.TestNetwork.succeed;
+import static dev.parley.http.network.PrivateNode.awaitRefusal;
+import static dev.parley.http.network.PrivateNode.join;
+import static dev.parley.http.network.PrivateNode.signed;
+import static dev.parley.http.network.PrivateNode.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.Consent;
@@ -12,7 +12,7 @@ import dev.parley.http.HttpOptions;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
-import dev.parley.http.network.TestNetwork.Link;
+import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Hash;
@@ -36,13 +36,13 @@ import org.junit.jupiter.api.io.TempDir;
 class StolenKeyAttackTest {
 
   @TempDir private Path directory;
-  private TestNetwork network;
+  private PrivateNode network;
   private TestUser dora;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new TestNetwork(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
     dora = network.member();
   }
 
@@ -52,7 +52,7 @@ class StolenKeyAttackTest {
   }
 
   private Hash change(OpType type, TestUser target, Role role, Terms terms) {
-    return TestNetwork.change(network.admin, network.roster, type, target.address(), role, terms);
+    return PrivateNode.change(network.admin, network.roster, type, target.address(), role, terms);
   }
 
   private static int status(TestUser user) {
@@ -68,21 +68,21 @@ class StolenKeyAttackTest {
     assertThat(join(dora, network.link(Terms.NONE)).json().getString("reason"))
         .isEqualTo("removed");
     MemberOp add =
-        TestNetwork.op(
+        PrivateNode.op(
             network.admin,
             network.roster,
             OpType.ADD,
             dora.address(),
             Role.MEMBER,
             Terms.NONE,
-            TestNetwork.heads(network.admin, network.roster));
+            PrivateNode.heads(network.admin, network.roster));
     assertThat(network.send(network.admin, add).code()).isEqualTo("validation");
   }
 
   /** The join that another node has taken before it heard of the lock-out. */
   private void joinElsewhere(TestUser user, Link link) {
     MemberOp add =
-        TestNetwork.op(
+        PrivateNode.op(
             link.key(),
             network.roster,
             OpType.ADD,
@@ -101,7 +101,7 @@ class StolenKeyAttackTest {
     joinElsewhere(dora, known);
 
     assertThat(status(dora)).isEqualTo(403);
-    assertThat(TestNetwork.members(network.admin, network.roster))
+    assertThat(PrivateNode.members(network.admin, network.roster))
         .doesNotContain(dora.address().toString());
   }
 
@@ -110,14 +110,14 @@ class StolenKeyAttackTest {
     Link known = network.link(Terms.NONE);
     network.remove(dora);
     MemberOp replacing =
-        TestNetwork.op(
+        PrivateNode.op(
             network.admin,
             network.roster,
             OpType.ADD,
             network.stranger().address(),
             Role.INVITATION,
             Terms.NONE.with(Term.REPLACES, dora.address()),
-            TestNetwork.heads(network.admin, network.roster));
+            PrivateNode.heads(network.admin, network.roster));
     joinElsewhere(dora, known);
     assertThat(status(dora)).isEqualTo(200);
 
@@ -134,7 +134,7 @@ class StolenKeyAttackTest {
     join(ben, network.link(Terms.NONE));
     for (TestUser victim : List.of(network.admin, ben)) {
       MemberOp replacing =
-          TestNetwork.op(
+          PrivateNode.op(
               junior,
               network.roster,
               OpType.ADD,
@@ -148,7 +148,7 @@ class StolenKeyAttackTest {
     assertThat(status(network.admin)).isEqualTo(200);
 
     MemberOp undo =
-        TestNetwork.op(
+        PrivateNode.op(
             network.admin,
             network.roster,
             OpType.REMOVE,
@@ -165,7 +165,7 @@ class StolenKeyAttackTest {
   void the_links_of_the_old_key_end_also_in_its_groups() {
     TestUser helper = network.member();
     Link intoGroup =
-        TestNetwork.link(dora, TestNetwork.group(dora), network.stranger(), Terms.NONE);
+        PrivateNode.link(dora, PrivateNode.group(dora), network.stranger(), Terms.NONE);
 
     network.changeKey(dora);
 
@@ -208,10 +208,10 @@ class StolenKeyAttackTest {
   void a_leave_after_a_removal_lets_nobody_in() {
     TestUser next = network.stranger();
     Terms terms = Consent.terms(network.roster.id(), dora.address(), next.key);
-    List<Hash> heads = TestNetwork.heads(dora, network.roster);
+    List<Hash> heads = PrivateNode.heads(dora, network.roster);
     network.remove(dora);
     MemberOp leave =
-        TestNetwork.op(
+        PrivateNode.op(
             dora, network.roster, OpType.REMOVE, dora.address(), Role.MEMBER, terms, heads);
     network.receive(List.of(signed(dora, leave)));
 
@@ -273,7 +273,7 @@ class StolenKeyAttackTest {
         TestNode.options()
             .withRates(new RateLimit(1, 20), RateLimit.OFF)
             .withTrustForwardedFor(true);
-    try (TestNetwork limited = new TestNetwork(directory.resolve("limited"), options)) {
+    try (PrivateNode limited = new PrivateNode(directory.resolve("limited"), options)) {
       TestUser owner = limited.member();
       Map<String, String> thief =
           owner.requestHeaders("GET", "/network", "", System.currentTimeMillis());
@@ -292,7 +292,7 @@ class StolenKeyAttackTest {
     TestUser victim = network.member();
     TestUser helper = network.stranger();
     Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
-    TestNetwork.change(
+    PrivateNode.change(
         dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
     promote(dora, helper);
     promote(helper, dora);
@@ -304,24 +304,24 @@ class StolenKeyAttackTest {
   void an_admin_who_leaves_after_many_adds_is_still_undone() {
     TestUser victim = network.member();
     Hash promotion = change(OpType.ADD, dora, Role.ADMIN, Terms.NONE);
-    TestNetwork.change(
+    PrivateNode.change(
         dora, network.roster, OpType.REMOVE, victim.address(), Role.MEMBER, Terms.NONE);
     for (int i = 0; i < 70; i++) {
       promote(dora, dora);
     }
-    TestNetwork.change(
+    PrivateNode.change(
         dora, network.roster, OpType.REMOVE, dora.address(), Role.MEMBER, Terms.NONE);
 
     assertUndone(promotion, victim);
   }
 
   private void promote(TestUser admin, TestUser target) {
-    TestNetwork.change(admin, network.roster, OpType.ADD, target.address(), Role.ADMIN, Terms.NONE);
+    PrivateNode.change(admin, network.roster, OpType.ADD, target.address(), Role.ADMIN, Terms.NONE);
   }
 
   private void assertUndone(Hash promotion, TestUser victim) {
     MemberOp undo =
-        TestNetwork.op(
+        PrivateNode.op(
             network.admin,
             network.roster,
             OpType.REMOVE,
@@ -334,7 +334,7 @@ class StolenKeyAttackTest {
     Reply reply = network.admin.now().ops(network.roster.id(), body.encode(), "");
 
     assertThat(reply.status()).as(reply.body()).isEqualTo(202);
-    assertThat(TestNetwork.members(network.admin, network.roster))
+    assertThat(PrivateNode.members(network.admin, network.roster))
         .contains(victim.address().toString())
         .doesNotContain(dora.address().toString());
   }

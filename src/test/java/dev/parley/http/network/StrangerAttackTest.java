@@ -1,10 +1,10 @@
 package dev.parley.http.network;
 
 import static dev.parley.Wait.await;
-import static dev.parley.http.network.TestNetwork.change;
-import static dev.parley.http.network.TestNetwork.group;
-import static dev.parley.http.network.TestNetwork.heads;
-import static dev.parley.http.network.TestNetwork.op;
+import static dev.parley.http.network.PrivateNode.change;
+import static dev.parley.http.network.PrivateNode.group;
+import static dev.parley.http.network.PrivateNode.heads;
+import static dev.parley.http.network.PrivateNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.crypto.SigningKey;
@@ -14,8 +14,8 @@ import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.WebClientVerticle;
-import dev.parley.http.network.TestNetwork.Chat;
-import dev.parley.http.network.TestNetwork.Link;
+import dev.parley.http.network.PrivateNode.Chat;
+import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Address;
@@ -47,11 +47,11 @@ import org.junit.jupiter.api.io.TempDir;
 class StrangerAttackTest {
 
   @TempDir private static Path directory;
-  private static TestNetwork network;
+  private static PrivateNode network;
 
   @BeforeAll
   static void start() {
-    network = new TestNetwork(directory);
+    network = new PrivateNode(directory);
   }
 
   @AfterAll
@@ -260,7 +260,7 @@ class StrangerAttackTest {
   @Test
   void after_large_bodies_his_ip_address_is_refused_before_the_next_is_read(@TempDir Path other) {
     HttpOptions options = TestNode.options().withRates(RateLimit.OFF, new RateLimit(1, 200));
-    try (TestNetwork limited = new TestNetwork(other, options)) {
+    try (PrivateNode limited = new PrivateNode(other, options)) {
       byte[] large = new byte[60_000];
       Address peer = limited.admin.address();
       for (int i = 0; i < 3; i++) {

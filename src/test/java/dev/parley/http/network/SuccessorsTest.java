@@ -1,10 +1,10 @@
 package dev.parley.http.network;
 
 import static dev.parley.Wait.await;
-import static dev.parley.http.network.TestNetwork.awaitRefusal;
-import static dev.parley.http.network.TestNetwork.join;
-import static dev.parley.http.network.TestNetwork.signed;
-import static dev.parley.http.network.TestNetwork.succeed;
+import static dev.parley.http.network.PrivateNode.awaitRefusal;
+import static dev.parley.http.network.PrivateNode.join;
+import static dev.parley.http.network.PrivateNode.signed;
+import static dev.parley.http.network.PrivateNode.succeed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.http.TestNode;
@@ -32,13 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SuccessorsTest {
 
   @TempDir private Path directory;
-  private TestNetwork network;
+  private PrivateNode network;
   private TestUser dora;
 
   @BeforeEach
   void start() {
     PushOptions push = PushOptions.DEFAULT.withDirectory(directory);
-    network = new TestNetwork(directory.resolve("db"), TestNode.options().withPush(push));
+    network = new PrivateNode(directory.resolve("db"), TestNode.options().withPush(push));
     dora = network.member();
   }
 
@@ -48,7 +48,7 @@ class SuccessorsTest {
   }
 
   private Hash change(OpType type, TestUser target, Role role, Terms terms) {
-    return TestNetwork.change(network.admin, network.roster, type, target.address(), role, terms);
+    return PrivateNode.change(network.admin, network.roster, type, target.address(), role, terms);
   }
 
   private static int status(TestUser user) {
@@ -139,14 +139,14 @@ class SuccessorsTest {
         old ->
             network.send(
                 network.admin,
-                TestNetwork.op(
+                PrivateNode.op(
                     network.admin,
                     network.roster,
                     OpType.ADD,
                     network.stranger().address(),
                     Role.INVITATION,
                     Terms.NONE.with(Term.REPLACES, old.address()),
-                    TestNetwork.heads(network.admin, network.roster)));
+                    PrivateNode.heads(network.admin, network.roster)));
     assertThat(replace.apply(dora).code()).isEqualTo("exists");
     assertThat(replace.apply(network.stranger()).code()).isEqualTo("not_found");
     network.remove(dora);

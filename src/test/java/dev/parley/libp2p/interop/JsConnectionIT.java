@@ -9,7 +9,7 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2pException;
 import dev.parley.libp2p.PeerInfo;
 import dev.parley.libp2p.interop.JsPeer.Introduction;
-import dev.parley.libp2p.interop.Meeting.Kind;
+import dev.parley.libp2p.interop.PeerPair.Kind;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,7 +32,7 @@ class JsConnectionIT {
   /** Far more than a window, so that both sides must give it back. */
   private static final long MANY_BYTES = TestSize.of(20, 64) << 20;
 
-  private static final Map<Kind, Meeting> MEETINGS = new LinkedHashMap<>();
+  private static final Map<Kind, PeerPair> MEETINGS = new LinkedHashMap<>();
 
   static Stream<Kind> everyKind() {
     return Stream.of(
@@ -55,12 +55,12 @@ class JsConnectionIT {
 
   @AfterAll
   static void stop() {
-    MEETINGS.values().forEach(Meeting::close);
+    MEETINGS.values().forEach(PeerPair::close);
     MEETINGS.clear();
   }
 
   private void meet(Kind kind) {
-    Meeting meeting = MEETINGS.computeIfAbsent(kind, Meeting::of);
+    PeerPair meeting = MEETINGS.computeIfAbsent(kind, PeerPair::of);
     java = meeting.java();
     js = meeting.js();
   }
@@ -268,7 +268,7 @@ class JsConnectionIT {
   @ParameterizedTest
   @MethodSource("eachDialler")
   void a_muxer_is_negotiated_where_the_handshake_names_none(Kind kind) {
-    try (Meeting meeting = Meeting.of(kind, JsOptions::namingNoMuxer)) {
+    try (PeerPair meeting = PeerPair.of(kind, JsOptions::namingNoMuxer)) {
       meeting.js().echo(meeting.java().id(), 10, 1_000);
       assertThat(meeting.java().ping(meeting.js().id())).isNotNegative();
     }
@@ -277,7 +277,7 @@ class JsConnectionIT {
   @ParameterizedTest
   @MethodSource("eachDialler")
   void we_notice_that_js_hangs_up(Kind kind) {
-    try (Meeting meeting = Meeting.of(kind)) {
+    try (PeerPair meeting = PeerPair.of(kind)) {
       // It may dial again, so that another connection is there soon.
       Connection connection = meeting.java().connectionTo(meeting.js().id());
 
@@ -290,7 +290,7 @@ class JsConnectionIT {
   @ParameterizedTest
   @MethodSource("eachDialler")
   void js_notices_that_we_hang_up(Kind kind) {
-    try (Meeting meeting = Meeting.of(kind)) {
+    try (PeerPair meeting = PeerPair.of(kind)) {
       meeting
           .java()
           .async(() -> meeting.java().host().connection(meeting.js().id()).close("enough"));

@@ -3,7 +3,7 @@ package dev.parley.libp2p.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.libp2p.KeyType;
-import dev.parley.libp2p.interop.Meeting.Kind;
+import dev.parley.libp2p.interop.PeerPair.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ class JsWebSocketIT {
   @Test
   void streams_carry_bytes_in_both_directions() {
     Kind kind = new Kind(JsStack.JS3, KeyType.SECP256K1, Dialler.JAVA);
-    try (Meeting meeting = Meeting.of(kind, JsOptions::listeningOnWebSocket)) {
+    try (PeerPair meeting = PeerPair.of(kind, JsOptions::listeningOnWebSocket)) {
       JavaPeer java = meeting.java();
       JsPeer js = meeting.js();
 

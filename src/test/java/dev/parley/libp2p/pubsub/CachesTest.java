@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class CachesTest {
 
-  private final TestNode node = TestNode.on(new VirtualTime(1));
+  private final RouterNode node = RouterNode.on(new VirtualTime(1));
   private final JoinedTopic topic = node.join("news");
   private final JoinedTopic other = node.join("other");
   private final Peer peer = TestPeer.of(node).peer;

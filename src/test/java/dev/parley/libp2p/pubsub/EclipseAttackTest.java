@@ -13,13 +13,13 @@ class EclipseAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
 
-  private TestNode node(ScoreOptions scores) {
-    TestNode node = new TestNode(time, TestNode.OPTIONS.withScores(scores));
+  private RouterNode node(ScoreOptions scores) {
+    RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));
     node.join("news");
     return node;
   }
 
-  private static List<TestPeer> peers(TestNode node, int count, String pattern) {
+  private static List<TestPeer> peers(RouterNode node, int count, String pattern) {
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       TestPeer peer = new TestPeer(node, Protocol.MESHSUB_1_2, false, pattern.formatted(i));
@@ -31,14 +31,14 @@ class EclipseAttackTest {
 
   @Test
   void ten_peers_on_one_address_are_not_penalized() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 10, "6.6.6.6")).allSatisfy(p -> assertThat(p.score()).isZero());
   }
 
   @Test
   void more_than_ten_peers_on_one_address_get_a_quadratic_penalty() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 13, "6.6.6.6"))
         .allSatisfy(peer -> assertThat(peer.score()).isEqualTo(-45));
@@ -46,7 +46,7 @@ class EclipseAttackTest {
 
   @Test
   void a_mesh_that_one_address_fills_is_handed_over_to_others() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> sybils = peers(node, 40, "6.6.6.6");
     sybils.forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     List<TestPeer> honest = peers(node, 6, "10.0.0.%d");
@@ -58,7 +58,7 @@ class EclipseAttackTest {
 
   @Test
   void an_address_shared_by_many_is_not_a_reason_for_a_ban() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> neighbours = peers(node, 40, "6.6.6.6");
     time.run(3_000);
 
@@ -68,7 +68,7 @@ class EclipseAttackTest {
 
   @Test
   void the_penalty_ends_when_enough_peers_have_left() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
     List<TestPeer> peers = peers(node, 13, "6.6.6.6");
     peers.subList(0, 3).forEach(TestPeer::leave);
 
@@ -77,7 +77,7 @@ class EclipseAttackTest {
 
   @Test
   void an_ipv6_64_bit_prefix_counts_as_one_address() {
-    TestNode node = node(ScoreOptions.DEFAULT);
+    RouterNode node = node(ScoreOptions.DEFAULT);
 
     assertThat(peers(node, 13, "2001:db8:1:2::%d"))
         .allSatisfy(peer -> assertThat(peer.score()).isEqualTo(-45));
@@ -85,7 +85,7 @@ class EclipseAttackTest {
 
   @Test
   void addresses_on_the_allow_list_may_be_shared() {
-    TestNode node =
+    RouterNode node =
         node(ScoreOptions.DEFAULT.withColocationAllowed(List.of(IpNetwork.parse("127.0.0.0/8"))));
 
     assertThat(peers(node, 30, "127.0.0.9")).allSatisfy(p -> assertThat(p.score()).isZero());

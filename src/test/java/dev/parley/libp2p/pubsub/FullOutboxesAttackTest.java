@@ -17,11 +17,11 @@ class FullOutboxesAttackTest {
   private final VirtualTime time = new VirtualTime(1);
 
   /** A message's id is its first word. */
-  private final TestNode node =
-      new TestNode(
+  private final RouterNode node =
+      new RouterNode(
           time,
-          TestNode.OPTIONS
-              .withMessageId(message -> RawRpcs.bytes(TestNode.text(message).split(" ")[0]))
+          RouterNode.OPTIONS
+              .withMessageId(message -> RawRpcs.bytes(RouterNode.text(message).split(" ")[0]))
               .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
 
   private final JoinedTopic topic = node.join("news");
@@ -79,7 +79,7 @@ class FullOutboxesAttackTest {
   void a_message_for_many_peers_counts_once() {
     IntStream.range(0, 100).forEach(i -> attacker().say(RawRpcs.subscribe("news")));
 
-    TestNode.publish(topic, data("own"));
+    RouterNode.publish(topic, data("own"));
     time.run(0);
 
     assertThat(node.router.stats().queuedBytes()).isGreaterThan(100L * LENGTH);

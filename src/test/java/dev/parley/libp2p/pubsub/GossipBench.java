@@ -41,13 +41,13 @@ public final class GossipBench {
   public static final class Author {
 
     private final VirtualTime time = new VirtualTime(1);
-    private final TestNode node;
+    private final RouterNode node;
     private final JoinedTopic topic;
     private final Authenticity authenticity;
     private final Random random = new Random(1);
 
     public Author(GossipOptions options) {
-      node = new TestNode(time, options);
+      node = new RouterNode(time, options);
       topic = node.join(TOPIC);
       authenticity = new Authenticity(options.signing(), node.key, node.loop);
     }
@@ -71,13 +71,13 @@ public final class GossipBench {
   public static final class Relay {
 
     private final VirtualTime time = new VirtualTime(2);
-    private final TestNode node;
+    private final RouterNode node;
     private final Counter counter = new Counter();
     private final Peer source;
     private long delivered;
 
     public Relay(GossipOptions options, int peers) {
-      node = new TestNode(time, options.withScores(ScoreOptions.DEFAULT.withoutColocation()));
+      node = new RouterNode(time, options.withScores(ScoreOptions.DEFAULT.withoutColocation()));
       node.router.join(TOPIC, TopicOptions.DEFAULT).handler(message -> delivered++);
       source = peer(99);
       for (int i = 0; i < peers; i++) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GossipSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final TestPeer peer = TestPeer.of(node, "news");
 

@@ -32,7 +32,7 @@ class GossipVectorsTest {
   private static final byte[] PREFIX = "libp2p-pubsub:".getBytes(StandardCharsets.UTF_8);
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = new TestNode(time, GossipOptions.DEFAULT);
+  private final RouterNode node = new RouterNode(time, GossipOptions.DEFAULT);
   private final PrivateKey publisher =
       PrivateKey.of(KeyType.SECP256K1, HEX.parseHex(read("/keys/specSecp256k1/rawPrivate")));
   private final JoinedTopic topic = node.join("p2p-mes/commands");

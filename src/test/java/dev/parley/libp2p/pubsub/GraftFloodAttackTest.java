@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class GraftFloodAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final TestPeer peer = TestPeer.of(node, "news");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class IdontwantSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final TestPeer peer;
 
   IdontwantSpamAttackTest() {
@@ -102,9 +102,9 @@ class IdontwantSpamAttackTest {
     peer.news();
     other.news();
     String large = "x".repeat(250);
-    TestNode strict =
-        new TestNode(
-            time, TestNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withIdontwantThreshold(200)));
+    RouterNode strict =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withIdontwantThreshold(200)));
     strict.join("news").validator(message -> Promise.<Validation>promise().future());
     TestPeer one = TestPeer.of(strict, "news");
     TestPeer two = TestPeer.of(strict, "news");

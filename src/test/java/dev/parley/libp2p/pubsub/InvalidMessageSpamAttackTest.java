@@ -17,14 +17,16 @@ import org.junit.jupiter.api.Test;
 class InvalidMessageSpamAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   private void rejectBad() {
     topic.validator(
         message ->
             Future.succeededFuture(
-                TestNode.text(message).startsWith("bad") ? Validation.REJECT : Validation.ACCEPT));
+                RouterNode.text(message).startsWith("bad")
+                    ? Validation.REJECT
+                    : Validation.ACCEPT));
   }
 
   @Test

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LazyPushTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   /** Peers that are subscribed and not in the mesh. */
@@ -49,7 +49,7 @@ class LazyPushTest {
     time.run(100);
     assertThat(told(few)).isEqualTo(6);
 
-    TestNode other = TestNode.on(time);
+    RouterNode other = RouterNode.on(time);
     assertThat(other.received).isEmpty();
     List<TestPeer> many = outside(40);
     TestPeer.of(node, "news").say(RawRpcs.message("news", "hello again"));
@@ -97,7 +97,7 @@ class LazyPushTest {
     TestPeer stranger = TestPeer.of(node, "something else");
     stranger.news();
 
-    assertThat(TestNode.publish(topic, "hello").result()).isEqualTo(2);
+    assertThat(RouterNode.publish(topic, "hello").result()).isEqualTo(2);
     assertThat(inMesh.news()).containsExactly("MESSAGE news hello");
     assertThat(outside.news()).containsExactly("MESSAGE news hello");
     assertThat(stranger.news()).isEmpty();
@@ -123,7 +123,7 @@ class LazyPushTest {
     flood.say(RawRpcs.subscribe("news"));
     flood.news();
     TestPeer.of(node, "news").say(RawRpcs.message("news", "hello"));
-    TestNode.publish(topic, "own");
+    RouterNode.publish(topic, "own");
 
     assertThat(flood.news()).containsExactly("MESSAGE news own", "MESSAGE news hello");
   }
@@ -131,7 +131,7 @@ class LazyPushTest {
   @Test
   void direct_peers_get_everything_and_are_heard_whatever_their_score() {
     TestPeer model = TestPeer.of(node);
-    TestNode friend = new TestNode(time, TestNode.OPTIONS.withDirect(List.of(model.peer.id)));
+    RouterNode friend = new RouterNode(time, RouterNode.OPTIONS.withDirect(List.of(model.peer.id)));
     friend.join("news");
     Peer direct = friend.router.connected(model.peer.id, "10.0.0.9", false, model);
     friend.router.opened(direct, Protocol.MESHSUB_1_2);
@@ -151,13 +151,14 @@ class LazyPushTest {
 
   @Test
   void a_fanout_is_forgotten_a_minute_after_the_last_message() {
-    TestNode outsider =
-        new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
+    RouterNode outsider =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
     JoinedTopic silent = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
     for (int i = 0; i < 10; i++) {
       TestPeer.of(outsider, "news");
     }
-    TestNode.publish(silent, "one");
+    RouterNode.publish(silent, "one");
     time.run(59_000);
     assertThat(silent.fanout().peers()).hasSize(6);
     time.run(3_000);
@@ -166,14 +167,15 @@ class LazyPushTest {
 
   @Test
   void a_fanout_replaces_peers_that_leave() {
-    TestNode outsider =
-        new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
+    RouterNode outsider =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
     JoinedTopic silent = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
       peers.add(TestPeer.of(outsider, "news"));
     }
-    TestNode.publish(silent, "one");
+    RouterNode.publish(silent, "one");
     peers.stream()
         .filter(peer -> silent.fanout().peers().contains(peer.peer))
         .limit(3)
@@ -199,7 +201,7 @@ class LazyPushTest {
     peer.news();
     peer.lengths.clear();
     for (int i = 0; i < 100; i++) {
-      TestNode.publish(topic, "message " + i);
+      RouterNode.publish(topic, "message " + i);
     }
     peer.news();
 
@@ -208,27 +210,27 @@ class LazyPushTest {
 
   @Test
   void a_message_without_an_id_is_dropped() {
-    TestNode picky = new TestNode(time, TestNode.OPTIONS.withMessageId(message -> null));
+    RouterNode picky = new RouterNode(time, RouterNode.OPTIONS.withMessageId(message -> null));
     JoinedTopic joined = picky.join("news");
     TestPeer.of(picky, "news").say(RawRpcs.message("news", "hello"));
 
     assertThat(picky.received).isEmpty();
-    assertThat(TestNode.publish(joined, "hello").failed()).isTrue();
+    assertThat(RouterNode.publish(joined, "hello").failed()).isTrue();
   }
 
   @Test
   void too_long_a_message_is_not_published() {
     JoinedTopic narrow = node.join("narrow", TopicOptions.DEFAULT.withMaxMessageSize(5));
 
-    assertThat(TestNode.publish(narrow, "123456").failed()).isTrue();
-    assertThat(TestNode.publish(narrow, "12345").succeeded()).isTrue();
+    assertThat(RouterNode.publish(narrow, "123456").failed()).isTrue();
+    assertThat(RouterNode.publish(narrow, "12345").succeeded()).isTrue();
   }
 
   @Test
   void nothing_is_published_in_a_topic_that_was_left() {
     topic.leave();
 
-    assertThat(TestNode.publish(topic, "hello").failed()).isTrue();
+    assertThat(RouterNode.publish(topic, "hello").failed()).isTrue();
     topic.leave();
   }
 }

@@ -7,7 +7,7 @@ import java.util.Deque;
 /** One end of a connection between two routers in memory; what is written arrives after a while. */
 final class MemoryLink implements PeerLink {
 
-  private final TestNode node;
+  private final RouterNode node;
   private final long latency;
   private final Deque<byte[]> unread = new ArrayDeque<>();
   private MemoryLink remote;
@@ -15,13 +15,13 @@ final class MemoryLink implements PeerLink {
   private boolean paused;
   private boolean broken;
 
-  private MemoryLink(TestNode node, long latency) {
+  private MemoryLink(RouterNode node, long latency) {
     this.node = node;
     this.latency = latency;
   }
 
   /** The first node dials the second one. */
-  static void connect(TestNode dialler, TestNode other, long latency) {
+  static void connect(RouterNode dialler, RouterNode other, long latency) {
     MemoryLink near = new MemoryLink(dialler, latency);
     MemoryLink far = new MemoryLink(other, latency);
     near.start(far, true);

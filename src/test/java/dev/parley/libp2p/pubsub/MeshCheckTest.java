@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class MeshCheckTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final TestPeer peer = TestPeer.of(node, "news");
   private final List<String> told = new ArrayList<>();
@@ -24,7 +24,7 @@ class MeshCheckTest {
   private List<String> talk(int seconds, boolean answers) {
     told.clear();
     for (int i = 0; i < seconds; i++) {
-      TestNode.publish(topic, "at " + time.loop().now());
+      RouterNode.publish(topic, "at " + time.loop().now());
       time.run(1_000);
       for (String word : peer.news()) {
         if (!word.startsWith("MESSAGE")) {
@@ -111,7 +111,7 @@ class MeshCheckTest {
   @Test
   void long_messages_are_not_asked_for() {
     for (int i = 0; i < 30; i++) {
-      TestNode.publish(topic, i + "x".repeat(1_000));
+      RouterNode.publish(topic, i + "x".repeat(1_000));
       time.run(1_000);
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class MeshTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   private List<TestPeer> peers(int count, boolean outbound) {
@@ -323,8 +323,9 @@ class MeshTest {
 
   @Test
   void direct_peers_are_outside_of_meshes_and_connected_by_this_host() {
-    PrivateKey friend = new TestNode(time, TestNode.OPTIONS).key;
-    TestNode other = new TestNode(time, TestNode.OPTIONS.withDirect(List.of(friend.peerId())));
+    PrivateKey friend = new RouterNode(time, RouterNode.OPTIONS).key;
+    RouterNode other =
+        new RouterNode(time, RouterNode.OPTIONS.withDirect(List.of(friend.peerId())));
     time.run(100);
     assertThat(other.wanted).containsExactly(friend.peerId());
     time.run(300_000);
@@ -333,8 +334,9 @@ class MeshTest {
 
   @Test
   void a_pruned_peer_gets_other_peers_if_peer_exchange_is_on() {
-    TestNode giving =
-        new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
+    RouterNode giving =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
     giving.join("news");
     List<TestPeer> peers = new ArrayList<>();
     for (int i = 0; i < 14; i++) {
@@ -348,8 +350,9 @@ class MeshTest {
 
   @Test
   void peer_exchange_is_accepted_only_from_peers_with_a_high_score() {
-    TestNode taking =
-        new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
+    RouterNode taking =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withPeerExchange(true)));
     taking.join("news");
     TestPeer peer = TestPeer.of(taking, "news");
     byte[] prune = pruneWithPeer();

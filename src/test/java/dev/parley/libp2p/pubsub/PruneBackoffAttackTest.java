@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PruneBackoffAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ReplayAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final TestPeer peer = TestPeer.of(node, "news");
 
@@ -56,7 +56,7 @@ class ReplayAttackTest {
 
   @Test
   void what_this_host_published_is_not_delivered_to_it() {
-    TestNode.publish(topic, "mine");
+    RouterNode.publish(topic, "mine");
     peer.say(RawRpcs.message("news", "mine"));
 
     assertThat(node.received).isEmpty();
@@ -64,9 +64,9 @@ class ReplayAttackTest {
 
   @Test
   void publishing_the_same_twice_fails() {
-    TestNode.publish(topic, "mine");
+    RouterNode.publish(topic, "mine");
 
-    assertThat(TestNode.publish(topic, "mine").cause()).isInstanceOf(Libp2pException.class);
+    assertThat(RouterNode.publish(topic, "mine").cause()).isInstanceOf(Libp2pException.class);
     assertThat(peer.news()).filteredOn("MESSAGE news mine"::equals).hasSize(1);
   }
 

@@ -19,12 +19,12 @@ class RouterNetworkTest {
 
   private final VirtualTime time = new VirtualTime(1);
   private final Random random = new Random(1);
-  private final List<TestNode> nodes = new ArrayList<>();
+  private final List<RouterNode> nodes = new ArrayList<>();
   private final List<JoinedTopic> topics = new ArrayList<>();
 
   private void start(GossipOptions options, int count) {
     for (int i = 0; i < count; i++) {
-      TestNode node = new TestNode(time, options);
+      RouterNode node = new RouterNode(time, options);
       topics.add(node.join("news"));
       nodes.add(node);
     }
@@ -45,7 +45,7 @@ class RouterNetworkTest {
 
   @Test
   void meshes_settle_within_their_bounds() {
-    start(TestNode.OPTIONS, NODES);
+    start(RouterNode.OPTIONS, NODES);
     time.run(60_000);
 
     assertThat(topics).allSatisfy(topic -> assertThat(topic.meshPeers()).hasSizeBetween(5, 12));
@@ -53,8 +53,8 @@ class RouterNetworkTest {
 
   @Test
   void a_message_reaches_everyone_once() {
-    start(TestNode.OPTIONS, NODES);
-    TestNode.publish(topics.get(0), "hello");
+    start(RouterNode.OPTIONS, NODES);
+    RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES))
@@ -65,8 +65,8 @@ class RouterNetworkTest {
   @Test
   void signed_messages_reach_everyone() {
     start(GossipOptions.DEFAULT.withScores(ScoreOptions.DEFAULT.withoutColocation()), NODES);
-    TestNode.publish(topics.get(0), "hello");
-    TestNode.publish(topics.get(0), "hello");
+    RouterNode.publish(topics.get(0), "hello");
+    RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES))
@@ -75,8 +75,8 @@ class RouterNetworkTest {
 
   @Test
   void without_flooding_a_message_still_reaches_everyone() {
-    start(TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
-    TestNode.publish(topics.get(0), "hello");
+    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
+    RouterNode.publish(topics.get(0), "hello");
     time.run(1_000);
 
     assertThat(nodes.subList(1, NODES)).allSatisfy(n -> assertThat(n.received).hasSize(1));
@@ -84,7 +84,7 @@ class RouterNetworkTest {
 
   @Test
   void mesh_links_are_symmetric() {
-    start(TestNode.OPTIONS, NODES);
+    start(RouterNode.OPTIONS, NODES);
     time.run(30_000);
 
     for (int i = 0; i < NODES; i++) {
@@ -106,12 +106,12 @@ class RouterNetworkTest {
 
   @Test
   void meshes_heal_when_peers_leave() {
-    start(TestNode.OPTIONS, NODES);
+    start(RouterNode.OPTIONS, NODES);
     for (int i = 0; i < NODES / 4; i++) {
       List.copyOf(nodes.get(i).links.values()).forEach(MemoryLink::cut);
     }
     time.run(3_000);
-    TestNode.publish(topics.get(NODES - 1), "still here");
+    RouterNode.publish(topics.get(NODES - 1), "still here");
     time.run(2_000);
 
     assertThat(nodes.subList(NODES / 4, NODES - 1))
@@ -122,22 +122,22 @@ class RouterNetworkTest {
 
   @Test
   void a_partitioned_network_reconnects() {
-    start(TestNode.OPTIONS, NODES);
-    List<TestNode> left = nodes.subList(0, NODES / 2);
+    start(RouterNode.OPTIONS, NODES);
+    List<RouterNode> left = nodes.subList(0, NODES / 2);
     HashSet<Object> leftIds = new HashSet<>();
     left.forEach(node -> leftIds.add(node.key.peerId()));
-    for (TestNode node : nodes.subList(NODES / 2, NODES)) {
+    for (RouterNode node : nodes.subList(NODES / 2, NODES)) {
       List.copyOf(node.links.entrySet()).stream()
           .filter(link -> leftIds.contains(link.getKey()))
           .forEach(link -> link.getValue().cut());
     }
-    TestNode.publish(topics.get(0), "left only");
+    RouterNode.publish(topics.get(0), "left only");
     time.run(10_000);
     assertThat(nodes.get(NODES - 1).received).isEmpty();
     MemoryLink.connect(nodes.get(0), nodes.get(NODES - 1), LATENCY);
     MemoryLink.connect(nodes.get(NODES - 2), nodes.get(1), LATENCY);
     time.run(10_000);
-    TestNode.publish(topics.get(0), "all");
+    RouterNode.publish(topics.get(0), "all");
     time.run(6_000);
 
     assertThat(nodes.subList(NODES / 2, NODES))
@@ -146,14 +146,14 @@ class RouterNetworkTest {
 
   @Test
   void a_peer_that_unsubscribes_and_comes_back_gets_messages_again() {
-    start(TestNode.OPTIONS, NODES);
+    start(RouterNode.OPTIONS, NODES);
     topics.get(3).leave();
     time.run(1_000);
-    TestNode.publish(topics.get(0), "missed");
+    RouterNode.publish(topics.get(0), "missed");
     time.run(15_000);
     JoinedTopic again = nodes.get(3).join("news");
     time.run(15_000);
-    TestNode.publish(topics.get(0), "heard");
+    RouterNode.publish(topics.get(0), "heard");
     time.run(1_000);
 
     assertThat(nodes.get(3).received).containsExactly("heard");
@@ -164,7 +164,7 @@ class RouterNetworkTest {
 
   @Test
   void coming_back_at_once_costs_nobody_score() {
-    start(TestNode.OPTIONS, NODES);
+    start(RouterNode.OPTIONS, NODES);
     topics.get(3).leave();
     time.run(500);
     nodes.get(3).join("news");
@@ -179,16 +179,17 @@ class RouterNetworkTest {
 
   @Test
   void a_publisher_that_does_not_subscribe_reaches_everyone_over_its_fanout() {
-    start(TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
-    TestNode outsider =
-        new TestNode(time, TestNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
+    start(RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)), NODES);
+    RouterNode outsider =
+        new RouterNode(
+            time, RouterNode.OPTIONS.withMesh(MeshOptions.DEFAULT.withFloodPublish(false)));
     JoinedTopic topic = outsider.join("news", TopicOptions.DEFAULT.withSubscribe(false));
     for (int i = 0; i < 15; i++) {
       MemoryLink.connect(outsider, nodes.get(i), LATENCY);
     }
     time.run(1_000);
 
-    assertThat(TestNode.publish(topic, "from outside").result()).isEqualTo(6);
+    assertThat(RouterNode.publish(topic, "from outside").result()).isEqualTo(6);
     time.run(1_000);
     assertThat(nodes).allSatisfy(node -> assertThat(node.received).containsExactly("from outside"));
     assertThat(outsider.received).isEmpty();
@@ -196,10 +197,10 @@ class RouterNetworkTest {
 
   @Test
   void a_late_peer_gets_gossip_about_the_latest_messages() {
-    start(TestNode.OPTIONS, NODES);
-    TestNode.publish(topics.get(0), "just before");
+    start(RouterNode.OPTIONS, NODES);
+    RouterNode.publish(topics.get(0), "just before");
     time.run(500);
-    TestNode late = TestNode.on(time);
+    RouterNode late = RouterNode.on(time);
     late.join("news");
     for (int i = 0; i < 10; i++) {
       MemoryLink.connect(late, nodes.get(i), LATENCY);
@@ -217,8 +218,8 @@ class RouterNetworkTest {
   private static List<Object> run(long seed) {
     RouterNetworkTest run = new RouterNetworkTest();
     run.random.setSeed(seed);
-    run.start(TestNode.OPTIONS, 20);
-    TestNode.publish(run.topics.get(2), "a");
+    run.start(RouterNode.OPTIONS, 20);
+    RouterNode.publish(run.topics.get(2), "a");
     run.time.run(20_000);
     List<Object> facts = new ArrayList<>();
     run.topics.forEach(topic -> facts.add(topic.meshPeers()));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class RpcFuzzTest {
 
   private final VirtualTime time = new VirtualTime(Fuzz.SEED);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final Random random = new Random(Fuzz.SEED);
   private final PrivateKey key = PrivateKey.generate(KeyType.ED25519, random);

@@ -12,7 +12,7 @@ class RpcHandlerTest {
   private static final int COUNT = 3 * RpcHandler.MESSAGES_IN_A_TURN;
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
   private final TestPeer peer = TestPeer.of(node, "news");
 

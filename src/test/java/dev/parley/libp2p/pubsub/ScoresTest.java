@@ -26,14 +26,14 @@ class ScoresTest {
     return new TopicScoring(2, time, first, mesh, failure, invalid);
   }
 
-  private TestNode node(TopicScoring scoring) {
+  private RouterNode node(TopicScoring scoring) {
     return node(peer -> 0, scoring);
   }
 
   /** With a score by the application, so that what is tested does not end in a prune. */
-  private TestNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
+  private RouterNode node(ToDoubleFunction<PeerId> application, TopicScoring scoring) {
     ScoreOptions scores = ScoreOptions.DEFAULT.withoutColocation().withApplication(application);
-    TestNode node = new TestNode(time, TestNode.OPTIONS.withScores(scores));
+    RouterNode node = new RouterNode(time, RouterNode.OPTIONS.withScores(scores));
     node.join("news", TopicOptions.DEFAULT.withScoring(scoring));
     return node;
   }
@@ -42,7 +42,7 @@ class ScoresTest {
 
   @Test
   void p1_time_in_the_mesh_earns_up_to_a_cap() {
-    TestNode node =
+    RouterNode node =
         node(scoring(new TimeInMesh(0.5, 10), NOTHING, MeshDeliveries.OFF, NOTHING, NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     time.run(4_100);
@@ -55,7 +55,7 @@ class ScoresTest {
 
   @Test
   void p2_first_deliveries_earn_up_to_a_cap_and_decay() {
-    TestNode node =
+    RouterNode node =
         node(scoring(NO_TIME, new Counter(3, 0.5, 4), MeshDeliveries.OFF, NOTHING, NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(RawRpcs.message("news", "1"), RawRpcs.message("news", "2"));
@@ -74,7 +74,7 @@ class ScoresTest {
 
   @Test
   void p3_too_few_deliveries_cost_the_square_of_what_is_missing_after_the_activation() {
-    TestNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
+    RouterNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     assertThat(peer.score()).isZero();
     time.run(4_950);
@@ -88,7 +88,7 @@ class ScoresTest {
 
   @Test
   void p3_a_copy_in_time_counts_once_and_a_late_one_does_not() {
-    TestNode node = node(peer -> 100, scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
+    RouterNode node = node(peer -> 100, scoring(NO_TIME, NOTHING, EXPECTED, NOTHING, NOTHING));
     TestPeer first = TestPeer.of(node, "news");
     TestPeer soon = TestPeer.of(node, "news");
     TestPeer late = TestPeer.of(node, "news");
@@ -105,7 +105,7 @@ class ScoresTest {
 
   @Test
   void p3b_a_delivery_deficit_stays_when_a_peer_leaves_the_mesh() {
-    TestNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, new Counter(-1, 0.5, 100), NOTHING));
+    RouterNode node = node(scoring(NO_TIME, NOTHING, EXPECTED, new Counter(-1, 0.5, 100), NOTHING));
     TestPeer peer = TestPeer.of(node, "news");
     time.run(5_050);
     peer.say(RawRpcs.prune("news", 60));
@@ -115,7 +115,7 @@ class ScoresTest {
 
   @Test
   void p4_invalid_messages_cost_their_square_and_decay() {
-    TestNode node =
+    RouterNode node =
         node(scoring(NO_TIME, NOTHING, MeshDeliveries.OFF, NOTHING, new Counter(-1, 0.9, 1_000)));
     TestPeer peer = TestPeer.of(node, "news");
     JoinedTopic topic = node.router.topics().all().iterator().next();
@@ -129,7 +129,7 @@ class ScoresTest {
 
   @Test
   void all_topics_together_earn_no_more_than_the_cap() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     for (int i = 0; i < 10; i++) {
       node.join("topic " + i);
     }
@@ -143,16 +143,16 @@ class ScoresTest {
 
   @Test
   void p5_is_the_application_score_or_zero_if_that_fails() {
-    TestNode node =
-        new TestNode(
+    RouterNode node =
+        new RouterNode(
             time,
-            TestNode.OPTIONS.withScores(
+            RouterNode.OPTIONS.withScores(
                 ScoreOptions.DEFAULT.withoutColocation().withApplication(peer -> 42)));
     assertThat(TestPeer.of(node).score()).isEqualTo(42);
-    TestNode broken =
-        new TestNode(
+    RouterNode broken =
+        new RouterNode(
             time,
-            TestNode.OPTIONS.withScores(
+            RouterNode.OPTIONS.withScores(
                 ScoreOptions.DEFAULT
                     .withoutColocation()
                     .withApplication(
@@ -164,7 +164,7 @@ class ScoresTest {
 
   @Test
   void p7_costs_the_square_of_what_is_above_the_threshold_and_decays() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     TestPeer peer = TestPeer.of(node);
     node.router.scores().penalize(peer.peer.stats, 3);
     assertThat(peer.score()).isZero();
@@ -176,7 +176,7 @@ class ScoresTest {
 
   @Test
   void a_good_score_is_not_kept_when_a_peer_leaves() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     node.join("news");
     TestPeer peer = TestPeer.of(node, "news");
     for (int i = 0; i < 20; i++) {
@@ -190,7 +190,7 @@ class ScoresTest {
 
   @Test
   void a_bad_score_is_kept_for_an_hour_and_does_not_decay_meanwhile() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     TestPeer peer = TestPeer.of(node);
     node.router.scores().penalize(peer.peer.stats, 6);
     double score = peer.score();
@@ -203,7 +203,7 @@ class ScoresTest {
 
   @Test
   void scores_list_their_reasons_and_the_worst_peer_comes_first() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     TestPeer good = TestPeer.of(node);
     TestPeer bad = TestPeer.of(node);
     node.router.scores().penalize(bad.peer.stats, 5);
@@ -215,7 +215,7 @@ class ScoresTest {
 
   @Test
   void below_the_graylist_threshold_only_direct_peers_are_heard() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     node.join("news");
     TestPeer peer = TestPeer.of(node, "news");
     node.router.scores().penalize(peer.peer.stats, 6.1);
@@ -228,13 +228,13 @@ class ScoresTest {
 
   @Test
   void below_the_publish_threshold_own_messages_are_not_sent_there() {
-    TestNode node = TestNode.on(time);
+    RouterNode node = RouterNode.on(time);
     JoinedTopic topic = node.join("news");
     TestPeer peer = TestPeer.of(node, "news");
     node.router.scores().penalize(peer.peer.stats, 5.4);
     peer.news();
 
-    assertThat(TestNode.publish(topic, "hello").result()).isZero();
+    assertThat(RouterNode.publish(topic, "hello").result()).isZero();
     assertThat(peer.news()).isEmpty();
   }
 }

@@ -25,11 +25,11 @@ class SigningTest {
 
   private final VirtualTime time = new VirtualTime(1);
   private final PrivateKey key = PrivateKey.generate(KeyType.SECP256K1, new Random(5));
-  private final TestNode author = new TestNode(time, GossipOptions.DEFAULT);
+  private final RouterNode author = new RouterNode(time, GossipOptions.DEFAULT);
   private final JoinedTopic topic = author.join("news");
 
-  private TestNode node(GossipOptions options) {
-    TestNode node = new TestNode(time, options);
+  private RouterNode node(GossipOptions options) {
+    RouterNode node = new RouterNode(time, options);
     node.join("news");
     return node;
   }
@@ -44,19 +44,19 @@ class SigningTest {
     return unsigned.signed(signer.sign(preimage));
   }
 
-  private int received(TestNode node, Parts parts) {
+  private int received(RouterNode node, Parts parts) {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(new EncodedMessage(topic, parts, key.peerId()).field());
     return node.received.size();
   }
 
-  private TestNode strict() {
+  private RouterNode strict() {
     return node(GossipOptions.DEFAULT);
   }
 
   @Test
   void a_signed_message_is_delivered_with_its_publisher() {
-    TestNode node = new TestNode(time, GossipOptions.DEFAULT);
+    RouterNode node = new RouterNode(time, GossipOptions.DEFAULT);
     node.join("news").handler(message -> node.received.add(message.from().toString()));
     received(node, parts(key, null));
 
@@ -72,7 +72,7 @@ class SigningTest {
 
   @Test
   void a_signature_by_somebody_else_is_refused_and_costs_score() {
-    TestNode node = strict();
+    RouterNode node = strict();
     PrivateKey other = PrivateKey.generate(KeyType.SECP256K1, new Random(6));
 
     assertThat(received(node, parts(other, null))).isZero();
@@ -102,7 +102,7 @@ class SigningTest {
 
   @Test
   void an_invalid_copy_does_not_keep_the_genuine_message_out() {
-    TestNode node = strict();
+    RouterNode node = strict();
     Parts genuine = parts(key, null);
     byte[] broken = genuine.signature().clone();
     broken[20] ^= 1;
@@ -131,8 +131,8 @@ class SigningTest {
 
   @Test
   void a_strict_node_refuses_unsigned_messages_and_an_anonymous_one_refuses_signed_ones() {
-    TestNode anonymous = node(GossipOptions.ANONYMOUS);
-    TestNode strict = strict();
+    RouterNode anonymous = node(GossipOptions.ANONYMOUS);
+    RouterNode strict = strict();
     byte[] data = RawRpcs.bytes("hello");
 
     assertThat(received(strict, Parts.unsigned(data))).isZero();
@@ -147,13 +147,13 @@ class SigningTest {
     byte[] data = RawRpcs.bytes("hello");
     byte[] some = new byte[8];
 
-    assertThat(received(node(TestNode.OPTIONS), new Parts(some, data, 0, 5, null, null, null)))
+    assertThat(received(node(RouterNode.OPTIONS), new Parts(some, data, 0, 5, null, null, null)))
         .isZero();
-    assertThat(received(node(TestNode.OPTIONS), new Parts(null, data, 0, 5, some, null, null)))
+    assertThat(received(node(RouterNode.OPTIONS), new Parts(null, data, 0, 5, some, null, null)))
         .isZero();
-    assertThat(received(node(TestNode.OPTIONS), new Parts(null, data, 0, 5, null, some, null)))
+    assertThat(received(node(RouterNode.OPTIONS), new Parts(null, data, 0, 5, null, some, null)))
         .isZero();
-    assertThat(received(node(TestNode.OPTIONS), new Parts(null, data, 0, 5, null, null, some)))
+    assertThat(received(node(RouterNode.OPTIONS), new Parts(null, data, 0, 5, null, null, some)))
         .isZero();
   }
 
@@ -175,7 +175,7 @@ class SigningTest {
 
   @Test
   void sequence_numbers_of_others_need_not_increase() {
-    TestNode node = strict();
+    RouterNode node = strict();
     byte[] data = RawRpcs.bytes("hello");
     for (long number : new long[] {9, 3}) {
       byte[] sequence = ByteBuffer.allocate(8).putLong(number).array();

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class SilentPeerAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   private void talk(int minutes) {
     for (int i = 0; i < minutes * 12; i++) {
-      TestNode.publish(topic, "at " + time.loop().now());
+      RouterNode.publish(topic, "at " + time.loop().now());
       time.run(5_000);
     }
   }

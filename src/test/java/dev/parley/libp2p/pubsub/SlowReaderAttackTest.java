@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class SlowReaderAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node =
-      new TestNode(
+  private final RouterNode node =
+      new RouterNode(
           time,
           GossipOptions.ANONYMOUS.withLimits(GossipLimits.DEFAULT.withOutbox(1 << 20, 2_000)));
   private final JoinedTopic topic = node.join("news");
@@ -74,7 +74,7 @@ class SlowReaderAttackTest {
     slow.news();
     slow.full = true;
     flood(1_000, 500);
-    TestNode.publish(topic, "own");
+    RouterNode.publish(topic, "own");
     time.run(7_000);
     assertThat(slow.peer.outbox.queuedMessages()).isEqualTo(1);
     time.run(30_000);
@@ -86,7 +86,7 @@ class SlowReaderAttackTest {
     slow.news();
     slow.full = true;
     sender.say(RawRpcs.message("news", "of others"));
-    TestNode.publish(topic, "own");
+    RouterNode.publish(topic, "own");
     topic.leave();
     time.run(0);
     slow.drain();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SubscribeFloodAttackTest {
 
-  private final TestNode node = TestNode.on(new VirtualTime(1));
+  private final RouterNode node = RouterNode.on(new VirtualTime(1));
   private final TestPeer peer = TestPeer.of(node);
 
   private static byte[] flood(int count) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class SybilMeshAttackTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node = TestNode.on(time);
+  private final RouterNode node = RouterNode.on(time);
   private final JoinedTopic topic = node.join("news");
 
   private List<TestPeer> peers(int count, boolean dialled) {
@@ -76,7 +76,7 @@ class SybilMeshAttackTest {
     peers(12, false).forEach(sybil -> sybil.say(RawRpcs.graft("news")));
     TestPeer outside = peers(1, false).get(0);
     outside.news();
-    TestNode.publish(topic, "hello");
+    RouterNode.publish(topic, "hello");
 
     assertThat(outside.news()).contains("MESSAGE news hello");
   }

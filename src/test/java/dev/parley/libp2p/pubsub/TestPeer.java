@@ -19,26 +19,26 @@ final class TestPeer implements PeerLink {
   boolean full;
   boolean paused;
   int refused;
-  private final TestNode node;
+  private final RouterNode node;
 
-  TestPeer(TestNode node, Protocol protocol, boolean outbound, String host) {
+  TestPeer(RouterNode node, Protocol protocol, boolean outbound, String host) {
     this(node, PrivateKey.generate(KeyType.SECP256K1, KEYS), protocol, outbound, host);
   }
 
   private TestPeer(
-      TestNode node, PrivateKey key, Protocol protocol, boolean outbound, String host) {
+      RouterNode node, PrivateKey key, Protocol protocol, boolean outbound, String host) {
     this.node = node;
     this.key = key;
     this.peer = node.router.connected(key.peerId(), host, outbound, this);
     node.router.opened(peer, protocol);
   }
 
-  static TestPeer of(TestNode node) {
+  static TestPeer of(RouterNode node) {
     return new TestPeer(node, Protocol.MESHSUB_1_2, false, "10.0.0.2");
   }
 
   /** A peer that subscribes to a topic. */
-  static TestPeer of(TestNode node, String topic) {
+  static TestPeer of(RouterNode node, String topic) {
     TestPeer peer = of(node);
     peer.say(RawRpcs.subscribe(topic));
     return peer;

@@ -99,7 +99,7 @@ class UnreadableRpcAttackTest {
 
   @Test
   void a_message_longer_than_the_topic_allows_is_refused_and_costs_score() {
-    TestNode node = TestNode.on(new VirtualTime(1));
+    RouterNode node = RouterNode.on(new VirtualTime(1));
     node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(100));
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(RawRpcs.message("news", "x".repeat(100)));
@@ -111,14 +111,14 @@ class UnreadableRpcAttackTest {
 
   @Test
   void own_rpcs_stay_within_the_size_that_all_implementations_accept() {
-    TestNode node = new TestNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
+    RouterNode node = new RouterNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
     JoinedTopic topic = node.join("news");
     for (int i = 0; i < 300; i++) {
       node.join("a topic with a long name, ".repeat(10) + i);
     }
     TestPeer peer = TestPeer.of(node, "news");
     for (int i = 0; i < 4_000; i++) {
-      TestNode.publish(topic, i + "x".repeat(100));
+      RouterNode.publish(topic, i + "x".repeat(100));
     }
     peer.news();
     TestPeer late = TestPeer.of(node, "news");
@@ -132,14 +132,14 @@ class UnreadableRpcAttackTest {
 
   @Test
   void a_very_long_message_is_sent_in_its_own_rpc() {
-    TestNode node = new TestNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
+    RouterNode node = new RouterNode(new VirtualTime(1), GossipOptions.ANONYMOUS);
     JoinedTopic topic = node.join("news", TopicOptions.DEFAULT.withMaxMessageSize(200_000));
     TestPeer peer = TestPeer.of(node, "news");
     peer.news();
     peer.lengths.clear();
-    TestNode.publish(topic, "a");
-    TestNode.publish(topic, "x".repeat(150_000));
-    TestNode.publish(topic, "b");
+    RouterNode.publish(topic, "a");
+    RouterNode.publish(topic, "x".repeat(150_000));
+    RouterNode.publish(topic, "b");
     peer.news();
 
     assertThat(peer.lengths).hasSize(3);

@@ -18,10 +18,10 @@ class ValidationFloodAttackTest {
   private static final int BUDGET = 4 << 20;
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node =
-      new TestNode(
+  private final RouterNode node =
+      new RouterNode(
           time,
-          TestNode.OPTIONS
+          RouterNode.OPTIONS
               .withMessageId(MessageIds::sha256OfData)
               .withLimits(GossipLimits.DEFAULT.withBudgetBytes(BUDGET)));
   private final JoinedTopic topic =

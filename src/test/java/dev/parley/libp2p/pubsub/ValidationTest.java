@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class ValidationTest {
 
   private final VirtualTime time = new VirtualTime(1);
-  private final TestNode node =
-      new TestNode(time, TestNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withPending(8, 16)));
+  private final RouterNode node =
+      new RouterNode(time, RouterNode.OPTIONS.withLimits(GossipLimits.DEFAULT.withPending(8, 16)));
   private final JoinedTopic topic = node.join("news");
   private final List<Promise<Validation>> judgements = new ArrayList<>();
 

@@ -10,7 +10,7 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.NodeRole;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.OpType;
@@ -45,13 +45,13 @@ class EndedLinksTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private PrivateNetwork network;
+  private TestNetwork network;
 
   @BeforeEach
   void found(Vertx vertx) {
     this.vertx = vertx;
     network =
-        PrivateNetwork.found(
+        TestNetwork.found(
             vertx,
             directory,
             options -> options.withClock(clock).withRoles(Set.of(NodeRole.STORE, NodeRole.HTTP)));

@@ -15,7 +15,7 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -50,13 +50,13 @@ class FoundingTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private PrivateNetwork network;
+  private TestNetwork network;
   private Path data;
 
   @BeforeEach
   void found(Vertx vertx) {
     this.vertx = vertx;
-    network = PrivateNetwork.found(vertx, directory);
+    network = TestNetwork.found(vertx, directory);
     data = network.data("first");
   }
 

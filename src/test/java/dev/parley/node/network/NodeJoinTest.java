@@ -11,7 +11,7 @@ import dev.parley.crypto.JoinLink.Form;
 import dev.parley.crypto.Signatures;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.node.network.NetworkFile.Stage;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -39,12 +39,12 @@ class NodeJoinTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private PrivateNetwork network;
+  private TestNetwork network;
 
   @BeforeEach
   void found(Vertx vertx) {
     this.vertx = vertx;
-    network = PrivateNetwork.found(vertx, directory);
+    network = TestNetwork.found(vertx, directory);
   }
 
   @AfterEach
@@ -108,7 +108,7 @@ class NodeJoinTest {
 
   @Test
   void a_link_that_does_not_work_says_why_and_changes_nothing() {
-    URI url = PrivateNetwork.url(network.first());
+    URI url = TestNetwork.url(network.first());
     JoinLink used = network.link(FOR_A_NODE);
     join("second", used);
 
@@ -142,7 +142,7 @@ class NodeJoinTest {
   @Test
   void a_directory_of_another_network_cannot_join() {
     JoinLink other =
-        madeUp(PrivateNetwork.url(network.first()), Form.NETWORK, Hash.of(new byte[Hash.LENGTH]));
+        madeUp(TestNetwork.url(network.first()), Form.NETWORK, Hash.of(new byte[Hash.LENGTH]));
     network.stop("first");
 
     assertThatThrownBy(() -> join("first", other)).hasMessageContaining("another private network");

@@ -4,9 +4,9 @@ import static dev.parley.Wait.await;
 import static dev.parley.Wait.failure;
 import static dev.parley.store.Records.dialog;
 import static dev.parley.store.Records.signed;
-import static dev.parley.store.purge.Club.BEN;
-import static dev.parley.store.purge.Club.CLEO;
-import static dev.parley.store.purge.Club.STRANGER;
+import static dev.parley.store.purge.PrivateStore.BEN;
+import static dev.parley.store.purge.PrivateStore.CLEO;
+import static dev.parley.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.base.DiskSpace;
@@ -49,14 +49,14 @@ class PurgeScheduleTest {
 
   @TempDir Path directory;
   private Vertx vertx;
-  private Club club;
+  private PrivateStore club;
   private Store store;
 
   @BeforeEach
   void open() {
     vertx = Vertx.vertx();
     BusCodec.registerAll(vertx.eventBus());
-    club = new Club(directory);
+    club = new PrivateStore(directory);
   }
 
   @AfterEach
@@ -74,7 +74,8 @@ class PurgeScheduleTest {
   }
 
   private Future<?> submit(SignedRecord record) {
-    Submission submission = new Submission(List.of(Club.stamped(record)), Source.REPLICA, false);
+    Submission submission =
+        new Submission(List.of(PrivateStore.stamped(record)), Source.REPLICA, false);
     return vertx.eventBus().request(addresses.writer(), submission);
   }
 

@@ -4,11 +4,11 @@ import static dev.parley.store.Records.dialog;
 import static dev.parley.store.Records.signed;
 import static dev.parley.store.Records.toGroup;
 import static dev.parley.store.Records.user;
-import static dev.parley.store.purge.Club.ADA;
-import static dev.parley.store.purge.Club.BEN;
-import static dev.parley.store.purge.Club.CLEO;
-import static dev.parley.store.purge.Club.ROOT;
-import static dev.parley.store.purge.Club.STRANGER;
+import static dev.parley.store.purge.PrivateStore.ADA;
+import static dev.parley.store.purge.PrivateStore.BEN;
+import static dev.parley.store.purge.PrivateStore.CLEO;
+import static dev.parley.store.purge.PrivateStore.ROOT;
+import static dev.parley.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Conversation;
@@ -49,11 +49,11 @@ class PurgeTest {
   private static final Terms STRANGERS = Terms.NONE.with(Term.STRANGERS);
 
   @TempDir Path directory;
-  private Club club;
+  private PrivateStore club;
 
   @BeforeEach
   void open() {
-    club = new Club(directory);
+    club = new PrivateStore(directory);
   }
 
   @AfterEach
@@ -112,7 +112,7 @@ class PurgeTest {
     Message other = say(BEN, CLEO);
     assertThat(inbox(CLEO)).hasSize(2);
 
-    club.purge(Terms.NONE.with(Term.CHATS, List.of(group.chat(), Club.ID)));
+    club.purge(Terms.NONE.with(Term.CHATS, List.of(group.chat(), PrivateStore.ID)));
 
     assertThat(club.served(group, add, message, mark, other, club.adaAdded))
         .containsExactly(other, club.adaAdded);
@@ -183,7 +183,8 @@ class PurgeTest {
     club.purge(STRANGERS);
     assertThat(club.offer(early).refusal()).isEqualTo(Refusal.PURGED);
 
-    club.store.apply(List.of(Club.stamped(group), Club.stamped(early)), Source.REPLICA);
+    club.store.apply(
+        List.of(PrivateStore.stamped(group), PrivateStore.stamped(early)), Source.REPLICA);
 
     assertThat(club.served(group, early)).hasSize(2);
   }

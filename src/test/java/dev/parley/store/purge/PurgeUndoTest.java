@@ -2,9 +2,9 @@ package dev.parley.store.purge;
 
 import static dev.parley.store.Records.dialog;
 import static dev.parley.store.Records.signed;
-import static dev.parley.store.purge.Club.BEN;
-import static dev.parley.store.purge.Club.CLEO;
-import static dev.parley.store.purge.Club.ROOT;
+import static dev.parley.store.purge.PrivateStore.BEN;
+import static dev.parley.store.purge.PrivateStore.CLEO;
+import static dev.parley.store.purge.PrivateStore.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Submission.Source;
@@ -35,11 +35,11 @@ class PurgeUndoTest {
   private static final Terms OF_BEN = Terms.NONE.with(Term.AUTHORS, BEN);
 
   @TempDir Path directory;
-  private Club club;
+  private PrivateStore club;
 
   @BeforeEach
   void open() {
-    club = new Club(directory);
+    club = new PrivateStore(directory);
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class PurgeUndoTest {
   private SignedRecord[] write(int count) {
     List<SignedRecord> records =
         IntStream.range(0, count)
-            .mapToObj(i -> Club.stamped(dialog(BEN, CLEO, "m" + i, club.tick())))
+            .mapToObj(i -> PrivateStore.stamped(dialog(BEN, CLEO, "m" + i, club.tick())))
             .toList();
     club.store.apply(records, Source.REPLICA);
     return records.toArray(SignedRecord[]::new);

@@ -1,9 +1,9 @@
 package dev.parley.store.purge;
 
-import static dev.parley.store.purge.Club.ADA;
-import static dev.parley.store.purge.Club.BEN;
-import static dev.parley.store.purge.Club.CLEO;
-import static dev.parley.store.purge.Club.STRANGER;
+import static dev.parley.store.purge.PrivateStore.ADA;
+import static dev.parley.store.purge.PrivateStore.BEN;
+import static dev.parley.store.purge.PrivateStore.CLEO;
+import static dev.parley.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.LiveFile;
@@ -43,7 +43,7 @@ class PurgedFileRecordsTest {
   @ParameterizedTest
   @MethodSource("purges")
   void a_purged_file_is_not_live_until_the_purge_is_undone(Address author, Terms terms) {
-    try (Club club = new Club(directory)) {
+    try (PrivateStore club = new PrivateStore(directory)) {
       FileRecord file = club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
       club.receive(Records.file(author, CLEO, 1, 5_000, club.tick()));
       FileRecord kept = club.receive(Records.file(CLEO, ADA, 1, 5_000, club.tick()));
@@ -69,7 +69,7 @@ class PurgedFileRecordsTest {
     }
   }
 
-  private static List<FileRef> live(Club club) {
+  private static List<FileRef> live(PrivateStore club) {
     LiveFile.Page page = (LiveFile.Page) club.store.answer(new Query.LiveFiles(null, 10));
     return page.files().stream().map(LiveFile::ref).toList();
   }

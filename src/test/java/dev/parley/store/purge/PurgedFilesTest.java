@@ -1,7 +1,7 @@
 package dev.parley.store.purge;
 
-import static dev.parley.store.purge.Club.BEN;
-import static dev.parley.store.purge.Club.CLEO;
+import static dev.parley.store.purge.PrivateStore.BEN;
+import static dev.parley.store.purge.PrivateStore.CLEO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.files.FileDirectory;
@@ -28,14 +28,14 @@ class PurgedFilesTest {
   private static final Terms OF_BEN = Terms.NONE.with(Term.AUTHORS, BEN);
 
   private final SampleFile file = SampleFile.of(BEN, 1_000, 1);
-  private Club club;
+  private PrivateStore club;
   private Store store;
   private FileDirectory directory;
   private FileStore files;
 
   @BeforeEach
   void open(@TempDir Path data) throws IOException {
-    club = new Club(data);
+    club = new PrivateStore(data);
     club.store.close();
     store = club.openStore(club.options);
     club.store = store.inline();

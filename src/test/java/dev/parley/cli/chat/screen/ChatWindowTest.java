@@ -3,6 +3,7 @@ package dev.parley.cli.chat.screen;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
@@ -11,7 +12,6 @@ import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
-import dev.parley.client.TestNode;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
@@ -54,14 +54,14 @@ class ChatWindowTest {
   private final SigningKey bob = SigningKey.random();
   private final Vertx vertx = Vertx.vertx();
 
-  private TestNode node;
+  private ApiNode node;
   private ChatClient aliceClient;
   private EncryptedClient bobClient;
   private TestWindow window;
 
   @BeforeEach
   void open() throws IOException {
-    node = TestNode.start(data.resolve("node"));
+    node = ApiNode.start(data.resolve("node"));
     bobClient = client(bob).encrypted();
     aliceClient = client(alice);
     window = new TestWindow(aliceClient, data);

@@ -12,7 +12,7 @@ import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.Parley;
-import dev.parley.node.PrivateNetwork;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
@@ -89,7 +89,7 @@ class PrivateChatWindowTest {
   @Test
   void typing_reaches_the_status_line_of_somebody_at_another_node() throws Exception {
     Vertx vertx = Vertx.vertx();
-    try (PrivateNetwork network = PrivateNetwork.found(vertx, directory)) {
+    try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       ChatClient ada = person(network, network.first());
       ChatClient ben = person(network, network.addNode("second"));
       TestWindow atAda = new TestWindow(ada, directory);
@@ -117,7 +117,7 @@ class PrivateChatWindowTest {
   }
 
   /** It waits until the node knows that the person is in the network. */
-  private static ChatClient person(PrivateNetwork network, Parley node) {
+  private static ChatClient person(TestNetwork network, Parley node) {
     ChatStorage storage = ChatStorage.inMemory();
     OwnKeys.create(storage.keys(), new SecureRandom());
     ChatClient chat = ChatClient.of(network.client(node, network.addPerson(Role.MEMBER)), storage);

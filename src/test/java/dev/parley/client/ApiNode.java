@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** A node on a free port. */
-public final class TestNode implements AutoCloseable {
+public final class ApiNode implements AutoCloseable {
 
   private final Vertx vertx = Vertx.vertx();
   private final Store store;
@@ -40,13 +40,13 @@ public final class TestNode implements AutoCloseable {
   private final HttpService http;
   private final NodeId peerId;
 
-  private final Supplier<TestNode> successor;
+  private final Supplier<ApiNode> successor;
 
-  private TestNode(StoreOptions kept, RateLimit limit, InstantSource clock) {
+  private ApiNode(StoreOptions kept, RateLimit limit, InstantSource clock) {
     this(kept, limit, clock, PrivateKey.generate(KeyType.SECP256K1, new SecureRandom()), 0);
   }
 
-  private TestNode(
+  private ApiNode(
       StoreOptions kept, RateLimit limit, InstantSource clock, PrivateKey key, int port) {
     peerId = NodeId.of(key.peerId().bytes());
     Addresses addresses = Addresses.of(peerId);
@@ -64,27 +64,27 @@ public final class TestNode implements AutoCloseable {
             HttpService.open(
                 vertx, options, node, OperatorOptions.NONE, EntranceOptions.NONE, clock, meters));
     int bound = http.port();
-    successor = () -> new TestNode(kept, limit, clock, key, bound);
+    successor = () -> new ApiNode(kept, limit, clock, key, bound);
   }
 
-  public static TestNode start(Path data) {
+  public static ApiNode start(Path data) {
     return at(data, InstantSource.system());
   }
 
-  public static TestNode at(Path data, InstantSource clock) {
-    return new TestNode(StoreOptions.at(data), RateLimit.OFF, clock);
+  public static ApiNode at(Path data, InstantSource clock) {
+    return new ApiNode(StoreOptions.at(data), RateLimit.OFF, clock);
   }
 
-  public static TestNode keeping(Duration retention, Path data, InstantSource clock) {
-    return new TestNode(StoreOptions.at(data).withRetention(retention), RateLimit.OFF, clock);
+  public static ApiNode keeping(Duration retention, Path data, InstantSource clock) {
+    return new ApiNode(StoreOptions.at(data).withRetention(retention), RateLimit.OFF, clock);
   }
 
-  public static TestNode limited(Path data, RateLimit limit) {
-    return new TestNode(StoreOptions.at(data), limit, InstantSource.system());
+  public static ApiNode limited(Path data, RateLimit limit) {
+    return new ApiNode(StoreOptions.at(data), limit, InstantSource.system());
   }
 
   /** Starts a closed node again, with the same data, key and port. */
-  public TestNode startAgain() {
+  public ApiNode startAgain() {
     return successor.get();
   }
 

@@ -39,7 +39,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** A private node whose roster has the root key, the node and one admin. */
-final class TestNetwork implements AutoCloseable {
+final class PrivateNode implements AutoCloseable {
 
   static final String NAME = "Riverside Rowing";
 
@@ -72,11 +72,11 @@ final class TestNetwork implements AutoCloseable {
   /** An operator whom the settings name, and who is not in the roster at first. */
   final TestUser namedOperator;
 
-  TestNetwork(Path directory) {
+  PrivateNode(Path directory) {
     this(directory, TestNode.options());
   }
 
-  TestNetwork(Path directory, HttpOptions options) {
+  PrivateNode(Path directory, HttpOptions options) {
     SigningKey rootKey = SigningKey.random();
     SigningKey operatorKey = SigningKey.random();
     SigningKey namedKey = SigningKey.random();

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The store of a private node, with a root key, the admin Ada and the members Ben and Cleo. */
-final class Club implements AutoCloseable {
+final class PrivateStore implements AutoCloseable {
 
   static final Address ROOT = user(100);
   static final Address ADA = user(101);
@@ -48,7 +48,7 @@ final class Club implements AutoCloseable {
   long spareBytes = Long.MAX_VALUE;
   Predicate<SignedRecord> signatures = record -> true;
 
-  Club(Path directory) {
+  PrivateStore(Path directory) {
     options = StoreOptions.at(directory.resolve("db")).withNetwork(ID);
     undo = directory.resolve("purged");
     open();

@@ -45,7 +45,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A private network of real nodes on loopback, in one Vert.x. Its methods block. */
-public final class PrivateNetwork implements AutoCloseable {
+public final class TestNetwork implements AutoCloseable {
 
   private static final String FIRST = "first";
 
@@ -57,7 +57,7 @@ public final class PrivateNetwork implements AutoCloseable {
   private final SigningKey root;
   private final Hash id;
 
-  private PrivateNetwork(Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
+  private TestNetwork(Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
     this.vertx = vertx;
     this.directory = directory;
     this.settings = settings;
@@ -70,14 +70,14 @@ public final class PrivateNetwork implements AutoCloseable {
   }
 
   /** Founds a network. Its node is called "first". */
-  public static PrivateNetwork found(Vertx vertx, Path directory) {
+  public static TestNetwork found(Vertx vertx, Path directory) {
     return found(vertx, directory, options -> options);
   }
 
   /** The same, with changed options for all nodes. */
-  public static PrivateNetwork found(
+  public static TestNetwork found(
       Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
-    return new PrivateNetwork(vertx, directory, settings);
+    return new TestNetwork(vertx, directory, settings);
   }
 
   /** The options of a node on free ports of loopback. */

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A router in virtual time, and what it wants of its host. */
-final class TestNode implements Network {
+final class RouterNode implements Network {
 
   /** Anonymous messages that are known by their data, so that ids can be read. */
   static final GossipOptions OPTIONS =
@@ -36,15 +36,15 @@ final class TestNode implements Network {
   final List<PeerId> wanted = new ArrayList<>();
   final Map<PeerId, MemoryLink> links = new LinkedHashMap<>();
 
-  TestNode(VirtualTime time, GossipOptions options) {
+  RouterNode(VirtualTime time, GossipOptions options) {
     this.time = time;
     this.loop = time.loop();
     this.key = PrivateKey.generate(KeyType.ED25519, loop.random());
     this.router = new GossipRouter(key, loop, options, this);
   }
 
-  static TestNode on(VirtualTime time) {
-    return new TestNode(time, OPTIONS);
+  static RouterNode on(VirtualTime time) {
+    return new RouterNode(time, OPTIONS);
   }
 
   JoinedTopic join(String topic) {
