@@ -12,6 +12,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.PeerId;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.Convergence;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.network.RootKeyFile;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -181,6 +183,11 @@ public final class BalancedNetwork implements AutoCloseable {
         .atMost(PATIENCE)
         .ignoreExceptions()
         .until(() -> http.send(probe, BodyHandlers.discarding()).statusCode() == 200);
+  }
+
+  /** Waits until all nodes hold the same records. All must be running. */
+  public void converged() {
+    Convergence.awaitSame(IntStream.range(0, NODES).mapToObj(this::data).toList());
   }
 
   /** Stops a node in order, which takes its time to drain. */

@@ -50,10 +50,7 @@ class DamageIT {
     network.start(0);
     network.embed(1);
     await(writing.until(network.url(0), MESSAGES), Wait.LONG);
-    // The comparison of nodes leaves out the youngest messages.
-    await()
-        .pollInterval(Duration.ofSeconds(1))
-        .until(() -> writing.missingOn(network.url(1)).isEmpty());
+    network.converged();
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static dev.parley.Wait.await;
 import dev.parley.FreePort;
 import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.keys.HostKeyFile;
+import dev.parley.node.Convergence;
 import dev.parley.node.NodeConfig;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
@@ -203,15 +204,9 @@ final class JarNetwork implements AutoCloseable {
     }
   }
 
-  /** Waits until an onlooker finds no difference between two running nodes. */
-  void awaitSame(int one, int other) throws IOException {
-    String[] command = {
-      "verify", "--node", url(one).toString(), "--against", url(other).toString()
-    };
-    await()
-        .atMost(Duration.ofMinutes(2))
-        .pollInterval(Duration.ofSeconds(1))
-        .until(() -> new Shell().run(command), result -> result.code() == 0);
+  /** Waits until all nodes hold the same records. All must be running. */
+  void converged() {
+    Convergence.awaitSame(places.stream().map(place -> place.data).toList());
   }
 
   /** Stops a node cleanly. */

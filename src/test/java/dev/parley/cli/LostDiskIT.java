@@ -100,6 +100,7 @@ class LostDiskIT {
       }
       isOver = true;
       await(Future.all(senders), Wait.LONG);
+      network.converged();
       for (int node = 0; node < NODES; node++) {
         awaitAllOn(network, node, rounds);
       }

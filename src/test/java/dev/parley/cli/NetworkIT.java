@@ -95,15 +95,16 @@ class NetworkIT {
     network.embed(0);
     Writing before = write(0, TestSize.of(200, 500));
     network.start(1);
-    eventually(() -> holdsAll(before, 1));
+    eventually(() -> before.missingOn(network.url(1)).isEmpty());
     network.kill(1);
     Writing meanwhile = write(0, TestSize.of(200, 2_000));
     network.start(1);
     network.embed(2);
 
+    network.converged();
     for (int node : List.of(1, 2)) {
-      eventually(() -> holdsAll(before, node));
-      eventually(() -> holdsAll(meanwhile, node));
+      before.requireAllOn(network.url(node));
+      meanwhile.requireAllOn(network.url(node));
     }
     assertSameExports();
   }
@@ -161,10 +162,10 @@ class NetworkIT {
     network.embed(0);
     network.embed(2);
 
+    network.converged();
     for (int node = 0; node < 3; node++) {
-      int at = node;
-      eventually(() -> holdsAll(first, at));
-      eventually(() -> holdsAll(second, at));
+      first.requireAllOn(network.url(node));
+      second.requireAllOn(network.url(node));
     }
     assertSameExports();
   }
@@ -218,10 +219,6 @@ class NetworkIT {
     return writing;
   }
 
-  private boolean holdsAll(Writing writing, int node) throws Exception {
-    return writing.missingOn(network.url(node)).isEmpty();
-  }
-
   private static List<String> members(ParleyClient client, Hash group) throws Exception {
     MemberPage page = await(client.groups().members(group, 100, null).otherwise((MemberPage) null));
     return page == null ? List.of() : page.members().stream().map(NetworkIT::nameAndRole).toList();
@@ -239,11 +236,9 @@ class NetworkIT {
     await().atMost(SOON).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
-  /** From outside while they run, then byte for byte. */
+  /** While they run, then byte for byte. */
   private void assertSameExports() throws Exception {
-    for (int other = 1; other < 3; other++) {
-      network.awaitSame(0, other);
-    }
+    network.converged();
     network.terminateAll();
     assertThat(Exports.of(network.data(1))).isEqualTo(Exports.of(network.data(0)));
     assertThat(Exports.of(network.data(2))).isEqualTo(Exports.of(network.data(0)));

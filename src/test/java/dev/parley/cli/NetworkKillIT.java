@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -63,19 +62,16 @@ class NetworkKillIT {
       writings.forEach(Writing::enough);
       await(Future.all(ends), Wait.LONG);
       long quietSince = System.nanoTime();
-      long equal = awaitEqualCounts(network);
+      network.converged();
       System.out.printf(
           "equal %d ms after the last write, messages=%d committed=%d%n",
-          (System.nanoTime() - quietSince) / 1_000_000, equal, committed());
+          (System.nanoTime() - quietSince) / 1_000_000, network.node(0).messages(), committed());
       for (int node = 0; node < NODES; node++) {
         for (Writing writing : writings) {
           writing.requireAllOn(network.url(node));
         }
       }
-      for (int node = 1; node < NODES; node++) {
-        network.awaitSame(0, node);
-      }
-      assertThat(counts(network)).containsOnly(equal);
+
       network.terminateAll();
       for (int node = 1; node < NODES; node++) {
         assertThat(Exports.of(network.data(node))).isEqualTo(Exports.of(network.data(0)));
@@ -92,22 +88,5 @@ class NetworkKillIT {
     writing.pauses(Duration.ofMillis(TestSize.of(1_500, 200)));
     writings.add(writing);
     ends.add(writing.until(network.url(node)));
-  }
-
-  /** No node drops a message, so equal counts that are the same at the end are equal sets. */
-  private static long awaitEqualCounts(JarNetwork network) {
-    return await()
-        .atMost(Duration.ofMinutes(3))
-        .pollInterval(Duration.ofMillis(500))
-        .until(() -> counts(network), counts -> Set.copyOf(counts).size() == 1)
-        .get(0);
-  }
-
-  private static List<Long> counts(JarNetwork network) throws Exception {
-    List<Long> counts = new ArrayList<>();
-    for (int node = 0; node < NODES; node++) {
-      counts.add(network.node(node).messages());
-    }
-    return counts;
   }
 }

@@ -31,12 +31,12 @@ class DialByUrlTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private WebSocketNodes nodes;
+  private TestNetwork nodes;
 
   @BeforeEach
   void prepare(Vertx vertx) {
     this.vertx = vertx;
-    nodes = new WebSocketNodes(vertx, directory);
+    nodes = TestNetwork.empty(vertx, directory);
   }
 
   @AfterEach
@@ -72,14 +72,15 @@ class DialByUrlTest {
     int port = FreePort.next();
     int own = FreePort.next();
     String urls = "http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(port, own);
-    Parley node = nodes.start("access=open", "http.port=" + own, "p2p.bootstrap=" + urls);
+    Parley node =
+        nodes.startOnWebSocket("access=open", "http.port=" + own, "p2p.bootstrap=" + urls);
 
-    Parley first = nodes.start("access=open", "http.port=" + port);
+    Parley first = nodes.startOnWebSocket("access=open", "http.port=" + port);
     awaitBootstrap(node, first);
     assertThatThrownBy(() -> ask(node, new PeerCommand.RemoveBootstrap(first.peerId().toString())))
         .hasMessageContaining("p2p.bootstrap");
     await(first.close());
-    Parley withAnotherKey = nodes.start("access=open", "http.port=" + port);
+    Parley withAnotherKey = nodes.startOnWebSocket("access=open", "http.port=" + port);
 
     awaitBootstrap(node, withAnotherKey);
     assertThat(nodes.state(node).discovery().warnings()).isEmpty();
@@ -87,8 +88,8 @@ class DialByUrlTest {
 
   @Test
   void an_operator_adds_a_peer_by_its_url_and_is_told_what_fails() {
-    Parley node = nodes.start("access=open");
-    Parley other = nodes.start("access=open");
+    Parley node = nodes.startOnWebSocket("access=open");
+    Parley other = nodes.startOnWebSocket("access=open");
     String url = TestNetwork.url(other).toString();
     String own = TestNetwork.url(node).toString();
 

@@ -8,7 +8,6 @@ import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import io.vertx.core.Future;
@@ -17,7 +16,6 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.deployment.DeploymentContext;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,31 +37,20 @@ class P2pVerticleTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
+  private TestNetwork network;
   private Parley writer;
   private Parley reader;
 
   @BeforeEach
   void start(Vertx vertx) {
     this.vertx = vertx;
-    writer = node("writer", List.of());
+    network = TestNetwork.empty(vertx, directory);
+    writer = node("writer");
   }
 
-  private Parley node(String name, List<Multiaddr> bootstrap) {
-    NetworkOptions network =
-        NetworkOptions.DEFAULT
-            .withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")))
-            .withMdns(false)
-            .withBootstrap(bootstrap);
-    return await(
-        Parley.create(
-            vertx,
-            ParleyOptions.at(directory.resolve(name))
-                .withRoles(Set.of(NodeRole.STORE, NodeRole.P2P))
-                .withNetwork(network.withSyncInterval(Duration.ofMillis(100)))));
-  }
-
-  private void startReader() {
-    reader = node("reader", List.of(Multiaddr.parse(writer.peerAddresses().get(0))));
+  private Parley node(String name) {
+    return network.addNode(
+        name, options -> options.withRoles(Set.of(NodeRole.STORE, NodeRole.P2P)));
   }
 
   private Stream<DeploymentContext> deployed(String verticle) {
@@ -87,28 +74,19 @@ class P2pVerticleTest {
     return message;
   }
 
-  private void untilReaderHas(Message message) {
-    SyncQuery<?> query = new SyncQuery.ByKey(Domain.MESSAGES, List.of(message.key()), 1_000);
-    await()
-        .until(
-            () -> {
-              Future<io.vertx.core.eventbus.Message<SyncAnswer.Records>> found =
-                  vertx.eventBus().request(reader.addresses().reader(), query);
-              return !await(found).body().records().isEmpty();
-            });
-  }
-
   @Test
   void sync_brings_records_while_the_gossip_verticle_is_stopped() {
     undeploy(GOSSIP);
-    startReader();
-    untilReaderHas(write(Source.REPLICA, MINUTE));
+    reader = node("reader");
+    write(Source.REPLICA, MINUTE);
+    network.converged();
+    assertThat(readerHasAny()).isTrue();
   }
 
   @Test
   void gossip_brings_records_while_the_sync_verticles_are_stopped() {
     undeploy(SYNC);
-    startReader();
+    reader = node("reader");
     undeploy(SYNC);
     await().until(() -> write(Source.LOCAL, 0) != null && readerHasAny());
   }

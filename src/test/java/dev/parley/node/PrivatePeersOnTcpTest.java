@@ -3,12 +3,9 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.bus.NetworkQuery;
 import dev.parley.bus.NetworkState;
 import dev.parley.bus.Query;
 import dev.parley.bus.Roster;
-import dev.parley.bus.SyncAnswer;
-import dev.parley.bus.SyncQuery;
 import dev.parley.client.network.LinkClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -42,11 +39,8 @@ class PrivatePeersOnTcpTest {
       List<Parley> nodes =
           List.of(network.first(), network.addNode("second"), network.addNode("third"));
       JoinLink link = network.link(Terms.NONE.with(Term.USES, PEOPLE));
-      await()
-          .until(
-              () ->
-                  areEqual(vertx, nodes)
-                      && nodes.stream().allMatch(node -> state(vertx, node).peers().size() == 2));
+      network.converged();
+      await().until(() -> nodes.stream().allMatch(node -> network.state(node).peers().size() == 2));
 
       List<Future<?>> joins = new ArrayList<>();
       for (int i = 0; i < PEOPLE; i++) {
@@ -55,7 +49,7 @@ class PrivatePeersOnTcpTest {
       }
       await(Future.all(joins));
 
-      await().until(() -> areEqual(vertx, nodes));
+      network.converged();
       assertThat(nodes)
           .allSatisfy(node -> assertThat(network.roster(node).members()).hasSize(PEOPLE + 1));
     }
@@ -65,7 +59,7 @@ class PrivatePeersOnTcpTest {
   void a_removed_node_is_cut_off_learns_why_and_stays_in_the_contacts(Vertx vertx) {
     try (TestNetwork network = TestNetwork.found(vertx, directory)) {
       Parley second = network.addNode("second");
-      await().until(() -> areEqual(vertx, List.of(network.first(), second)));
+      network.converged();
       Address address = Signatures.addressOf(second.peerId());
 
       network.byRoot(OpType.REMOVE, address, Role.NODE, Terms.NONE);
@@ -73,35 +67,15 @@ class PrivatePeersOnTcpTest {
       await()
           .until(
               () ->
-                  PrivatePeersOnTcpTest.<Roster>ask(
-                              vertx, second.addresses().reader(), new Query.CurrentRoster())
+                  network
+                          .<Roster>ask(second.addresses().reader(), new Query.CurrentRoster())
                           .node(address)
                       == null);
-      NetworkState state = state(vertx, network.first());
+      NetworkState state = network.state(network.first());
       assertThat(state.peers()).isEmpty();
       assertThat(state.contacts())
           .extracting(NetworkState.Contact::id)
           .containsExactly(second.peerId().toString());
     }
-  }
-
-  private static boolean areEqual(Vertx vertx, List<Parley> nodes) {
-    return nodes.stream()
-            .map(
-                node ->
-                    PrivatePeersOnTcpTest.<SyncAnswer.Roots>ask(
-                            vertx, node.addresses().reader(), new SyncQuery.Roots())
-                        .roots())
-            .distinct()
-            .count()
-        == 1;
-  }
-
-  private static NetworkState state(Vertx vertx, Parley node) {
-    return ask(vertx, node.addresses().network(), new NetworkQuery());
-  }
-
-  private static <T> T ask(Vertx vertx, String address, Object query) {
-    return await(vertx.eventBus().<T>request(address, query)).body();
   }
 }

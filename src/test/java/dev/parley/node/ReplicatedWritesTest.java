@@ -3,7 +3,6 @@ package dev.parley.node;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
@@ -11,7 +10,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
 import dev.parley.http.api.OtherNode;
-import dev.parley.libp2p.Multiaddr;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Role;
@@ -19,6 +17,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,34 +64,27 @@ class ReplicatedWritesTest {
 
   @Test
   void in_an_open_network_only_a_listed_node_confirms() {
-    Parley first = startOpen("first", null);
-    Parley second = startOpen("second", first);
-    SigningKey key = SigningKey.random();
-    Recipient self = new Recipient.Peer(key.address());
-    ParleyClient atFirst = client(first, key);
-    Receipt copied = send(client(second, key), self);
-    await().atMost(PATIENCE).until(() -> await(atFirst.isStored(copied.key())));
+    try (TestNetwork network = TestNetwork.empty(vertx, directory)) {
+      Parley first = network.addNode("first", options -> options.withAccess(Access.OPEN));
+      Parley second = network.addNode("second", listing(first));
+      SigningKey key = SigningKey.random();
+      Recipient self = new Recipient.Peer(key.address());
+      ParleyClient atFirst = network.client(first, key);
+      ParleyClient atSecond = network.client(second, key);
+      send(atSecond, self);
+      network.converged();
 
-    assertThat(send(atFirst, self).status()).as("asks no stranger").isEqualTo("committed");
-    assertThat(send(client(second, key), self).status()).as("is refused").isEqualTo("committed");
+      assertThat(send(atFirst, self).status()).as("asks no stranger").isEqualTo("committed");
+      assertThat(send(atSecond, self).status()).as("is refused").isEqualTo("committed");
 
-    await(first.close());
-    sendUntilReplicated(client(startOpen("first", second), key), self);
-  }
-
-  /** Starts a node that dials and lists a peer, unless that is null. */
-  private Parley startOpen(String name, Parley peer) {
-    ParleyOptions options = TestNetwork.options(directory.resolve(name)).withAccess(Access.OPEN);
-    if (peer != null) {
-      List<Multiaddr> addresses = peer.peerAddresses().stream().map(Multiaddr::parse).toList();
-      options = options.withNetwork(options.network().withBootstrap(addresses));
-      OtherNode other = new OtherNode(TestNetwork.url(peer).toString(), peer.peerId());
-      options = options.withHttp(options.http().withOtherNodes(List.of(other)));
+      network.stop("first");
+      sendUntilReplicated(network.client(network.addNode("first", listing(second)), key), self);
     }
-    return await(Parley.create(vertx, options));
   }
 
-  private ParleyClient client(Parley node, SigningKey key) {
-    return ParleyClient.create(vertx, ClientOptions.of(TestNetwork.url(node), key));
+  private static UnaryOperator<ParleyOptions> listing(Parley peer) {
+    OtherNode other = new OtherNode(TestNetwork.url(peer).toString(), peer.peerId());
+    return options ->
+        options.withAccess(Access.OPEN).withHttp(options.http().withOtherNodes(List.of(other)));
   }
 }

@@ -102,10 +102,7 @@ class RoundRobinTest {
   @Test
   void each_request_builds_on_the_write_before_it() {
     JoinLink link = network.link(Terms.NONE);
-    for (Parley node : List.of(second, third)) {
-      LinkClient stranger = LinkClient.of(client(url(node), SigningKey.random()));
-      await().ignoreExceptions().until(() -> await(stranger.look(link)) != null);
-    }
+    network.converged();
     ParleyClient alice = client(proxy.url(), SigningKey.random());
 
     await(LinkClient.of(alice).join(link));

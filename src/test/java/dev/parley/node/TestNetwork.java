@@ -1,13 +1,18 @@
 package dev.parley.node;
 
 import static dev.parley.Wait.await;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.MembersPage;
+import dev.parley.bus.NetworkQuery;
+import dev.parley.bus.NetworkState;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Outcomes;
 import dev.parley.bus.Query;
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
+import dev.parley.bus.SyncAnswer;
+import dev.parley.bus.SyncQuery;
 import dev.parley.client.Author;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.ParleyClient;
@@ -22,14 +27,20 @@ import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
+import dev.parley.protocol.sync.Range;
+import dev.parley.protocol.sync.RangeDigest;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,13 +49,18 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A private network of real nodes on loopback, in one Vert.x. Its methods block. */
+/**
+ * Real nodes on loopback, in one Vert.x, known by name. Its methods block. Those about the root
+ * key, people and links need a private network: see {@link #found}.
+ */
 public final class TestNetwork implements AutoCloseable {
 
   private static final String FIRST = "first";
@@ -54,22 +70,21 @@ public final class TestNetwork implements AutoCloseable {
   private final UnaryOperator<ParleyOptions> settings;
   private final Map<String, Parley> nodes = new LinkedHashMap<>();
   private final List<ParleyClient> clients = new ArrayList<>();
-  private final SigningKey root;
-  private final Hash id;
+  private SigningKey root;
+  private Hash id;
 
   private TestNetwork(Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
     this.vertx = vertx;
     this.directory = directory;
     this.settings = settings;
-    id = start(FIRST, options -> options.withAccess(Access.PRIVATE)).networkId();
-    try {
-      root = SigningKey.of(HexSecretFile.read(RootKeyFile.in(data(FIRST))));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
-  /** Founds a network. Its node is called "first". */
+  /** A network without nodes yet. They are local, unless their options say otherwise. */
+  public static TestNetwork empty(Vertx vertx, Path directory) {
+    return new TestNetwork(vertx, directory, options -> options);
+  }
+
+  /** Founds a private network. Its node is called "first". */
   public static TestNetwork found(Vertx vertx, Path directory) {
     return found(vertx, directory, options -> options);
   }
@@ -77,7 +92,14 @@ public final class TestNetwork implements AutoCloseable {
   /** The same, with changed options for all nodes. */
   public static TestNetwork found(
       Vertx vertx, Path directory, UnaryOperator<ParleyOptions> settings) {
-    return new TestNetwork(vertx, directory, settings);
+    TestNetwork network = new TestNetwork(vertx, directory, settings);
+    network.id = network.start(FIRST, options -> options.withAccess(Access.PRIVATE)).networkId();
+    try {
+      network.root = SigningKey.of(HexSecretFile.read(RootKeyFile.in(network.data(FIRST))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return network;
   }
 
   /** The options of a node on free ports of loopback. */
@@ -110,17 +132,27 @@ public final class TestNetwork implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Starts a further node, which joins at the first one by a link. */
+  /** Starts a node that dials all running ones. In a private network it joins by a link instead. */
   public Parley addNode(String name) {
     return addNode(name, options -> options);
   }
 
   public Parley addNode(String name, UnaryOperator<ParleyOptions> change) {
+    if (id == null) {
+      List<Multiaddr> peers =
+          nodes.values().stream()
+              .flatMap(node -> node.peerAddresses().stream())
+              .map(Multiaddr::parse)
+              .toList();
+      return start(
+          name,
+          options -> change.apply(options.withNetwork(options.network().withBootstrap(peers))));
+    }
     JoinLink link = link(Terms.NONE.with(Term.USES, 1).with(Term.FOR_NODES));
     return start(name, options -> change.apply(options.withJoinLink(link)));
   }
 
-  /** Starts a node again after {@link #stop}, on new ports. */
+  /** Starts a node on new ports. It knows no peers but those from before a {@link #stop}. */
   public Parley start(String name) {
     return start(name, options -> options);
   }
@@ -131,8 +163,91 @@ public final class TestNetwork implements AutoCloseable {
     return node;
   }
 
+  /** Starts a node that peers reach only by WebSocket. Each setting is {@code name=value}. */
+  Parley startOnWebSocket(String... overrides) {
+    String name = "node" + nodes.size();
+    JsonObject json =
+        new JsonObject()
+            .put("data", data(name).toString())
+            .put("http.port", 0)
+            .put("http.instances", 2)
+            .put("p2p.listen", List.of())
+            .put("p2p.kademlia", false)
+            .put("p2p.sync_interval", "200ms");
+    for (String setting : overrides) {
+      String[] parts = setting.split("=", 2);
+      json.put(parts[0], parts[1]);
+    }
+    return start(name, defaults -> ParleyOptions.fromJson(json));
+  }
+
+  /** Starts an open node that dials another one at a URL, and waits until both are connected. */
+  Parley dialling(Parley other, String url) {
+    String address = Multiaddr.ofUrl(URI.create(url)) + "/p2p/" + other.peerId();
+    Parley node = startOnWebSocket("access=open", "p2p.bootstrap=" + address);
+    await().until(() -> knows(other, node) && knows(node, other));
+    return node;
+  }
+
+  Parley dialling(Parley other) {
+    return dialling(other, url(other).toString());
+  }
+
+  private boolean knows(Parley node, Parley peer) {
+    return state(node).peers().stream().anyMatch(one -> one.id().equals(peer.peerId().toString()));
+  }
+
   public void stop(String name) {
     await(nodes.remove(name).close());
+  }
+
+  /** Waits until all running nodes hold the same records. The bytes of files may come later. */
+  public void converged() {
+    await().untilAsserted(() -> assertSameRecords(nodes.keySet()));
+  }
+
+  void assertSameRecords(Collection<String> names) {
+    Convergence.assertSame(names, name -> digests(nodes.get(name)));
+  }
+
+  private Map<Domain, RangeDigest> digests(Parley node) {
+    Map<Domain, RangeDigest> digests = new EnumMap<>(Domain.class);
+    for (Domain domain : Domain.values()) {
+      SyncAnswer.Digests answer =
+          ask(node.addresses().reader(), new SyncQuery.Digests(domain, List.of(Range.ALL)));
+      digests.put(domain, answer.digests().get(0));
+    }
+    return digests;
+  }
+
+  /** Writes a message at each of these nodes, and waits until they hold the same records. */
+  void replicate(Parley... some) {
+    List<Parley> writers = List.of(some);
+    writers.forEach(this::write);
+    List<String> names =
+        nodes.keySet().stream().filter(name -> writers.contains(nodes.get(name))).toList();
+    await().untilAsserted(() -> assertSameRecords(names));
+  }
+
+  /** Stores a message of a new key at a node. */
+  void write(Parley node) {
+    SigningKey key = SigningKey.random();
+    SignedRecord message =
+        new Author(key, SigningString.PLAIN, node.peerId())
+            .record(
+                System.currentTimeMillis(),
+                signed -> Message.dialog(key.address(), 0, "hi", Bytes.EMPTY, signed));
+    Outcomes stored =
+        ask(node.addresses().writer(), new Submission(List.of(message), Source.LOCAL, false));
+    assertThat(stored.outcomes().get(0).status()).isEqualTo(Outcome.Status.STORED);
+  }
+
+  public NetworkState state(Parley node) {
+    return ask(node.addresses().network(), new NetworkQuery());
+  }
+
+  <T> T ask(String address, Object query) {
+    return await(vertx.eventBus().<T>request(address, query)).body();
   }
 
   /** A client of any key, in the network or not. It is closed with the network. */
@@ -170,10 +285,7 @@ public final class TestNetwork implements AutoCloseable {
       MemberOp op = sign(type, target, role, terms, prev);
       Submission submission = new Submission(List.of(op), Source.LOCAL, false);
       Outcome outcome =
-          await(vertx.eventBus().<Outcomes>request(first().addresses().writer(), submission))
-              .body()
-              .outcomes()
-              .get(0);
+          this.<Outcomes>ask(first().addresses().writer(), submission).outcomes().get(0);
       if (outcome.refusal() == null) {
         return op;
       }
@@ -206,7 +318,7 @@ public final class TestNetwork implements AutoCloseable {
   /** The first thousand people of the roster, as a node has it. */
   public MembersPage roster(Parley node) {
     Query query = new Query.Members(root.address(), id, 1_000, null);
-    return await(vertx.eventBus().<MembersPage>request(node.addresses().reader(), query)).body();
+    return ask(node.addresses().reader(), query);
   }
 
   /** Stores messages of made-up keys at a node. It goes around the entrance, as an operator can. */

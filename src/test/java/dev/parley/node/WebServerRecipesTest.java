@@ -52,12 +52,12 @@ class WebServerRecipesTest {
   private Path key;
   private SSLContext usual;
   private SSLContext trusting;
-  private WebSocketNodes nodes;
+  private TestNetwork nodes;
   private Process server;
 
   @BeforeEach
   void prepare(Vertx vertx) throws Exception {
-    nodes = new WebSocketNodes(vertx, directory);
+    nodes = TestNetwork.empty(vertx, directory);
     TestCertificate tls = TestCertificate.of("localhost");
     certificate = Files.writeString(directory.resolve("node.pem"), tls.certificate());
     key = Files.writeString(directory.resolve("key.pem"), tls.key());
@@ -122,7 +122,7 @@ class WebServerRecipesTest {
   @Test
   void nodes_replicate_through_a_tunnel_to_the_https_port(Vertx vertx) throws IOException {
     Parley node =
-        nodes.start(
+        nodes.startOnWebSocket(
             "access=open",
             "domain=localhost",
             "http.idle_timeout=2s",
@@ -157,7 +157,7 @@ class WebServerRecipesTest {
   }
 
   private Parley behindWebServer() {
-    return nodes.start(
+    return nodes.startOnWebSocket(
         "access=open",
         "p2p.websocket=on",
         "p2p.deny_networks=" + DENIED,

@@ -40,7 +40,7 @@ class WebSocketAttackTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final List<RawWebSocket> sockets = new ArrayList<>();
-  private WebSocketNodes nodes;
+  private TestNetwork nodes;
 
   /** An open node behind a proxy. */
   private Parley node;
@@ -49,9 +49,9 @@ class WebSocketAttackTest {
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    nodes = new WebSocketNodes(vertx, directory);
+    nodes = TestNetwork.empty(vertx, directory);
     node =
-        nodes.start(
+        nodes.startOnWebSocket(
             "access=open",
             "p2p.websocket=on",
             "http.trust_forwarded_for=true",
@@ -120,7 +120,8 @@ class WebSocketAttackTest {
 
   @Test
   void a_forwarded_address_counts_for_nothing_without_the_setting() throws IOException {
-    Parley direct = nodes.start("access=open", "p2p.websocket=on", "p2p.allow_networks=192.0.2.1");
+    Parley direct =
+        nodes.startOnWebSocket("access=open", "p2p.websocket=on", "p2p.allow_networks=192.0.2.1");
 
     assertThat(open(direct, "X-Forwarded-For: 192.0.2.1").isAdmitted()).isFalse();
   }
@@ -210,7 +211,7 @@ class WebSocketAttackTest {
   @ParameterizedTest
   @ValueSource(strings = {"local", "open"})
   void a_node_on_loopback_accepts_no_page_and_no_proxy(String access) throws IOException {
-    Parley own = nodes.start("access=" + access);
+    Parley own = nodes.startOnWebSocket("access=" + access);
 
     for (String header :
         List.of(
@@ -225,7 +226,7 @@ class WebSocketAttackTest {
 
   @Test
   void an_open_node_behind_a_proxy_accepts_no_strangers_by_default() throws IOException {
-    Parley hidden = nodes.start("access=open", "http.url=https://a.example");
+    Parley hidden = nodes.startOnWebSocket("access=open", "http.url=https://a.example");
 
     RawWebSocket socket = open(hidden);
 

@@ -34,12 +34,12 @@ class WebSocketPeersTest {
   @TempDir private Path directory;
 
   private Vertx vertx;
-  private WebSocketNodes nodes;
+  private TestNetwork nodes;
 
   @BeforeEach
   void prepare(Vertx vertx) {
     this.vertx = vertx;
-    nodes = new WebSocketNodes(vertx, directory);
+    nodes = TestNetwork.empty(vertx, directory);
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class WebSocketPeersTest {
   @Test
   void the_timeouts_and_limits_of_http_leave_a_peer_connected() throws IOException {
     Parley node =
-        nodes.start(
+        nodes.startOnWebSocket(
             "http.idle_timeout=1s",
             "http.request_timeout=1s",
             "http.instances=1",
@@ -76,7 +76,9 @@ class WebSocketPeersTest {
 
   @Test
   void a_node_announces_the_address_that_follows_from_its_url() throws IOException {
-    Parley node = nodes.start("access=open", "p2p.websocket=on", "http.url=https://a.example/chat");
+    Parley node =
+        nodes.startOnWebSocket(
+            "access=open", "p2p.websocket=on", "http.url=https://a.example/chat");
     String address = "/dns/a.example/tcp/443/tls/ws/http-path/chat%2F/p2p/" + node.peerId();
 
     assertThat(node.peerAddresses()).containsExactly(address);
@@ -111,17 +113,13 @@ class WebSocketPeersTest {
                   assertThat(nodes.state(second).peers())
                       .extracting(NetworkState.Peer::address)
                       .containsExactly(Multiaddr.ofUrl(url).toString()));
-      // Until the first ops arrive, the second node has no roster to read.
-      await()
-          .ignoreExceptions()
-          .until(
-              () -> network.roster(second).heads().equals(network.roster(network.first()).heads()));
+      network.converged();
     }
   }
 
   @Test
   void nodes_replicate_through_a_router_below_a_prefix() throws IOException {
-    Parley node = nodes.start("access=local", "http.listen=false");
+    Parley node = nodes.startOnWebSocket("access=local", "http.listen=false");
     Router router = Router.router(vertx);
     router.route("/chat/*").subRouter(node.router());
     HttpServerOptions options = new HttpServerOptions().setCompressionSupported(true);
@@ -137,7 +135,7 @@ class WebSocketPeersTest {
 
   @Test
   void a_node_that_stops_closes_its_web_sockets() throws IOException {
-    Parley node = nodes.start();
+    Parley node = nodes.startOnWebSocket();
     Parley peer = nodes.dialling(node);
     try (RawWebSocket inHandshake = RawWebSocket.open(node.httpPort())) {
       assertThat(inHandshake.isAdmitted()).isTrue();
@@ -152,12 +150,13 @@ class WebSocketPeersTest {
 
   @Test
   void a_process_without_the_role_p2p_says_so() throws IOException {
-    assertThat(refusalBy(nodes.start("roles=store,http"))).contains("does not have the role p2p");
+    assertThat(refusalBy(nodes.startOnWebSocket("roles=store,http")))
+        .contains("does not have the role p2p");
   }
 
   @Test
   void the_setting_turns_it_off() throws IOException {
-    Parley node = nodes.start("p2p.websocket=off", "http.url=https://a.example");
+    Parley node = nodes.startOnWebSocket("p2p.websocket=off", "http.url=https://a.example");
 
     assertThat(refusalBy(node)).contains("p2p.websocket");
     assertThat(node.peerAddresses()).isEmpty();

@@ -12,14 +12,11 @@ import dev.parley.libp2p.KeyType;
 import dev.parley.libp2p.Libp2p;
 import dev.parley.libp2p.Multiaddr;
 import dev.parley.libp2p.PrivateKey;
-import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
 import dev.parley.node.TestNetwork;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +40,8 @@ class WrongPieceFromPeerAttackTest {
 
   @Test
   void wrong_piece_is_not_stored_and_the_right_one_comes_from_another_peer() {
-    NodeFiles victim = start("victim", List.of());
+    TestNetwork network = TestNetwork.empty(vertx, directory);
+    NodeFiles victim = new NodeFiles(vertx, network.addNode("victim"));
     victim.announce(ada, file, file.size(), Duration.ofMinutes(1));
     Multiaddr address = Multiaddr.parse(victim.node().peerAddresses().get(0));
 
@@ -52,18 +50,12 @@ class WrongPieceFromPeerAttackTest {
     await().until(() -> victim.network().files().wrongPieces() > 0);
     assertThat(await(victim.bytes().stats()).bytes()).isZero();
 
-    NodeFiles honest = start("honest", List.of(address));
-    await().until(() -> honest.live(file) != null);
+    NodeFiles honest = new NodeFiles(vertx, network.addNode("honest"));
+    network.converged();
     honest.put(file);
 
     victim.awaitFile(file);
     assertThat(victim.network().files().wrongPieces()).isBetween(1L, 3L);
-  }
-
-  private NodeFiles start(String name, List<Multiaddr> bootstrap) {
-    ParleyOptions options = TestNetwork.options(directory.resolve(name));
-    options = options.withNetwork(options.network().withBootstrap(bootstrap));
-    return new NodeFiles(vertx, await(Parley.create(vertx, options)));
   }
 
   private Host liar(LiveFile live) {

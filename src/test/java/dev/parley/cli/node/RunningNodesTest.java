@@ -14,11 +14,9 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.crypto.SigningKey;
-import dev.parley.http.HttpOptions;
 import dev.parley.libp2p.Multiaddr;
-import dev.parley.node.NetworkOptions;
 import dev.parley.node.Parley;
-import dev.parley.node.ParleyOptions;
+import dev.parley.node.TestNetwork;
 import dev.parley.protocol.NodeId;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -55,8 +53,9 @@ class RunningNodesTest {
   @BeforeEach
   void start(Vertx vertx) {
     this.vertx = vertx;
-    ann = start("ann");
-    bob = start("bob");
+    TestNetwork network = TestNetwork.empty(vertx, directory);
+    ann = network.start("ann", options -> options.withClock(clock));
+    bob = network.start("bob", options -> options.withClock(clock));
   }
 
   @Test
@@ -238,17 +237,6 @@ class RunningNodesTest {
         new java.util.ArrayList<>(List.of("verify", "--node", url(ann), "--against", url(bob)));
     words.addAll(List.of(more));
     return new Shell().run(words.toArray(String[]::new));
-  }
-
-  private Parley start(String name) {
-    NetworkOptions network =
-        NetworkOptions.DEFAULT.withListen(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
-    ParleyOptions options =
-        ParleyOptions.at(directory.resolve(name))
-            .withHttp(HttpOptions.defaults().listenOn("127.0.0.1", 0).withInstances(1))
-            .withNetwork(network)
-            .withClock(clock);
-    return await(Parley.create(vertx, options));
   }
 
   private Receipt send(Parley node) {

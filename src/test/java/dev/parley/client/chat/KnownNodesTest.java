@@ -76,9 +76,7 @@ class KnownNodesTest {
     await(bob.encrypted().keys().publish());
     Recipient toAda = new Recipient.Peer(ada.address());
     await().ignoreExceptions().until(() -> !events.isEmpty());
-    await()
-        .ignoreExceptions()
-        .until(() -> await(bob.encrypted().plain().identity(ada.address())).isPresent());
+    network.converged();
 
     network.stop("second");
 
