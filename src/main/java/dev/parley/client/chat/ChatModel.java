@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -120,6 +121,9 @@ public final class ChatModel {
   private final Executor thread;
   private final LiveFeed feed;
   private final Runnable settingsChanged;
+
+  /** The results that were passed to {@link #use} and are not handled yet. */
+  private final AtomicInteger pending = new AtomicInteger();
 
   /**
    * @param thread runs each change of the model; draw again after each task
@@ -368,15 +372,28 @@ public final class ChatModel {
   }
 
   public <T> void use(Future<T> answer, Consumer<T> use, Consumer<Throwable> failed) {
+    pending.incrementAndGet();
     answer.onComplete(
         result ->
             thread.execute(
                 () -> {
-                  if (result.succeeded()) {
-                    use.accept(result.result());
-                  } else {
-                    failed.accept(result.cause());
+                  try {
+                    if (result.succeeded()) {
+                      use.accept(result.result());
+                    } else {
+                      failed.accept(result.cause());
+                    }
+                  } finally {
+                    pending.decrementAndGet();
                   }
                 }));
+  }
+
+  /**
+   * Whether the model is neither loading nor sending. Events may still be on their way, and
+   * messages may wait for a connection. Any thread may call it.
+   */
+  boolean idle() {
+    return pending.get() == 0;
   }
 }

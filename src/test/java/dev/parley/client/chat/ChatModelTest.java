@@ -68,6 +68,7 @@ class ChatModelTest {
   private void start() {
     model.start();
     eventually(() -> assertThat(model.connection()).isEqualTo(Connection.LIVE));
+    await().until(model::idle);
   }
 
   private void eventually(Runnable assertion) {
@@ -121,6 +122,7 @@ class ChatModelTest {
     start();
     mallory.says(crew, "hello");
     eventually(() -> assertThat(model.names.isAsked(mallory.address)).isTrue());
+    await().until(model::idle);
 
     await(mallory.chat.encrypted().setName("Mallory"));
     chatters.clock.advance(Duration.ofSeconds(11));
@@ -167,7 +169,8 @@ class ChatModelTest {
     sharing.start();
     try {
       eventually(() -> assertThat(sharing.connection()).isEqualTo(ChatModel.Connection.LIVE));
-      eventually(() -> assertThat(sharing.chats.sorted()).hasSize(1));
+      await().until(sharing::idle);
+      thread.execute(() -> assertThat(sharing.chats.sorted()).hasSize(1));
       Chat chat = sharing.chats.sorted().get(0);
 
       await(mallory.chat.typing(alice.dialog));
@@ -190,7 +193,8 @@ class ChatModelTest {
     mallory.says(alice.dialog, "buy this");
     start();
     thread.execute(() -> model.open(model.chats.with(crew)));
-    eventually(
+    await().until(model::idle);
+    thread.execute(
         () -> {
           assertThat(model.chats.sorted()).hasSize(2);
           assertThat(model.chats.open().entries()).hasSize(2);

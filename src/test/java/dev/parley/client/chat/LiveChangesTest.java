@@ -62,7 +62,8 @@ class LiveChangesTest {
           chat = model.chats().with(with);
           model.open(chat);
         });
-    eventually(() -> assertThat(chat.isLoaded()).isTrue());
+    await().until(model::idle);
+    thread.execute(() -> assertThat(chat.isLoaded()).isTrue());
   }
 
   private void eventually(Runnable assertion) {
@@ -129,6 +130,7 @@ class LiveChangesTest {
           assertThat(chat.entries().last().content())
               .isEqualTo(new Content.Timer(Duration.ofDays(1)));
         });
+    await().until(model::idle);
     List<ChatMessage> read = bob.reads(alice.dialog);
     assertThat(read).extracting(ChatMessage::text).containsExactly("", "", "the plan");
     assertThat(read.get(2).reactions().counts()).hasSize(1);

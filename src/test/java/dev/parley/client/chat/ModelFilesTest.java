@@ -84,14 +84,16 @@ class ModelFilesTest {
     Chat chat = model.chats.with(bob.dialog);
     Outgoing message = Outgoing.of("").withFile(FileUpload.of("a.bin", new byte[] {7}));
     thread.execute(() -> model.send(chat, message));
-    eventually(() -> assertThat(chat.entries().last().isPending()).isFalse());
+    await().until(model::idle);
+    thread.execute(() -> assertThat(chat.entries().last().isPending()).isFalse());
     await().until(() -> !bob.reads(alice.dialog).isEmpty());
     FileDownload file = bob.reads(alice.dialog).get(0).downloads().get(0);
     assertThat(await(bob.chat.files().read(file))).containsExactly(7);
 
     thread.execute(() -> model.delete(chat, List.of(chat.entries().last())));
 
-    await().until(() -> bob.reads(alice.dialog).get(0).deletedBy() != null);
+    await().until(model::idle);
+    assertThat(bob.reads(alice.dialog).get(0).deletedBy()).isEqualTo(alice.address);
     assertThatThrownBy(() -> await(bob.chat.files().read(file))).hasMessageContaining("deleted");
   }
 }
