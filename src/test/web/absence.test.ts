@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { Api } from 'engine/node/api';
-import { random } from 'engine/bytes';
 import { next } from 'engine/e2ee/keys';
 import { entropyOf, firstSecret } from 'engine/keys/words';
 import { keySigner, newPrivateKey } from 'engine/signing';
+import { env, random } from './environment';
 import { startProxy } from './proxy';
 import { announce, fill, sender } from './dialogs';
-import { browser, closeAll, mockIntervals, nodes, person, texts, until } from './people';
+import { browser, closeAll, environmentOf, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -35,16 +35,15 @@ describe('after an absence', { skip: nodes.length === 0 }, () => {
     await until(() => texts(ada.opened.value!).slice(2).join() === 'After one week,After two weeks', 'both messages');
   });
 
-  test('a message to somebody who had no key is sent encrypted as soon as there is one', async context => {
-    await mockIntervals(context);
-    const [ada, ben] = [await person('Ada'), new Api(nodes[0]!, keySigner(newPrivateKey()))];
+  test('a message to somebody who had no key is sent encrypted as soon as there is one', async () => {
+    const [ada, ben] = [await person('Ada'), new Api(env, nodes[0]!, keySigner(newPrivateKey(random)))];
     await ada.open(await ada.people.dialog(ben.signer.address));
     const chat = ada.opened.value!;
     await chat.send({ text: 'Welcome' });
     await until(() => chat.messages.value[0]!.delivery?.state === 'failed', 'that Ben has no key');
 
     await announce(ben, { epoch: 1, secret: random(32) }, 'Ben');
-    context.mock.timers.tick(15_000);
+    environmentOf(ada).runIntervals(15_000);
 
     await until(() => chat.messages.value[0]!.delivery?.state === 'sent', 'that it is sent');
     assert.ok(chat.messages.value[0]!.encrypted);

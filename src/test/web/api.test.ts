@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { Api } from 'engine/node/api';
 import { NodeOperator } from 'engine/node/operator';
 import { keySigner, newPrivateKey } from 'engine/signing';
+import { env, random } from './environment';
 
 const HOUR = 3_600_000;
 
@@ -18,9 +19,11 @@ async function signedAhead(nodeAhead: number): Promise<number> {
   });
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve));
   try {
-    await new Api(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, keySigner(newPrivateKey())).get(
-      '/conversations',
-    );
+    await new Api(
+      env,
+      `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      keySigner(newPrivateKey(random)),
+    ).get('/conversations');
     return Number(asked['x-ts']) - Date.now();
   } finally {
     server.close();
@@ -43,7 +46,7 @@ test('an operator learns that the clock is why a node refuses every request', as
       ? Response.json({ peer_id: '16Uiu2' }, { headers })
       : Response.json({ code: 'stale_timestamp' }, { status: 401 }),
   );
-  const operator = new NodeOperator(new Api('', keySigner(newPrivateKey())));
+  const operator = new NodeOperator(new Api(env, '', keySigner(newPrivateKey(random))));
 
   await operator.refresh();
 

@@ -27,12 +27,25 @@ import {
   type WireOp,
 } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
+import { env, random } from './environment';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, previewIn, texts, until, signingKeyOf, restored } from './people';
+import {
+  browser,
+  closeAll,
+  dialog,
+  environmentOf,
+  nodes,
+  person,
+  previewIn,
+  restored,
+  signingKeyOf,
+  texts,
+  until,
+} from './people';
 
 after(closeAll);
 
-const stranger = (): Api => new Api(nodes[0]!, keySigner(newPrivateKey()));
+const stranger = (): Api => new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
 const contentOf = (message: Pick<WireMessage, 'chat_id' | 'kind' | 'peer' | 'msg_type' | 'text'>) =>
   messageContent({ ...message, control: new Uint8Array() });
 
@@ -83,7 +96,7 @@ async function victim(context: TestContext) {
   context.after(() => link.close());
   const ada = await person('Ada', link.url);
   const key = await signingKeyOf(ada);
-  return { ada, address: ada.me.value!.address, tell, answers, api: new Api(nodes[0]!, keySigner(key)) };
+  return { ada, address: ada.me.value!.address, tell, answers, api: new Api(env, nodes[0]!, keySigner(key)) };
 }
 
 test('a lying node cannot alter, repeat, redirect or forge a message', async context => {
@@ -299,14 +312,14 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
   const offer = await ada.account.offerDevice();
   const phone = await enter(offer.code);
   const [none, code] = [new Uint8Array(), parseCode(offer.code)];
-  const thief = new Api(nodes[0]!, keySigner(derive(none, code, 'device address', [], 32)));
+  const thief = new Api(env, nodes[0]!, keySigner(derive(none, code, 'device address', [], 32)));
   const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations'))
     .conversations[0]!;
   const [request] = (await thief.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages;
   const [own, to] = [x25519.keygen(), unbase64(request!.control!).subarray(0, 32)];
   const key = derive(code, agree(own.secretKey, to)!, 'device keys', [own.publicKey, to], 44);
   const box = chacha20poly1305(key.subarray(0, 32), key.subarray(32)).encrypt(
-    utf8(JSON.stringify({ key: hex(newPrivateKey()) })),
+    utf8(JSON.stringify({ key: hex(newPrivateKey(random)) })),
   );
   const answer = { msg_type: 9, text: '', control: concat(own.publicKey, box) };
   const content = messageContent({ ...answer, chat_id, kind: 'dm', peer: peer! });
@@ -337,6 +350,7 @@ for (const [what, bury] of Object.entries({
     const first = await enter(offer.code);
     await until(() => offer.state.value.step === 'asking', 'a device asks');
     const thief = new Api(
+      env,
       nodes[0]!,
       keySigner(derive(new Uint8Array(), parseCode(offer.code), 'device address', [], 32)),
     );
@@ -397,13 +411,12 @@ test('the identity is published again when the node serves an older one', async 
   assert.ok(again.ts > reset.ts);
 });
 
-test('a key reset replaces an identity from a device whose clock is ahead', async context => {
+test('a key reset replaces an identity from a device whose clock is ahead', async () => {
   const ada = await person('Ada');
   const published = () => stranger().get<WireIdentity>(`/identity/${ada.me.value!.address}`);
-  const { now } = Date;
-  const ahead = context.mock.method(Date, 'now', () => now() + 15_000);
+  environmentOf(ada).aheadMs = 15_000;
   await ada.account.rename('Ada Adler');
-  ahead.mock.restore();
+  environmentOf(ada).aheadMs = 0;
   const before = await published();
 
   await ada.account.resetEncryptionKey();
@@ -600,7 +613,10 @@ test('an event that keeps failing does not hold up the events of other chats', a
 
 for (const kind of ['dialog', 'group']) {
   test(`a message in a ${kind} is encrypted to the new key a minute after a reset`, async context => {
-    const [ben, device] = [await person('Ben'), await Device.open(randomUUID(), new URL(nodes[0]!), () => undefined)];
+    const [ben, device] = [
+      await person('Ben'),
+      await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined),
+    ];
     context.after(() => device.remove());
     await new AccountActions(device).start('Ada');
     const [ada, { person: people, chat: chats }] = [device.user.value!, device.store.tables];

@@ -7,6 +7,7 @@ import { hlcAt } from 'engine/records';
 import type { Chat } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { fill, sender } from './dialogs';
+import { env } from './environment';
 import {
   afterLongAbsence,
   arrivalsAt,
@@ -14,7 +15,7 @@ import {
   closeAll,
   closeTabs,
   databaseOf,
-  mockIntervals,
+  environmentOf,
   nodes,
   texts,
   until,
@@ -25,7 +26,7 @@ after(closeAll);
 const DAY = 86_400_000;
 
 describe('the backlog of a chat', () => {
-  const empty = newChat('', { kind: 'dm' });
+  const empty = newChat('', { kind: 'dm' }, env.now());
   const shown = (chat: Chat): string[] => rangesOf(chat).map(({ from, before }) => `${from}..${before}`);
 
   test('shrinks by pages from any place, and leaves out what is deleted', () => {
@@ -141,7 +142,6 @@ describe('a new device', { skip: nodes.length === 0 }, () => {
   });
 
   test('says when the storage is full, loses no message, and goes on when there is room', async context => {
-    await mockIntervals(context);
     let isFull = false;
     let hasBeenFull = false;
     watchPages(context, () => void (isFull ||= !hasBeenFull));
@@ -158,7 +158,7 @@ describe('a new device', { skip: nodes.length === 0 }, () => {
     await until(() => device.connection.value.state === 'offline', 'that the event is put off');
     assert.equal(device.backfill.fetching.value!.done, 0);
     [isFull, hasBeenFull] = [false, true];
-    context.mock.timers.tick(5_000);
+    environmentOf(device).runIntervals(5_000);
 
     await fetched(device);
     assert.deepEqual(device.problems.value, []);

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { startProxy } from './proxy';
-import { browser, closeAll, closeTabs, dialog, mockIntervals, nodes, person, texts, until } from './people';
+import { browser, closeAll, closeTabs, dialog, environmentOf, nodes, person, texts, until } from './people';
 
 after(closeAll);
 
@@ -80,12 +80,11 @@ describe('a device', { skip: nodes.length === 0 }, () => {
       ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
     );
     context.after(() => link.close());
-    await mockIntervals(context);
     const ada = await person('Ada', link.url);
     const peer = (equal_ms_ago: number | null) => ({ sync: [{ domain: 'message', equal_ms_ago }] });
     const becomes = (catching_up: boolean, ...peers: object[]): void => {
       network = { catching_up, peers };
-      context.mock.timers.tick(15_000);
+      environmentOf(ada).runIntervals(15_000);
     };
 
     becomes(true, peer(null));

@@ -1,12 +1,13 @@
 /** Fills a node with the encrypted dialogs of one user, without a browser. */
 import { Api } from 'engine/node/api';
-import { base64, random } from 'engine/bytes';
+import { base64 } from 'engine/bytes';
 import { inboxKey, type InboxKey, type UserSecret } from 'engine/e2ee/keys';
 import { pairKey, pairSource, seal } from 'engine/e2ee/sealed';
 import { encodeIdentity, withName } from 'engine/identity';
 import { firstSecret, newEntropy, signingKey, wordsOf } from 'engine/keys/words';
 import { dialogId, identityContent, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
+import { env, random } from './environment';
 
 export interface Writer {
   readonly api: Api;
@@ -14,7 +15,7 @@ export interface Writer {
 }
 
 const publish = (node: string, key: Uint8Array, secret: Uint8Array, name: string) =>
-  announce(new Api(node, keySigner(key)), { epoch: 1, secret }, name);
+  announce(new Api(env, node, keySigner(key)), { epoch: 1, secret }, name);
 
 /** Publishes an identity with the key of this secret. */
 export async function announce(api: Api, secret: UserSecret, name: string): Promise<Writer> {
@@ -30,11 +31,17 @@ export function sender(from: Writer, to: Writer): (text: string) => Promise<unkn
   const context = { chat: dialogId(author, peer), author, dialog: true };
   const key = pairKey(from.inbox, from.inbox.public, to.inbox.public, context);
   return async text => {
-    const control = seal(key, pairSource(from.inbox.public, to.inbox.public), context, {
-      type: 0,
-      text,
-      control: new Uint8Array(),
-    });
+    const control = seal(
+      key,
+      pairSource(from.inbox.public, to.inbox.public),
+      context,
+      {
+        type: 0,
+        text,
+        control: new Uint8Array(),
+      },
+      random,
+    );
     const content = messageContent({ chat_id: context.chat, kind: 'dm', peer, msg_type: 0, text: '', control });
     return from.api.write(
       await from.api.prepare(
@@ -52,11 +59,11 @@ export function sender(from: Writer, to: Writer): (text: string) => Promise<unkn
  * The user begins each dialog. Then "Friend 7" writes until "Message 20 of dialog 7" is the last, if `messages` is 20.
  */
 export async function fill(node: string, dialogs: number, messages: number) {
-  const entropy = newEntropy();
+  const entropy = newEntropy(random);
   const user = await publish(node, await signingKey(entropy), firstSecret(entropy), 'Ada');
   const friends: Writer[] = [];
   for (let dialog = 1; dialog <= dialogs; dialog++) {
-    const friend = await publish(node, newPrivateKey(), random(32), `Friend ${dialog}`);
+    const friend = await publish(node, newPrivateKey(random), random(32), `Friend ${dialog}`);
     await sender(user, friend)(`Message 1 of dialog ${dialog}`);
     const send = sender(friend, user);
     await Promise.all(Array.from({ length: messages - 2 }, (_, i) => send(`Message ${i + 2} of dialog ${dialog}`)));

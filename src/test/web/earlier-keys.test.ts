@@ -7,6 +7,7 @@ import { messageContent, timeOf } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { WireMessage } from 'engine/wire';
 import type { Chat, Parley } from 'model';
+import { env, random } from './environment';
 import {
   addressOf,
   browser,
@@ -54,7 +55,7 @@ const sent = (chat: Chat, count: number) =>
 
 /** Somebody who follows no rules. */
 function mallory() {
-  const api = new Api(nodes[0]!, keySigner(newPrivateKey()));
+  const api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
   return {
     address: api.signer.address,
     read: async (chat: string) => (await api.get<{ messages: WireMessage[] }>(`/groups/${chat}/messages`)).messages,

@@ -95,7 +95,7 @@ describe('the published examples of encryption', () => {
           place,
         );
       }
-      assert.equal(hex(seal(key, source, place, content(vector), unhex(vector.salt))), vector.control);
+      assert.equal(hex(seal(key, source, place, content(vector), () => unhex(vector.salt))), vector.control);
       assert.ok(isSealed(vector.text, unhex(vector.control)));
       for (const reader of vector.readers) assert.deepEqual(openFor(reader, vector, [key]), content(vector));
     });

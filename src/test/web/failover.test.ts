@@ -12,6 +12,7 @@ import { hlcAt, identityContent, messageContent, messageId, opContent, opId } fr
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { NodeList } from 'engine/store/documents';
 import type { Parley } from 'model';
+import { env, random } from './environment';
 import { fileWith, loaded, messageWith, newFile, pattern, SLICE } from './files';
 import {
   addressOf,
@@ -68,7 +69,7 @@ test('of the nodes that a setting names, the page keeps those that it may connec
 
 test('in an open network the page goes on at a listed node, and signs nothing for another peer id', async context => {
   if (nodes.length === 0) return context.skip();
-  const { peer_id } = await new Api(nodes[0]!, keySigner(newPrivateKey())).node();
+  const { peer_id } = await new Api(env, nodes[0]!, keySigner(newPrivateKey(random))).node();
   const signed: unknown[] = [];
   const impostor = await startProxy(nodes[0]!, ({ headers }) => Boolean(headers['x-sig'] && !signed.push(headers)));
   const other_nodes = [
@@ -99,7 +100,7 @@ describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
     await closeTabs(founder);
     let key = '';
     await editDocuments(founder, 'account', account => (({ key } = account as { key: string }), account));
-    const api = new Api(firstNode, keySigner(unhex(key)));
+    const api = new Api(env, firstNode, keySigner(unhex(key)));
     let described = await api.get<WireNetwork>('/network');
     // The second node may still be publishing its URL.
     while (!described.nodes.every(({ url }) => url)) described = await api.get<WireNetwork>('/network');
@@ -307,7 +308,7 @@ describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
   });
 
   test('attack: a node can neither add a node to the list, nor drop one, nor change its URL', async context => {
-    const forger = new Api(firstNode, keySigner(newPrivateKey()));
+    const forger = new Api(env, firstNode, keySigner(newPrivateKey(random)));
     const { address } = forger.signer;
     const [ts, origin] = [Date.now(), second.peer_id!];
     const stamp = { ts, hlc: hlcAt(ts), origin };

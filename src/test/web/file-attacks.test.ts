@@ -1,7 +1,7 @@
 /** Senders and nodes that lie about files. */
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { base64, concat, hex, random, unhex } from 'engine/bytes';
+import { base64, concat, hex, unhex } from 'engine/bytes';
 import { encodeContent, TEXT } from 'engine/content';
 import { Connections } from 'engine/files/connections';
 import { FileApi, filePath } from 'engine/files/file-api';
@@ -11,6 +11,7 @@ import { Api } from 'engine/node/api';
 import { dialogId, messageContent } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
+import { env, random } from './environment';
 import { fileProxy, fileWith, heldBy, loaded, NOTHING_HELD, pattern, settled, SLICE } from './files';
 import { addressOf, closeAll, nodes, person } from './people';
 import { vectors } from './vectors';
@@ -21,7 +22,7 @@ const DAMAGED = { state: 'failed', reason: 'damaged' };
 
 /** Somebody who sends whatever he likes, unencrypted. */
 class Sender {
-  private readonly api = new Api(nodes[0]!, keySigner(newPrivateKey()));
+  private readonly api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
   private readonly chat;
   readonly context;
 

@@ -10,6 +10,7 @@ import { Api } from 'engine/node/api';
 import { keySigner } from 'engine/signing';
 import { Database } from 'engine/store/database';
 import { type Chat, type Delivery, type Draft, type Parley, Refusal } from 'model';
+import { env } from './environment';
 import {
   backdate,
   fileProxy,
@@ -68,10 +69,10 @@ async function reloaded(one: Parley, chat: string, node?: string) {
 
 /** Asks the node as this user. Resolves to the code of a refusal, or to `live`. */
 async function stateAtNode(one: Parley, url: string): Promise<string> {
-  const db = await Database.open(databaseOf(one), () => undefined);
+  const db = await Database.open(env, databaseOf(one), () => undefined);
   const { key } = (await db.get('account', 'me'))!.value;
   db.close();
-  return new Api(nodes[0]!, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
+  return new Api(env, nodes[0]!, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
     () => 'live',
     e => e.code,
   );
@@ -265,10 +266,10 @@ describe('sending files', { skip: nodes.length === 0 }, () => {
     const { ada, atBen, id } = await talk();
     const author = addressOf(ada);
     await closeTabs(ada);
-    const db = await Database.open(databaseOf(ada), () => undefined);
+    const db = await Database.open(env, databaseOf(ada), () => undefined);
     const hashOf = (text: string): string => hex(sha256(Buffer.from(text)));
     const file = { hash: hashOf('unsent bytes'), name: 'old.txt', size: 12, width: 0, height: 0 };
-    const outgoing = newOutgoing(id, { text: 'unsent', file });
+    const outgoing = newOutgoing(env, id, { text: 'unsent', file });
     await db.change('outgoing', new Map([[outgoing.id, () => outgoing]]));
     await db.withRows((await db.get('chat', id))!.number, async rows => {
       for (const [at, text] of ['held', 'expired'].entries()) {

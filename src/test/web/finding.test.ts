@@ -6,6 +6,7 @@ import { hlcAt } from 'engine/records';
 import { readingOf } from 'engine/views/delivery';
 import type { WireMessage } from 'engine/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
+import { env } from './environment';
 import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts, until } from './people';
 import { startProxy } from './proxy';
 
@@ -28,7 +29,7 @@ async function deviceOf(user: Parley, node: string): Promise<Parley> {
 test('a message that expired before its reader came is not read', () => {
   const people = { at: (address: string) => ({ value: { address } }) } as People;
   const isRead = (position: number, time: number): boolean => {
-    const chat = { ...newChat('', { kind: 'dm' }), reads: { ben: { position: hlcAt(position), time } } };
+    const chat = { ...newChat('', { kind: 'dm' }, env.now()), reads: { ben: { position: hlcAt(position), time } } };
     return readingOf(chat, { hlc: hlcAt(1_000) }, people, 500) !== undefined;
   };
   assert.deepEqual([isRead(1_200, 1_500), isRead(1_200, 1_501), isRead(1_000, 9_000)], [true, false, true]);

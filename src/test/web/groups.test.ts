@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Api } from 'engine/node/api';
 import { keySigner } from 'engine/signing';
 import type { Chat, Parley } from 'model';
+import { env } from './environment';
 import { startProxy } from './proxy';
 import {
   addressOf,
@@ -210,7 +211,7 @@ test('a message to a group downloads no ops that the device has', async context 
   }
 
   const key = await signingKeyOf(ada);
-  const again = await new Api(nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
+  const again = await new Api(env, nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
   assert.deepEqual(again.ops, []);
 });
 

@@ -9,6 +9,7 @@ import { codeLink, parseCode, showCode } from 'engine/keys/device-code';
 import { newPassphrase } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
+import { random } from './environment';
 import { startProxy } from './proxy';
 import { browser, closeAll, dialog, nodes, person, restored, texts, until } from './people';
 
@@ -20,10 +21,10 @@ describe('a key backup', () => {
   const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
   const secret = { epoch: 3, secret: unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348') };
 
-  test('gets a passphrase of six words', () => assert.match(newPassphrase(), /^([a-z]+ ){5}[a-z]+$/));
+  test('gets a passphrase of six words', () => assert.match(newPassphrase(random), /^([a-z]+ ){5}[a-z]+$/));
 
   test('restores the keys, but only with its passphrase', async () => {
-    const file = await writeCopy({ key, secret }, 'six words');
+    const file = await writeCopy({ key, secret }, 'six words', random);
     assert.deepEqual(await readCopy(file, 'six words'), { key, secret });
     await assert.rejects(readCopy(file, 'other words'), refuses('wrong_passphrase'));
   });
@@ -52,7 +53,7 @@ describe('a key backup', () => {
   });
 
   test('with an excessive key derivation cost is refused at once', async () => {
-    const { crypto, ...file } = JSON.parse(await writeCopy({ key }, ''));
+    const { crypto, ...file } = JSON.parse(await writeCopy({ key }, '', random));
     const costly = { n: 2 ** 24, r: 8, p: 1 };
     const slow = { n: 2 ** 17, r: 8, p: 1000 };
     for (const cost of [costly, slow, { n: 3, r: 8, p: 1 }, { n: '8', r: 8, p: 1 }]) {
@@ -256,7 +257,7 @@ describe('a wallet', { skip: nodes.length === 0 }, () => {
   after(() => Reflect.deleteProperty(globalThis, 'ethereum'));
 
   test('opens the same user, and the encrypted messages, on another device', async () => {
-    install(newPrivateKey());
+    install(newPrivateKey(random));
     const [first, second, ben] = [await browser(), await browser(), await person('Ben')];
     await first.account.startWithWallet('Ada');
     await until(() => first.connection.value.state === 'live', 'Ada is connected');
@@ -272,7 +273,7 @@ describe('a wallet', { skip: nodes.length === 0 }, () => {
   });
 
   test('is refused if it signs with the key of another account', async () => {
-    install(newPrivateKey(), addressOf(newPrivateKey()));
+    install(newPrivateKey(random), addressOf(newPrivateKey(random)));
     await assert.rejects((await browser()).account.startWithWallet('Ada'), refuses('wallet_refused'));
   });
 });

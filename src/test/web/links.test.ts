@@ -14,6 +14,7 @@ import { signOp } from 'engine/op-sender';
 import { MAX_OPS } from 'engine/rules/resolve';
 import { hlcAt } from 'engine/records';
 import type { Chat, Parley } from 'model';
+import { env } from './environment';
 import { addressOf, browser, closeAll, nodes, openGroup, person, rowOf, say, texts, until } from './people';
 import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
@@ -146,7 +147,7 @@ test('an undo keeps those who came by the admin’s link before its time', async
 
 /** An admin whose engine the test can reach into. */
 async function adminInside(context: TestContext) {
-  const device = await Device.open(randomUUID(), new URL(nodes[0]!), () => undefined);
+  const device = await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined);
   context.after(() => device.remove());
   await new AccountActions(device).start('Ada');
   const user = device.user.value!;
@@ -221,7 +222,7 @@ test('a lying node cannot lead a link into another group, or to another person',
   const [ada, eve] = await Promise.all([person('Ada'), person('Eve')]);
   const [real, trap] = [await groupWithLink(ada), await groupWithLink(eve)];
   const { signer, lead } = JoinLink.parse(codeOf(trap.link));
-  const offer = await new Api(nodes[0]!, signer).get<any>(`/invitation?group=${lead}`);
+  const offer = await new Api(env, nodes[0]!, signer).get<any>(`/invitation?group=${lead}`);
   const asNetwork = { ...offer, group: null, network: { ...offer.group, kind: 'network' } };
   const linkTo = (form: 'person' | 'network', to: string) => ({
     url: JoinLink.derive(new Uint8Array(32), form, to, 1).url(''),

@@ -11,6 +11,7 @@ import { GroupWriter } from 'engine/group-writer';
 import { dialogId, readContent } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Conversation } from 'model';
+import { env } from './environment';
 import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
 import { browser, closeAll, nodes, person, until } from './people';
@@ -26,7 +27,7 @@ async function newDevice(context: TestContext, dialogs: number, messages: number
   const requests: string[] = [];
   const link = await startProxy(nodes[0]!, ({ url = '' }) => requests.push(url) < 0);
   const name = randomUUID();
-  const load = () => Device.open(name, new URL(link.url), () => undefined);
+  const load = () => Device.open(env, name, new URL(link.url), () => undefined);
   let device = await load();
   context.after(async () => {
     await device.remove();

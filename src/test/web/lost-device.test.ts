@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hex, random, unbase64 } from 'engine/bytes';
+import { hex, unbase64 } from 'engine/bytes';
 import { parse } from 'engine/e2ee/sealed';
 import { sendOps } from 'engine/op-sender';
 import { groupId } from 'engine/records';
 import type { WireMessage } from 'engine/wire';
 import type { Chat, Content, Parley, Replacement } from 'model';
 import type { Admin } from 'network';
+import { env, random } from './environment';
 import { Node, privateNetwork } from './nodes.mjs';
 import {
   addressOf,
@@ -17,6 +18,7 @@ import {
   closeTabs,
   databaseOf,
   dialog,
+  environmentOf,
   openGroup,
   previewIn,
   rowOf,
@@ -401,8 +403,7 @@ test('a thief’s groups neither hold up the lock-out nor crowd out those of the
     await sendOps(thief, groupId(target, 'group', nonce), [create], []);
   }
   // Each group seems to take ten seconds.
-  const now = performance.now.bind(performance);
-  context.mock.method(performance, 'now', () => now() + written.size * 10_000);
+  context.mock.method(environmentOf(pia), 'monotonic', () => env.monotonic() + written.size * 10_000);
 
   await lockOut(pia);
 

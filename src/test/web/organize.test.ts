@@ -3,6 +3,7 @@ import { after, describe, test } from 'node:test';
 import { computed, effect } from '@preact/signals';
 import { Clock } from 'engine/views/clock';
 import type { Conversation, Parley } from 'model';
+import { ManualEnvironment } from './environment';
 import {
   addressOf,
   afterLongAbsence,
@@ -117,17 +118,17 @@ describe('pins, the archive and muting', { skip: nodes.length === 0 }, () => {
   });
 
   test('a mute ends by itself', context => {
-    context.mock.timers.enable({ apis: ['setTimeout', 'Date'] });
-    const clock = new Clock(new AbortController().signal);
-    const muted = [90_000, 30 * 86_400_000].map(time => computed(() => clock.isBefore(time)));
+    const time = new ManualEnvironment();
+    const clock = new Clock(time, new AbortController().signal);
+    const muted = [90_000, 30 * 86_400_000].map(end => computed(() => clock.isBefore(end)));
     context.after(effect(() => muted.forEach(one => one.value)));
 
-    context.mock.timers.tick(89_999);
+    time.advance(89_999);
     assert.deepEqual(
       muted.map(({ value }) => value),
       [true, true],
     );
-    context.mock.timers.tick(1);
+    time.advance(1);
     assert.deepEqual(
       muted.map(({ value }) => value),
       [false, true],

@@ -2,7 +2,6 @@
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import type { TestContext } from 'node:test';
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import { openParley } from 'engine/index';
@@ -13,19 +12,11 @@ import type { DocumentType } from 'engine/store/documents';
 import { RowCipher } from 'engine/store/row-cipher';
 import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
+import { env, random, TestEnvironment } from './environment';
 import { Node } from './nodes.mjs';
 
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
-
-// Node.js 20 collects a timeout signal that only `AbortSignal.any` refers to, and then a request waits for ever.
-// A listener keeps the signal alive.
-const timeout = AbortSignal.timeout.bind(AbortSignal);
-AbortSignal.timeout = ms => {
-  const signal = timeout(ms);
-  signal.addEventListener('abort', () => undefined);
-  return signal;
-};
 
 /** The node that people use unless a test names another. */
 export const localNode = await new Node('local').start();
@@ -34,9 +25,14 @@ export const nodes = [first];
 
 /** The open tabs, with the names of their databases. */
 const open = new Map<Parley, string>();
+const environments = new WeakMap<Parley, TestEnvironment>();
+
+export const environmentOf = (one: Parley): TestEnvironment => environments.get(one)!;
 
 export async function browser(node = first, name: string = randomUUID()): Promise<Parley> {
-  const parley = await openParley(new URL(node), name);
+  const own = new TestEnvironment(() => env.now());
+  const parley = await openParley(own, new URL(node), name);
+  environments.set(parley, own);
   open.set(parley, name);
   return parley;
 }
@@ -118,7 +114,7 @@ export const signingKeyOf = async (user: Parley): Promise<Uint8Array> =>
 /** A device that has a signing key from a wallet's file, and no secret for encryption. */
 export async function withImportedKey(key: Uint8Array): Promise<Parley> {
   const device = await browser();
-  await (await device.account.readCopy(new Blob([await writeCopy({ key }, '')]), '')).use();
+  await (await device.account.readCopy(new Blob([await writeCopy({ key }, '', random)]), '')).use();
   return device;
 }
 
@@ -139,7 +135,7 @@ export async function closeTabs(one: Parley): Promise<void> {
 
 /** Changes the stored documents of a type while no tab is open. */
 export async function editDocuments(one: Parley, type: DocumentType, edit: (value: object) => object | undefined) {
-  const db = await Database.open(databaseOf(one), () => undefined);
+  const db = await Database.open(env, databaseOf(one), () => undefined);
   await db.change(type, new Map((await db.all(type)).map(({ id, value }) => [id, () => edit(value) as never])));
   db.close();
 }
@@ -165,12 +161,6 @@ export async function closeAll(): Promise<void> {
   await Promise.all(all.map(parley => parley.account.remove()));
 }
 
-/** Closes all browsers first: the mock cannot clear their real intervals, which would keep the process alive. */
-export async function mockIntervals(context: TestContext): Promise<void> {
-  await closeAll();
-  context.mock.timers.enable({ apis: ['setInterval'] });
-}
-
 /** What somebody with a copy of a database without a passphrase has: its rows, and the keys for them. */
 export async function copyOf(name: string) {
   const db = await openDB(name);
@@ -180,7 +170,7 @@ export async function copyOf(name: string) {
     ...['documents', 'messages', 'changes', 'files'].map(store => tx.objectStore(store).getAll()),
   ]);
   db.close();
-  return { rows: stores.flat(), cipher: new RowCipher(openVault, new Uint8Array(await file.arrayBuffer())) };
+  return { rows: stores.flat(), cipher: new RowCipher(random, openVault, new Uint8Array(await file.arrayBuffer())) };
 }
 
 /** Everything in a browser's database, decrypted, as text. */

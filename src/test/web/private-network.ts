@@ -7,6 +7,7 @@ import { signOp } from 'engine/op-sender';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
+import { env, random } from './environment';
 import { browser, until, signingKeyOf } from './people';
 
 export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
@@ -26,14 +27,14 @@ export const isOutside = (one: Parley) => computed(() => one.problems.value.some
 
 /** Signs requests as a user, past the engine. */
 export async function apiOf(one: Parley, node: string): Promise<Api> {
-  return new Api(node, keySigner(await signingKeyOf(one)));
+  return new Api(env, node, keySigner(await signingKeyOf(one)));
 }
 
 /** Joins with a new key that has no page. */
 export async function joinQuietly(link: Pick<Link, 'url'>, role: 'member' | 'node' = 'member'): Promise<Address> {
   const { signer, form, lead } = JoinLink.parse(codeOf(link));
   const node = link.url!.split('#')[0]!;
-  const [asLink, api] = [new Api(node, signer), new Api(node, keySigner(newPrivateKey()))];
+  const [asLink, api] = [new Api(env, node, signer), new Api(env, node, keySigner(newPrivateKey(random)))];
   const { network, group } = await asLink.get<any>(form === 'group' ? `/invitation?group=${lead}` : '/invitation');
   const ops = [];
   for (const { chat_id, kind, op_id } of [network, group].filter(Boolean)) {

@@ -11,6 +11,7 @@ import type { Account } from 'engine/store/documents';
 import type { WireMessage } from 'engine/wire';
 import type { Chat } from 'model';
 import { PushHandler } from '../../main/web/src/ui/notifications/push-handler';
+import { env } from './environment';
 import {
   addressOf,
   closeAll,
@@ -57,7 +58,7 @@ async function closedPage(context: TestContext) {
   await closeTabs(ada);
   let api!: Api;
   await editDocuments(ada, 'account', account => {
-    api = new Api(nodes[0]!, keySigner(unhex((account as Account).key)));
+    api = new Api(env, nodes[0]!, keySigner(unhex((account as Account).key)));
     return account;
   });
 
@@ -81,7 +82,7 @@ async function closedPage(context: TestContext) {
   /** Each push finds a worker that has just started. */
   async function push(patienceMs = 60_000, database = databaseOf(ada)): Promise<string[]> {
     const before = tray.shown;
-    await new PushHandler(tray, new URL(proxy.url), async () => false, database).handle(
+    await new PushHandler(env, tray, new URL(proxy.url), async () => false, database).handle(
       AbortSignal.timeout(patienceMs),
     );
     assert.ok(tray.shown > before, 'every push shows something');

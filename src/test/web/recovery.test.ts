@@ -7,6 +7,7 @@ import { entropyOf, firstLine, firstSecret, newEntropy, signingKey, wordsOf } fr
 import { addressOf, newPrivateKey } from 'engine/signing';
 import type { Parley } from 'model';
 import { announce, fill, sender } from './dialogs';
+import { env, random } from './environment';
 import { browser, closeAll, dialog, nodes, person, say, storedIn, texts, until, withImportedKey } from './people';
 import { startProxy } from './proxy';
 import { vectors } from './vectors';
@@ -49,9 +50,9 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
 
     await refused('test '.repeat(11), { code: 'word_count', count: 11 });
     await refused('test '.repeat(12), { code: 'words_checksum' });
-    await refused(wordsOf(newEntropy()), { code: 'words_no_account' });
+    await refused(wordsOf(newEntropy(random)), { code: 'words_no_account' });
     link.setConnected(false);
-    await refused(wordsOf(newEntropy()), { code: 'offline' });
+    await refused(wordsOf(newEntropy(random)), { code: 'offline' });
 
     assert.deepEqual([device.phase.value, await storedIn(device)], ['welcome', before]);
   });
@@ -60,7 +61,7 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
     const [ada, phone] = [await person('Ada'), await browser()];
     const words = (await ada.account.words()).first!;
     const isIn = async (one: Parley) => (await storedIn(one)).includes(hex(entropyOf(words)));
-    await assert.rejects(ada.account.confirmWords(wordsOf(newEntropy())), /wrong_words/);
+    await assert.rejects(ada.account.confirmWords(wordsOf(newEntropy(random))), /wrong_words/);
     assert.deepEqual([await isIn(ada), ada.me.value!.saved], [true, false]);
 
     await ada.account.confirmWords(words);
@@ -72,7 +73,7 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
 
   test('open all epochs before a new beginning, and the second words open the rest', async () => {
     const { user, friends, words } = await fill(nodes[0]!, 1, 2);
-    const second = newEntropy();
+    const second = newEntropy(random);
     for (const secret of [
       next({ epoch: 1, secret: firstSecret(entropyOf(words)) }),
       next({ epoch: 3, secret: firstSecret(second) }),
@@ -92,16 +93,16 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
 
   test('derive a limited number of keys if a thief has announced a huge epoch', async () => {
     const { user, words } = await fill(nodes[0]!, 0, 0);
-    await announce(user.api, { epoch: 2 ** 31 - 1, secret: firstSecret(newEntropy()) }, 'Ada');
+    await announce(user.api, { epoch: 2 ** 31 - 1, secret: firstSecret(newEntropy(random)) }, 'Ada');
     const entropy = entropyOf(words);
 
-    const line = await recoverLine(new URL(nodes[0]!), await signingKey(entropy), firstLine(entropy));
+    const line = await recoverLine(env, new URL(nodes[0]!), await signingKey(entropy), firstLine(entropy));
 
     assert.equal(line.latest, 1001);
   });
 
   test('of an imported key are a second set, which opens its messages on another device', async () => {
-    const key = newPrivateKey();
+    const key = newPrivateKey(random);
     const [ada, ben] = [await withImportedKey(key), await person('Ben')];
     await has(ada, 'keys_unknown');
     await ada.account.resetEncryptionKey();

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, test } from 'node:test';
 import { AccountActions } from 'engine/actions/account';
-import { base64, concat, hex, random } from 'engine/bytes';
+import { base64, concat, hex } from 'engine/bytes';
 import { SHARED } from 'engine/content';
 import { Device } from 'engine/device';
 import { encodeEntries, Kind } from 'engine/devices/entries';
@@ -10,6 +10,7 @@ import { u64 } from 'engine/devices/fields';
 import { inboxKey } from 'engine/e2ee/keys';
 import { hlcAt } from 'engine/records';
 import type { Parley } from 'model';
+import { env, random } from './environment';
 import { addressOf, closeAll, dialog, nodes, person, previewIn, restored, say, until } from './people';
 import { atNode, blocking, eventually, keysOf, post, sent } from './shared-settings';
 
@@ -86,7 +87,7 @@ test('entries from the future and oversized ones are ignored', async () => {
 });
 
 test('a message that is signed far ahead does not count, even if a node delivers it, nor does such an archive', async context => {
-  const device = await Device.open(randomUUID(), new URL(nodes[0]!), () => undefined);
+  const device = await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined);
   context.after(() => device.remove());
   await new AccountActions(device).start('Ada');
   const user = device.user.value!;

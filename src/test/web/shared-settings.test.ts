@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { hex, random, unhex } from 'engine/bytes';
+import { hex, unhex } from 'engine/bytes';
 import { newChat } from 'engine/chats';
 import { nameOfBrowser } from 'engine/devices/device-list';
 import { beats, decodeEntries, encodeEntries, entriesIn, type Entry, inMessages, Kind } from 'engine/devices/entries';
@@ -8,6 +8,7 @@ import { CHAT_FIELDS, type Field, PERSON_FIELDS, SETTING_FIELDS } from 'engine/d
 import { newPerson } from 'engine/people';
 import type { StoredEntry } from 'engine/store/documents';
 import type { Parley } from 'model';
+import { env, random } from './environment';
 import {
   addressOf,
   arrivalsAt,
@@ -48,20 +49,21 @@ test('entries have the bytes of the vectors, and merge as they say', () => {
   for (const { name, winner, loser } of merges) assert.ok(beats(winner, loser) && !beats(loser, winner), name);
 });
 
-test('a document that has taken a value of the vectors gives the same value', context => {
+test('a document that has taken a value of the vectors gives the same value', () => {
   const entries: (Entry & { name: string })[] = vectors('shared-settings').entries;
-  context.mock.method(Date, 'now', () => entries[0]!.time);
+  const now = entries[0]!.time;
   const check = <T>(fields: readonly Field<T>[], document: (entry: Entry) => T): number => {
     const pairs = fields.flatMap(field =>
       entries.filter(({ kind, key }) => kind === field.kind && key === (field.key ?? key)).map(one => ({ field, one })),
     );
-    for (const { field, one } of pairs) assert.equal(field.read(field.write(document(one), one)), one.value, one.name);
+    for (const { field, one } of pairs)
+      assert.equal(field.read(field.write(document(one), one, now), now), one.value, one.name);
     return pairs.length;
   };
   const chat = ({ key, time }: Entry) =>
     key.length === 40
-      ? newChat('', { kind: 'dm', peer: `0x${key}` })
-      : { ...newChat(key, { kind: 'group' }), joined: String((BigInt(time) << 16n) + 1n) };
+      ? newChat('', { kind: 'dm', peer: `0x${key}` }, env.now())
+      : { ...newChat(key, { kind: 'group' }, env.now()), joined: String((BigInt(time) << 16n) + 1n) };
   const checked =
     check(CHAT_FIELDS, chat) + check(PERSON_FIELDS, () => newPerson(somebody())) + check(SETTING_FIELDS, () => ({}));
   assert.equal(checked, entries.length - 2);

@@ -12,10 +12,11 @@ import { Database } from 'engine/store/database';
 import type { DocumentType } from 'engine/store/documents';
 import { controlOf, type WireMessage } from 'engine/wire';
 import type { Address, Parley } from 'model';
+import { env, random } from './environment';
 import { databaseOf, nodes } from './people';
 
 export async function documentsOf<T extends DocumentType>(one: Parley, type: T) {
-  const db = await Database.open(databaseOf(one), () => undefined);
+  const db = await Database.open(env, databaseOf(one), () => undefined);
   const all = await db.all(type);
   db.close();
   return all.map(({ value }) => value);
@@ -29,7 +30,7 @@ export interface Keys {
 
 export async function keysOf(one: Parley): Promise<Keys> {
   const [account] = await documentsOf(one, 'account');
-  return { api: new Api(nodes[0]!, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
+  return { api: new Api(env, nodes[0]!, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
 }
 
 export const blocking = (address: Address, time = Date.now()): Entry => ({
@@ -53,7 +54,7 @@ export async function post({ api, inbox }: Keys, entries: readonly Entry[] | Uin
   const key = pairKey(inbox, inbox.public, to, context);
   const control = plain
     ? inner
-    : seal(key, pairSource(inbox.public, to), context, { type: SHARED, text: '', control: inner });
+    : seal(key, pairSource(inbox.public, to), context, { type: SHARED, text: '', control: inner }, random);
   const message = { msg_type: plain ? SHARED : 3, text: '' };
   const content = messageContent({ ...message, control, chat_id: context.chat, kind: 'dm', peer });
   const body = { ...message, control: base64(control) };

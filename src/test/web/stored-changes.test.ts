@@ -22,6 +22,7 @@ import type { Message } from 'engine/store/documents';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
 import { newOutgoing } from 'engine/messages/outgoing';
+import { env, random } from './environment';
 import { heldBy, NOTHING_HELD } from './files';
 import { copyOf } from './people';
 
@@ -30,7 +31,7 @@ const CHAT = 'c'.repeat(64);
 const [ADA, BEN] = [`0x${'a'.repeat(40)}`, `0x${'b'.repeat(40)}`];
 
 let count = 0;
-function message(author: string, content: Content, ts = Date.now() + count): Message {
+function message(author: string, content: Content, ts = env.now() + count): Message {
   const { type, text, control } = encodeContent(content);
   const id = (++count).toString(16).padStart(8, '0').repeat(8);
   return { id, author, ts, hlc: hlcAt(ts), type, text, control: base64(control), encrypted: true };
@@ -38,22 +39,22 @@ function message(author: string, content: Content, ts = Date.now() + count): Mes
 
 /** Ada's device, with a dialog with Ben, or a group whose admin he is. */
 async function device(context: TestContext, { isGroup = false, name = randomUUID() as string } = {}) {
-  const db = await Database.open(name, () => undefined);
+  const db = await Database.open(env, name, () => undefined);
   const tabs = new Tabs<WriteNotice>(name);
   const end = new AbortController();
   context.after(() => (end.abort(), db.close(), tabs.close()));
-  const store = new Store(db, tabs);
+  const store = new Store(env, db, tabs);
   await store.load();
-  const chat = newChat(CHAT, isGroup ? { kind: 'group' } : { kind: 'dm', peer: BEN });
+  const chat = newChat(CHAT, isGroup ? { kind: 'group' } : { kind: 'dm', peer: BEN }, env.now());
   await store.tables.chat.change(CHAT, old => old ?? chat);
   if (isGroup) await store.tables.group.change(CHAT, () => ({ ops: [], cursor: '', withheld: false }));
   const state = { create: { kind: 'group' }, byUser: new Map([[BEN, [{ role: 'admin', from: 0n }]]]) } as unknown;
   const groups = { resolve: () => state as GroupState } as unknown as Groups;
-  const session = { self: ADA, store, background: () => undefined } as unknown as Session;
+  const session = { self: ADA, env, store, background: () => undefined } as unknown as Session;
   const messages = new Messages(session, groups, async () => undefined);
   const number = store.tables.chat.numberOf(CHAT)!;
   const rows = () => db.messagesBefore(number, LAST, 100);
-  const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), Date.now()));
+  const views = async () => (await rows()).map(one => viewOf(one, messages.facts(CHAT), env.now()));
   return { name, store, db, number, messages, rows, views, eraser: new Eraser(session, groups, messages, end.signal) };
 }
 
@@ -102,11 +103,11 @@ test('a waiting edit expires, and a waiting delete stays, also through a new pas
     message(BEN, { type: EDIT, target: one.id, text: 'edited' }),
     message(BEN, { type: DELETE, targets: [two.id] }),
   ]);
-  const vault = lockedVault(newVaultKey());
+  const vault = lockedVault(newVaultKey(random), random);
   await db.seal(vault, { generation: vault.generation, salt: new Uint8Array(), box: new Uint8Array() });
 
-  const later = Date.now() + 40 * DAY;
-  context.mock.method(Date, 'now', () => later);
+  const later = env.now() + 40 * DAY;
+  context.mock.method(env, 'now', () => later);
   await eraser.start();
   await messages.add(CHAT, [one, two]);
 
@@ -118,10 +119,10 @@ test("an admin's delete erases after 7 days, once the node has confirmed who is 
   const text = message(ADA, { type: TEXT, text: 'hidden' });
   await messages.add(CHAT, [text, message(BEN, { type: DELETE, targets: [text.id] })]);
   assert.deepEqual(await messages.review(CHAT, [text.id], true), []);
-  assert.equal((await db.due(Date.now() + 6 * DAY)).size, 0);
+  assert.equal((await db.due(env.now() + 6 * DAY)).size, 0);
 
-  const later = Date.now() + 7 * DAY;
-  context.mock.method(Date, 'now', () => later);
+  const later = env.now() + 7 * DAY;
+  context.mock.method(env, 'now', () => later);
   assert.deepEqual(await messages.review(CHAT, (await db.due(later)).get(number)!), [text.id]);
   assert.equal((await rows())[0]!.text, 'hidden');
   await messages.review(CHAT, [text.id], true);
@@ -136,7 +137,7 @@ test('the database of an earlier version keeps its messages, and the changes and
   const name = randomUUID();
   const [kept, deleted] = [message(BEN, { type: TEXT, text: 'kept' }), message(BEN, { type: TEXT, text: 'deleted' })];
   const all = [
-    message(BEN, { type: TEXT, text: 'gone', timer: 1 }, Date.now() - DAY),
+    message(BEN, { type: TEXT, text: 'gone', timer: 1 }, env.now() - DAY),
     kept,
     deleted,
     message(BEN, { type: DELETE, targets: [deleted.id] }),
@@ -152,7 +153,7 @@ test('the database of an earlier version keeps its messages, and the changes and
       db.createObjectStore('lock');
     },
   });
-  const data = [CHAT, newChat(CHAT, { kind: 'dm', peer: BEN })];
+  const data = [CHAT, newChat(CHAT, { kind: 'dm', peer: BEN }, env.now())];
   const chat = await old.put('documents', { type: 'chat', tag: `chat ${CHAT}`, data });
   for (const one of all) await old.put('messages', { chat, order: orderOf(one), tag: `message ${one.id}`, data: one });
   old.close();
@@ -217,7 +218,7 @@ test('no old version of a deleted text, its edits, its preview or the key of its
   const item = { ...about, key: '1'.repeat(64), id: '2'.repeat(64) };
   const text = message(BEN, { type: TEXT, text: 'secret text', files: [item] });
   const [absent, late] = [message(BEN, { type: TEXT, text: 'never' }), message(BEN, { type: TEXT, text: 'late' })];
-  const unsent = newOutgoing(CHAT, { text: 'secret unsent' });
+  const unsent = newOutgoing(env, CHAT, { text: 'secret unsent' });
   await messages.add(CHAT, [text], chat => ({ ...chat, last: messages.previewOf(CHAT, text) }));
   const source = { chat: CHAT, author: BEN, item, message: text.id, time: 0 };
   const storePiece = () => new HeldFiles(store).put(source, 0, new Uint8Array(1040), true);

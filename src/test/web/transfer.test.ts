@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import { hex, random } from 'engine/bytes';
+import { hex } from 'engine/bytes';
 import { Api } from 'engine/node/api';
 import type { Session } from 'engine/session';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import { Notes } from 'engine/transfer/notes';
 import { isPart, PART_BYTES } from 'engine/transfer/parts';
 import type { ChatId, Parley, Refusal } from 'model';
+import { env, random } from './environment';
 import { fileWith, heldBy, loaded, newFile, NOTHING_HELD, pattern, talk } from './files';
 import {
   addressOf,
@@ -231,9 +232,9 @@ describe('the history for a new device', { skip: nodes.length === 0 }, () => {
   });
 
   test('a third device of the user can neither read nor forge notes, and a note cannot be sent back', async () => {
-    const api = new Api(nodes[0]!, keySigner(newPrivateKey()));
+    const api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
     const notes = (role: 'old' | 'new', secret: string) =>
-      new Notes({ api, self: api.signer.address } as Session, { role, secret, began: Date.now() });
+      new Notes({ env: api.env, api, self: api.signer.address } as Session, { role, secret, began: Date.now() });
     const [secret, other] = [hex(random(32)), hex(random(32))];
 
     await notes('old', secret).send({ count: 1 });

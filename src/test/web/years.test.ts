@@ -4,7 +4,6 @@ import { after, afterEach, before, describe, test } from 'node:test';
 import { signal } from '@preact/signals';
 import { addCovered } from 'engine/backfill/coverage';
 import { Tabs } from 'engine/browser/tabs';
-import { random } from 'engine/bytes';
 import { identityOf } from 'engine/people';
 import { Api } from 'engine/node/api';
 import { keySigner, newPrivateKey } from 'engine/signing';
@@ -13,6 +12,7 @@ import { Store, type WriteNotice } from 'engine/store/store';
 import type { Parley } from 'model';
 import { Node } from './nodes.mjs';
 import { announce, sender, type Writer } from './dialogs';
+import { env, random } from './environment';
 import {
   addressOf,
   arrivalsAt,
@@ -34,17 +34,16 @@ const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).sta
 const node = server.url;
 const DAY = 86_400_000;
 const PASSPHRASE = 'a long passphrase';
-let aheadMs = 0;
 
 async function pass(days: number): Promise<void> {
-  await server.setClock(aheadMs + days * DAY);
-  aheadMs = server.aheadMs;
+  await server.setClock(env.aheadMs + days * DAY);
+  env.aheadMs = server.aheadMs;
 }
 
 /** Looks into a browser's database, and follows what its tabs write. */
 async function withStore<T>(one: Parley, work: (store: Store) => Promise<T>): Promise<T> {
   const name = databaseOf(one);
-  const store = new Store(await Database.open(name, () => undefined), new Tabs<WriteNotice>(name));
+  const store = new Store(env, await Database.open(env, name, () => undefined), new Tabs<WriteNotice>(name));
   try {
     await store.load();
     return await work(store);
@@ -72,7 +71,7 @@ async function off(...all: Parley[]): Promise<void> {
 }
 
 async function on(one: Parley): Promise<Parley> {
-  const now = Date.now();
+  const now = env.now();
   const again = await browser(node, databaseOf(one));
   await hasEverything(again, now);
   return again;
@@ -85,7 +84,7 @@ async function asReader(one: Parley): Promise<Writer> {
 }
 
 const stranger = (name: string) =>
-  announce(new Api(node!, keySigner(newPrivateKey())), { epoch: 1, secret: random(32) }, name);
+  announce(new Api(env, node!, keySigner(newPrivateKey(random))), { epoch: 1, secret: random(32) }, name);
 
 async function found(one: Parley, text: string): Promise<number> {
   one.search(text);
@@ -94,13 +93,9 @@ async function found(one: Parley, text: string): Promise<number> {
 }
 
 describe('over the years', { skip: !node }, () => {
-  const { now } = Date;
-  before(async () => {
-    Date.now = () => now() + aheadMs;
-    await pass(0);
-  });
+  before(() => pass(0));
   afterEach(closeAll);
-  after(() => void (Date.now = now));
+  after(() => void (env.aheadMs = 0));
 
   test('a device that was off for 100 days catches up with keys, names, groups and all messages', async () => {
     let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
@@ -132,7 +127,7 @@ describe('over the years', { skip: !node }, () => {
       }
       await off(ada, ben);
     }
-    const since = Date.now();
+    const since = env.now();
     const back = await browser(node, databaseOf(away));
     const arrivals = arrivalsAt(back);
     await hasEverything(back, since);
@@ -152,7 +147,7 @@ describe('over the years', { skip: !node }, () => {
     let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
     const { id } = await dialog(ada, ben);
     await say(ada.opened.value!, 'Goodbye');
-    const left = Date.now();
+    const left = env.now();
     const first = await ada.account.saveCopy(PASSPHRASE);
     await off(ada, ben);
     await pass(20);

@@ -44,4 +44,4 @@ export function formatOf(firstBytes: Uint8Array): Format {
 }
 
 /** Whether the nodes have deleted a file that was sent at `time`, if they keep files for so many days. */
-export const hasExpired = (time: number, days = Infinity): boolean => Date.now() - time > days * 86_400_000;
+export const hasExpired = (time: number, now: number, days = Infinity): boolean => now - time > days * 86_400_000;

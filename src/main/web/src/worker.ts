@@ -3,6 +3,7 @@
  * other apps' shares on to the page. It never intercepts or caches API requests.
  */
 import { filesCache } from './base-url';
+import { browserEnvironment } from './engine/browser/environment';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
@@ -147,7 +148,7 @@ async function show(chat: string): Promise<void> {
 }
 
 const isVisible = async (): Promise<boolean> => (await openPages()).some(page => page.visibilityState === 'visible');
-const pushes = new PushHandler(scope.registration, BASE, isVisible);
+const pushes = new PushHandler(browserEnvironment, scope.registration, BASE, isVisible);
 
 scope.addEventListener('notificationclick', event => {
   event.notification.close();

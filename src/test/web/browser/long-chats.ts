@@ -1,6 +1,7 @@
 /** Fills this browser with two long dialogs through the engine's own storage code, and then starts the real page. */
+import { browserEnvironment as env } from 'engine/browser/environment';
 import { Tabs } from 'engine/browser/tabs';
-import { base64, hex, random } from 'engine/bytes';
+import { base64, hex } from 'engine/bytes';
 import { newChat } from 'engine/chats';
 import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/content';
 import { Groups } from 'engine/groups';
@@ -14,7 +15,7 @@ import { Store, type WriteNotice } from 'engine/store/store';
 
 function message(author: string, ts: number, content: Content): Message {
   const { type, text, control } = encodeContent(content);
-  return { id: hex(random(32)), author, ts, hlc: hlcAt(ts), type, text, control: base64(control), encrypted: true };
+  return { id: hex(env.random(32)), author, ts, hlc: hlcAt(ts), type, text, control: base64(control), encrypted: true };
 }
 
 /** Of ten changes, six are reactions, three are edits and one is a delete. */
@@ -24,15 +25,15 @@ function changeOf({ id: target, text }: Message, number: number): Content {
 }
 
 async function fill(count: number): Promise<void> {
-  const parley = await openParley();
+  const parley = await openParley(env);
   await parley.account.start('Ada');
   const self = parley.me.value!.address;
-  const store = new Store(await Database.open('parley', () => undefined), new Tabs<WriteNotice>('filling'));
+  const store = new Store(env, await Database.open(env, 'parley', () => undefined), new Tabs<WriteNotice>('filling'));
   await store.load();
-  const session = { self, store } as Session;
+  const session = { self, env, store } as Session;
   const messages = new Messages(session, new Groups(session), async () => undefined);
   for (const name of ['Plain', 'Changed']) {
-    const peer = `0x${hex(random(20))}`;
+    const peer = `0x${hex(env.random(20))}`;
     const id = dialogId(self, peer);
     const texts = Array.from({ length: count }, (_, i) =>
       message(i % 3 ? peer : self, Date.now() - (count - i) * 60_000, { type: TEXT, text: `${name} message ${i}` }),
@@ -40,7 +41,7 @@ async function fill(count: number): Promise<void> {
     const changed = name === 'Changed' ? texts.filter((_, i) => i % 2 === 0) : [];
     const changes = changed.map((text, i) => message(text.author, text.ts + 1, changeOf(text, i)));
     const last = texts.at(-1)!;
-    const chat = { ...newChat(id, { kind: 'dm', peer }), accepted: true, position: last.hlc };
+    const chat = { ...newChat(id, { kind: 'dm', peer }, env.now()), accepted: true, position: last.hlc };
     await store.tables.chat.change(id, () => ({ ...chat, complete: { era: '', from: null } }));
     const number = store.tables.chat.numberOf(id)!;
     await store.db.withRows(number, rows => Promise.all(texts.map(text => rows.put(text, undefined))));

@@ -1,5 +1,5 @@
 /** What the benchmark of a new device needs: a user with many chats, and the least that reading them can cost. */
-import { base64, hex, random } from 'engine/bytes';
+import { base64, hex } from 'engine/bytes';
 import { inboxKey } from 'engine/e2ee/keys';
 import { earlierSource, findKey, type MessageKey, open, parse, seal, slotSource } from 'engine/e2ee/sealed';
 import { type Change, sendOps } from 'engine/op-sender';
@@ -7,6 +7,7 @@ import { entropyOf, firstSecret } from 'engine/keys/words';
 import { groupId, messageContent } from 'engine/records';
 import { checkMessage, controlOf, type WireMessage } from 'engine/wire';
 import { fill, sender, type Writer } from '../dialogs';
+import { random } from '../environment';
 
 const AUTHORS = 3;
 const AT_ONCE = 20;
@@ -19,7 +20,7 @@ function groupSender(from: Writer, chat: string, members: readonly Writer[]): (t
   let first: number | undefined;
   return async text => {
     const source = first ? earlierSource(first) : slotSource(key, from.inbox, readers, context);
-    const control = seal(key, source, context, { type: 0, text, control: new Uint8Array() });
+    const control = seal(key, source, context, { type: 0, text, control: new Uint8Array() }, random);
     const content = messageContent({ chat_id: chat, kind: 'group', msg_type: 0, text: '', control });
     const body = { text: '', control: base64(control) };
     const write = await from.api.prepare('POST', `/groups/${chat}/messages`, body, 'message', content);

@@ -134,7 +134,7 @@ export class SampleFiles implements Files {
       .map(([chat, { messages }]) => ({
         chat,
         bytes: bytesOf(messages),
-        expired: bytesOf(messages.filter(({ time }) => hasExpired(time, this.days.peek()))),
+        expired: bytesOf(messages.filter(({ time }) => hasExpired(time, Date.now(), this.days.peek()))),
       }))
       .filter(({ chat, bytes }) => bytes > 0 && !this.cleared.has(chat))
       .sort((a, b) => b.bytes - a.bytes);

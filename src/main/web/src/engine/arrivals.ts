@@ -42,11 +42,11 @@ export class Arrivals {
    * other tab is.
    */
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
-    const messages = arrived.filter(({ ts }) => Date.now() - ts < MAX_AGE_MS);
+    const messages = arrived.filter(({ ts }) => this.session.env.now() - ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);
-      setTimeout(() => resolve(false), ANSWER_MS);
+      this.session.env.after(ANSWER_MS, () => resolve(false));
     });
     this.session.store.tabs.broadcast({ arrived: { chat, messages } });
     if (isVisible() || !(await seenElsewhere)) await this.show(chat, messages);

@@ -1,7 +1,6 @@
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
 
 export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
-export { randomBytes as random } from '@noble/hashes/utils.js';
 
 /** The error for malformed data. */
 export class Malformed extends Error {}

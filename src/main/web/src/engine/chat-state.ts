@@ -76,10 +76,9 @@ export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity 
  * A new message brings a chat back to the list: after a deletion, and from the archive unless it is muted.
  * @param fetched the hlc of a message that may be new only to this device
  */
-export const backInList = (chat: Chat, fetched?: string): Chat => ({
+export const backInList = (chat: Chat, now: Time, fetched?: string): Chat => ({
   ...chat,
   unlisted: false,
   archived:
-    chat.archived &&
-    (mutedUntil(chat) > Date.now() || (!!fetched && compareHlc(fetched, chat.archivedUpTo ?? '0') <= 0)),
+    chat.archived && (mutedUntil(chat) > now || (!!fetched && compareHlc(fetched, chat.archivedUpTo ?? '0') <= 0)),
 });

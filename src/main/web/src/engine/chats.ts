@@ -1,5 +1,5 @@
 /** The list of conversations, with their details, newest messages and read positions. */
-import type { Address, ChatId } from '../model';
+import type { Address, ChatId, Time } from '../model';
 import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from './chat-state';
 import { entryOf, type GroupState, memberSince, membersOf, removedAt, roleOf } from './group';
 import type { Groups } from './groups';
@@ -18,12 +18,12 @@ const MAX_UNREAD = 1_000;
 /** The maximum number of read positions kept for a group. */
 const MAX_READINGS = 256;
 
-export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>): Chat => ({
+export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Time): Chat => ({
   id,
   ...about,
   title: '',
   accepted: false,
-  time: Date.now(),
+  time: now,
   unread: 0,
   unreadCapped: false,
   position: '0',
@@ -57,7 +57,7 @@ export const makesContacts = ({ kind, accepted, role }: Chat): boolean =>
  * Updates the user's role, and when and by whom the user was added. A former member keeps what was known. A user who is
  * added again has to accept the group again.
  */
-export function withMembership(chat: Chat, state: GroupState, self: Address): Chat {
+export function withMembership(chat: Chat, state: GroupState, self: Address, now: Time): Chat {
   const role = roleOf(state, self);
   if (!role) return { ...chat, role };
   const joined = String(memberSince(state, self));
@@ -72,7 +72,7 @@ export function withMembership(chat: Chat, state: GroupState, self: Address): Ch
     (chat.joined !== undefined && !chat.role) || (removed !== '0' && compareHlc(earliest, chat.rejoined ?? '0') > 0);
   const isNew = isAgain || !chat.role || (chat.joined !== undefined && chat.joined !== joined);
   return {
-    ...(chat.unlisted && isNew ? backInList(chat) : chat),
+    ...(chat.unlisted && isNew ? backInList(chat, now) : chat),
     role,
     joined,
     addedBy,
@@ -98,7 +98,7 @@ export class Chats {
   async dialog(peer: Address): Promise<Chat> {
     require(isAddress(peer), 'address');
     const id = dialogId(this.session.self, peer);
-    return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
+    return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now())))!;
   }
 
   /** Updates a group from its ops; undefined if the group is unknown and has no ops. */
@@ -112,11 +112,12 @@ export class Chats {
     const title = clean(state.title);
     const picture = pictureUrl(pictureOfOp(state.titled));
     const changed = await this.table.change(id, old => {
-      const chat = old ?? newChat(id, { kind });
+      const chat = old ?? newChat(id, { kind }, this.session.env.now());
       const next = withMembership(
         { ...chat, title, picture, hasLinks: state.hasLinks || undefined, timer: state.timer || undefined },
         state,
         self,
+        this.session.env.now(),
       );
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
@@ -135,7 +136,7 @@ export class Chats {
   private async tooLarge(id: ChatId): Promise<Chat | undefined> {
     const create = (await this.session.store.tables.group.read(id))?.ops.find(({ op }) => op === 'create');
     if (!create || create.kind === 'network') return undefined;
-    const chat = newChat(id, { kind: create.kind });
+    const chat = newChat(id, { kind: create.kind }, this.session.env.now());
     return this.table.change(id, old => old ?? { ...chat, title: clean(create.title ?? ''), role: 'member' });
   }
 
@@ -158,7 +159,7 @@ export class Chats {
       const isNews = (order > 0 || uncounted.length > 0) && !isBeforeJoining(old, newest);
       return {
         // The user may have archived the chat while a message was in the outbox.
-        ...(isNews && !newest.local ? backInList(old, live ? undefined : newest.hlc) : old),
+        ...(isNews && !newest.local ? backInList(old, this.session.env.now(), live ? undefined : newest.hlc) : old),
         ...(isNews && { unlisted: false }),
         accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),

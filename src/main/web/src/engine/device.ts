@@ -4,10 +4,11 @@ import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
 import { removeWorker } from './browser/offline';
+import { type Environment, within } from './environment';
 import { Siblings } from './node/siblings';
 import { Database } from './store/database';
 import { Store, type WriteNotice } from './store/store';
-import { type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
+import { generationOf, type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
 import { Tabs } from './browser/tabs';
 import type { User } from './user';
 
@@ -24,14 +25,12 @@ export class Device {
   readonly user: Signal<User | undefined> = signal(undefined);
   readonly locked: Signal<boolean> = signal(false);
   /** Outlives a user, since a newcomer joins before the account exists. */
-  readonly siblings = new Siblings(() => {
-    const { nodes, node } = this.store.tables;
-    return this.user.peek() && (nodes.at('current').peek()?.home ?? node.at('current').peek()?.peer);
-  });
+  readonly siblings: Siblings;
   private key: Uint8Array | undefined;
   private given = (_: Uint8Array): void => undefined;
 
   private constructor(
+    readonly env: Environment,
     private readonly name: string,
     readonly base: URL,
     private readonly db: Database,
@@ -39,6 +38,10 @@ export class Device {
     readonly store: Store,
     private readonly arrived: (arrival: Arrival) => void,
   ) {
+    this.siblings = new Siblings(env, () => {
+      const { nodes, node } = this.store.tables;
+      return this.user.peek() && (nodes.at('current').peek()?.home ?? node.at('current').peek()?.peer);
+    });
     tabs.subscribe(({ ask, key, vault, removed }) => {
       if (ask && this.key) tabs.broadcast({ key: this.key });
       if (key) this.given(key);
@@ -51,10 +54,10 @@ export class Device {
     });
   }
 
-  static async open(name: string, base: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
+  static async open(env: Environment, name: string, base: URL, arrived: (arrival: Arrival) => void): Promise<Device> {
     const tabs = new Tabs<WriteNotice>(name);
-    const db = await Database.open(name, () => device.gone());
-    const device: Device = new Device(name, base, db, tabs, new Store(db, tabs), arrived);
+    const db = await Database.open(env, name, () => device.gone());
+    const device: Device = new Device(env, name, base, db, tabs, new Store(env, db, tabs), arrived);
     await device.load();
     return device;
   }
@@ -64,7 +67,7 @@ export class Device {
     this.locked.value = lock !== undefined;
     if (lock) {
       const key = await this.askTabs();
-      if (!key || lockedVault(key).generation !== lock.generation) {
+      if (!key || generationOf(key) !== lock.generation) {
         this.phase.value = 'locked';
         return;
       }
@@ -77,20 +80,14 @@ export class Device {
 
   /** Another tab may have the key, so that the user enters the passphrase once. */
   private askTabs(): Promise<Uint8Array | undefined> {
-    return new Promise(resolve => {
-      const timer = setTimeout(() => resolve(undefined), KEY_ANSWER_MS);
-      this.given = key => {
-        clearTimeout(timer);
-        resolve(key);
-      };
-      this.tabs.broadcast({ ask: true });
-    });
+    this.tabs.broadcast({ ask: true });
+    return within(this.env, KEY_ANSWER_MS, new Promise(resolve => (this.given = resolve)));
   }
 
   private use(key: Uint8Array | undefined): void {
     this.key = key;
     this.locked.value = key !== undefined;
-    this.db.use(key ? lockedVault(key) : openVault);
+    this.db.use(key ? lockedVault(key, this.env.random) : openVault);
   }
 
   /** Starts the user of the stored account, if there is one. The first screen does not need that part of the script. */
@@ -123,10 +120,10 @@ export class Device {
 
   /** Encrypts everything with a new key; an empty passphrase removes the encryption. */
   async lock(passphrase: string): Promise<void> {
-    const key = passphrase ? newVaultKey() : undefined;
+    const key = passphrase ? newVaultKey(this.env.random) : undefined;
     await this.db.seal(
-      key ? lockedVault(key) : openVault,
-      key && (await (await passphrases()).lockWith(passphrase, key)),
+      key ? lockedVault(key, this.env.random) : openVault,
+      key && (await (await passphrases()).lockWith(passphrase, key, this.env.random)),
     );
     this.use(key);
     this.tabs.broadcast({ vault: key ?? null });

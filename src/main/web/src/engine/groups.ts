@@ -1,7 +1,7 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../model';
 import { type GroupState, MAX_HEADS, type Op } from './group';
-import { keepValid } from './pace';
+import { keepValid, pacer } from './pace';
 import { MAX_OPS, resolve, withoutFlood } from './rules/resolve';
 import type { Session } from './session';
 import type { Group } from './store/documents';
@@ -133,7 +133,7 @@ export class Groups {
     const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
     // More ops cannot be resolved anyway.
     const news = known.size > MAX_OPS ? [] : ops.filter(op => !known.has(op.op_id));
-    const proven = (await keepValid(news, op => checkOp(op, chat))).map(opOf);
+    const proven = (await keepValid(news, op => checkOp(op, chat), pacer(this.session.env))).map(opOf);
     const changed = await this.session.store.tables.group.change(chat, old => {
       const group = old ?? NOTHING;
       const ids = new Set(group.ops.map(op => op.op_id));

@@ -141,7 +141,7 @@ export class History {
         ...(continues && { complete: { era, from: isAll ? null : reached } }),
       };
     };
-    await this.take(id, await this.withoutKnown(id, wires), edit, pacer(giveWay));
+    await this.take(id, await this.withoutKnown(id, wires), edit, pacer(this.session.env, giveWay));
     await this.recountIfComplete(id);
     return { wires, isLast: !next };
   }
@@ -244,7 +244,7 @@ export class History {
     id: ChatId,
     wires: readonly WireMessage[],
     edit?: (old: Chat) => Chat,
-    pause = pacer(),
+    pause = pacer(this.session.env),
   ): Promise<Message[]> {
     const own = new Map<string, string>();
     const { outgoing } = this.session.store.tables;

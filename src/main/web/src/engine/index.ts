@@ -10,6 +10,7 @@ import { DEFAULT_SETTINGS } from './default-settings';
 import { Device } from './device';
 import { moveIn, removeWhenMoved } from './devices/moving';
 import { endTransfer, transfersIn } from './devices/transfers';
+import type { Environment } from './environment';
 import { MAX_FILE_BYTES } from './files/item';
 import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
@@ -22,10 +23,14 @@ import { CONNECTING } from './node/status';
  * @param base the node's base URL, which ends with a slash
  * @param name the name of the database
  */
-export async function openParley(base = pageBase(), name = scopedName('parley', base)): Promise<Parley> {
+export async function openParley(
+  env: Environment,
+  base = pageBase(),
+  name = scopedName('parley', base),
+): Promise<Parley> {
   const link = new PendingLink(`${name}-link`);
   const listeners = new Set<(arrival: Arrival) => void>();
-  const device = await Device.open(name, base, arrival => listeners.forEach(listener => listener(arrival)));
+  const device = await Device.open(env, name, base, arrival => listeners.forEach(listener => listener(arrival)));
   removeWhenMoved(device);
   const { tables } = device.store;
   const user = () => device.user.value;
@@ -74,7 +79,10 @@ export async function openParley(base = pageBase(), name = scopedName('parley', 
       ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
       ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
     ]),
-    update: installWorker(computed(() => status.value.state === 'live')),
+    update: installWorker(
+      env,
+      computed(() => status.value.state === 'live'),
+    ),
     account,
     chats: new ChatActions(user),
     devices: {

@@ -1,5 +1,6 @@
 /** Signs ops of a group or of the roster, and sends them until the node has answered. It needs none of the chat's ops. */
 import type { ChatId } from '../model';
+import { sleep } from './environment';
 import { MAX_HEADS } from './group';
 import { type Api, ApiError, type OpResult, Unreachable } from './node/api';
 import { type OpFields, opContent, opId } from './records';
@@ -29,7 +30,7 @@ export interface SendOptions {
 export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<{ id: string; signed: SignedOp }> {
   const { peer_id: node } = await api.node();
   const content = opContent(chat, op);
-  const ts = Date.now();
+  const ts = api.env.now();
   const signature = await api.sign({ record: 'member', content }, ts, node);
   return { id: opId(api.signer.address, ts, content), signed: { ...op, ts, ...signature } };
 }
@@ -121,7 +122,7 @@ export async function postOps(api: Api, path: string, body: object): Promise<und
       throw new ApiError(409, rejected.code ?? 'refused', detail, 0, undefined, results, { ...rejected });
     } catch (e) {
       if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;
-      await new Promise(resolve => setTimeout(resolve, attempt * PAUSE_MS));
+      await sleep(api.env, attempt * PAUSE_MS);
     }
   }
 }

@@ -1,6 +1,7 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
 import type { MessageId, Problem, Time } from '../model';
 import { Refusal } from '../model';
+import type { Environment } from './environment';
 import { ApiError, Unreachable } from './node/api';
 import { base64, unbase64 } from './bytes';
 import { Cache } from './cache';
@@ -77,7 +78,11 @@ export class Outbox {
         await this.sendOne(outgoing);
       } catch (e) {
         if (e instanceof Unreachable) return 'unreachable';
-        const problem = problemOf(e, this.session.store.tables.network.at('current').peek()?.roster?.settings.quota);
+        const problem = problemOf(
+          this.session.env,
+          e,
+          this.session.store.tables.network.at('current').peek()?.roster?.settings.quota,
+        );
         if (problem.code === 'clock' || problem.code === 'storage_full') return { problem, retryMs: CLOCK_CHECK_MS };
         if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
         await this.fail(outgoing, problem);
@@ -110,12 +115,12 @@ export class Outbox {
     if (unsent?.problem) throw new Refusal(unsent.problem);
     // Another node may lack the files.
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
-    if (outgoing.uploaded && outgoing.uploaded < switched && switched <= Date.now())
+    if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
     let { signed } = outgoing;
     let hlc = signed && (await this.sendAgain(chat, signed));
     if (!hlc) {
-      if (filesToSend(outgoing) && Date.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
+      if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
           outgoing.id,
           old => old && { ...old, signed: undefined, uploaded: undefined },
@@ -164,7 +169,7 @@ export class Outbox {
     const content = contentToSend({
       ...this.withSentIds(outgoing),
       // A text that was written to disappear does so, even if the timer was turned off since.
-      timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat),
+      timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat, this.session.env.now()),
     });
     const control = content
       ? encodeContent(content.type === TEXT ? { ...content, previous: chat.lastText } : content).control
@@ -190,7 +195,7 @@ export class Outbox {
   /** The signed time of what a change or a timer replaces; 0 if nothing. */
   private async replacedBy(chat: Chat, { type, targets }: Outgoing): Promise<Time> {
     const { store, self } = this.session;
-    if (type === TIMER) return latestTimer(chat.timers ?? [], Date.now())?.ts ?? 0;
+    if (type === TIMER) return latestTimer(chat.timers ?? [], this.session.env.now())?.ts ?? 0;
     const target = targets && (await store.db.message(store.tables.chat.numberOf(chat.id)!, targets[0]!));
     const own = target?.changes?.filter(one => one.author === self && one.type === type) ?? [];
     return Math.max(0, ...own.map(({ ts }) => ts));
@@ -267,7 +272,7 @@ const DISK_FULL = 'the disk is nearly full';
  * Converts an error to a problem that the page can show.
  * @param quota the user's quota in bytes, for errors of messages
  */
-export function problemOf(e: unknown, quota = 0): Problem {
+export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
   if (e instanceof Refusal) return e.problem;
   if (e instanceof Unreachable) return { code: 'offline' };
   if (isStorageFull(e)) return { code: 'storage_full' };
@@ -275,7 +280,7 @@ export function problemOf(e: unknown, quota = 0): Problem {
   switch (e.code) {
     case 'rate_limited':
     case 'overloaded':
-      return { code: 'busy', until: Date.now() + e.retryAfterMs };
+      return { code: 'busy', until: env.now() + e.retryAfterMs };
     case 'not_ready':
     case 'unavailable':
       return { code: e.detail.includes(DISK_FULL) ? 'node_full' : 'node_unavailable' };

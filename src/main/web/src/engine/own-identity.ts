@@ -39,7 +39,7 @@ export class OwnIdentity {
   /** The signed time that the next identity must be later than; 0 if there is none. */
   private get replacedTs(): number {
     const ts = this.known?.ts ?? 0;
-    return ts > Date.now() + MAX_AHEAD_MS ? 0 : ts;
+    return ts > this.session.env.now() + MAX_AHEAD_MS ? 0 : ts;
   }
 
   change(edit: (old: Account) => Account): Promise<Account | undefined> {
@@ -70,8 +70,8 @@ export class OwnIdentity {
     // The node may hide a newer key, so the user decides whether this one is published again. But in a private network,
     // identities are deleted by purges.
     if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
-    if (Date.now() - known.ts > RENEW_AFTER) {
-      await this.publish(identity!, renewed(followed, Date.now()));
+    if (this.session.env.now() - known.ts > RENEW_AFTER) {
+      await this.publish(identity!, renewed(followed, this.session.env.now()));
     } else if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined) {
       await this.publish(identity!, followed);
     }

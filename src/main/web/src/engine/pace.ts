@@ -1,3 +1,5 @@
+import type { Environment } from './environment';
+
 /** About the time of one animation frame. */
 const SLICE_MS = 12;
 
@@ -5,13 +7,13 @@ const SLICE_MS = 12;
  * Returns a function to await between the steps of long work. It yields to the event loop about once in a frame.
  * @param giveWay is awaited then too, so that more urgent work can finish first
  */
-export function pacer(giveWay?: () => Promise<unknown>): () => Promise<void> {
-  let began = performance.now();
+export function pacer(env: Environment, giveWay?: () => Promise<unknown>): () => Promise<void> {
+  let began = env.monotonic();
   return async () => {
-    if (performance.now() - began <= SLICE_MS) return;
+    if (env.monotonic() - began <= SLICE_MS) return;
     await nextTask();
     await giveWay?.();
-    began = performance.now();
+    began = env.monotonic();
   };
 }
 
@@ -19,7 +21,11 @@ export function pacer(giveWay?: () => Promise<unknown>): () => Promise<void> {
  * Keeps the items for which `check` does not throw. Yields to the event loop in between, since a signature takes about
  * a millisecond.
  */
-export async function keepValid<T>(items: readonly T[], check: (item: T) => void, pause = pacer()): Promise<T[]> {
+export async function keepValid<T>(
+  items: readonly T[],
+  check: (item: T) => void,
+  pause: () => Promise<void>,
+): Promise<T[]> {
   const valid: T[] = [];
   for (const item of items) {
     try {

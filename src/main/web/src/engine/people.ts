@@ -1,6 +1,6 @@
 /** This device's knowledge of other users. It trusts only what they signed, never the node's claims. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Address, Person } from '../model';
+import type { Address, Person, Time } from '../model';
 import { ApiError } from './node/api';
 import { Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
@@ -9,7 +9,7 @@ import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from './identi
 import { distinctTags, isMisleading, skeleton } from './names';
 import { pictureUrl } from './profile-picture';
 import { identityDigest, isNewerIdentity } from './records';
-import { keepValid } from './pace';
+import { keepValid, pacer } from './pace';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
@@ -31,8 +31,8 @@ const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: fal
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
 /** A person after the node has answered with a verified identity, or with none. */
-function withIdentity(old: Known, identity: WireIdentity | undefined): Known {
-  const asked = Date.now();
+function withIdentity(old: Known, identity: WireIdentity | undefined, now: Time): Known {
+  const asked = now;
   if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
   const former = nameOf(identityOf(old));
@@ -143,18 +143,18 @@ export class People {
 
   /** Stores an identity from a node, if its user signed it and no newer one is known. */
   async learn(identity: WireIdentity): Promise<void> {
-    checkIdentity(identity, Date.now());
-    await this.change(identity.address, old => withIdentity(old, identity));
+    checkIdentity(identity, this.session.env.now());
+    await this.change(identity.address, old => withIdentity(old, identity, this.session.env.now()));
   }
 
   /** Like `learn`, for many. It skips invalid identities, and does not verify those that are known. */
   async learnAll(identities: readonly WireIdentity[]): Promise<void> {
     const { person } = this.session.store.tables;
     const news = identities.filter(one => isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN));
-    const valid = await keepValid(news, one => checkIdentity(one, Date.now()));
+    const valid = await keepValid(news, one => checkIdentity(one, this.session.env.now()), pacer(this.session.env));
     // They may have been fetched minutes ago, so they don't count as fresh.
     const edit = (one: WireIdentity) => (old: Known | undefined) => ({
-      ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one),
+      ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one, this.session.env.now()),
       asked: old?.asked ?? 0,
     });
     if (valid.length > 0) await person.changeAll(new Map(valid.map(one => [one.address, edit(one)])));
@@ -171,7 +171,7 @@ export class People {
   private isFresh(address: Address, maxAge: number): boolean {
     const known = this.session.store.tables.person.at(address).peek();
     const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
-    return known !== undefined && Math.abs(Date.now() - known.asked) < patience;
+    return known !== undefined && Math.abs(this.session.env.now() - known.asked) < patience;
   }
 
   /**
@@ -199,13 +199,20 @@ export class People {
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
     const served = new Map(all.map(identity => [identity.address, identity]));
-    const valid = await keepValid(addresses, address => {
-      const identity = served.get(address);
-      if (identity) checkIdentity(identity, Date.now());
-    });
+    const valid = await keepValid(
+      addresses,
+      address => {
+        const identity = served.get(address);
+        if (identity) checkIdentity(identity, this.session.env.now());
+      },
+      pacer(this.session.env),
+    );
     await person.changeAll(
       new Map(
-        valid.map(address => [address, old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address))]),
+        valid.map(address => [
+          address,
+          old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address), this.session.env.now()),
+        ]),
       ),
     );
     return valid.length === addresses.length;
@@ -226,7 +233,7 @@ export class People {
       return identity;
     } catch (e) {
       if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
-      await this.change(address, old => ({ ...old, asked: Date.now() }));
+      await this.change(address, old => ({ ...old, asked: this.session.env.now() }));
       return undefined;
     }
   }

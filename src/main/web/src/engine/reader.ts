@@ -18,7 +18,7 @@ export class Reader {
   ) {}
 
   /** Returns the authentic messages, and earlier ones that their keys decrypt. */
-  async read(chat: ChatId, wires: readonly WireMessage[], pause = pacer()): Promise<Message[]> {
+  async read(chat: ChatId, wires: readonly WireMessage[], pause = pacer(this.session.env)): Promise<Message[]> {
     const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
     const messages: Message[] = [];
     // The oldest first: it may have the keys of the others.
@@ -34,7 +34,7 @@ export class Reader {
     chat: ChatId,
     kind: Kind | undefined,
     wires: readonly WireMessage[],
-    pause = pacer(),
+    pause = pacer(this.session.env),
   ): Promise<WireMessage[]> {
     // Anybody can sign a message to a "group" with the id of a dialog or a channel.
     const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind);

@@ -1,4 +1,5 @@
 import type { Address } from '../model';
+import type { Environment } from './environment';
 import type { Api } from './node/api';
 import type { Person } from './store/documents';
 import type { Store } from './store/store';
@@ -13,6 +14,7 @@ export const isOwn = ({ self, store }: Session, address: Address): boolean =>
 /** The context that all parts of the engine share once the user's keys are loaded. */
 export interface Session {
   readonly self: Address;
+  readonly env: Environment;
   readonly store: Store;
   readonly api: Api;
   /**

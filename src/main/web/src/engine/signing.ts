@@ -3,6 +3,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import type { Address } from '../model';
 import { concat, hex, Malformed, unhex, utf8 } from './bytes';
+import type { Random } from './environment';
 
 export type SigVersion = 1 | 2;
 
@@ -23,7 +24,7 @@ export const addressOfPoint = (uncompressed: Uint8Array): Address =>
 
 export const addressOf = (privateKey: Uint8Array): Address => addressOfPoint(secp256k1.getPublicKey(privateKey, false));
 
-export const newPrivateKey = (): Uint8Array => secp256k1.utils.randomSecretKey();
+export const newPrivateKey = (random: Random): Uint8Array => secp256k1.utils.randomSecretKey(random(48));
 
 export const isPrivateKey = (key: Uint8Array): boolean => secp256k1.utils.isValidSecretKey(key);
 

@@ -2,6 +2,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Time } from '../model';
 import { Cache } from './cache';
+import type { Cancel } from './environment';
 import type { People } from './people';
 import { pathOf, signalContent } from './records';
 import type { Session } from './session';
@@ -35,7 +36,7 @@ export class Typing {
   private readonly typists = signal<readonly Typist[]>([]);
   /** The signed time of each person's last signal or message. A signal may arrive after its message, or twice. */
   private readonly latest = new Cache<Address, Time>(REMEMBERED);
-  private readonly timers = new Map<Address, ReturnType<typeof setTimeout>>();
+  private readonly timers = new Map<Address, Cancel>();
   private sentAt = 0;
 
   constructor(
@@ -48,7 +49,7 @@ export class Typing {
   }
 
   stop(): void {
-    this.timers.forEach(timer => clearTimeout(timer));
+    this.timers.forEach(cancelTimer => cancelTimer());
   }
 
   private get isOn(): boolean {
@@ -60,8 +61,8 @@ export class Typing {
     const { api, store, self } = this.session;
     const chat = store.tables.chat.at(id).peek();
     if (!this.isOn || !chat?.accepted || chat.kind === 'channel' || chat.peer === self) return;
-    if (Math.abs(Date.now() - this.sentAt) < PAUSE_MS) return;
-    this.sentAt = Date.now();
+    if (Math.abs(this.session.env.now() - this.sentAt) < PAUSE_MS) return;
+    this.sentAt = this.session.env.now();
     api
       .prepare('POST', `${pathOf(chat)}/signal`, {}, 'signal', signalContent(id, chat.peer))
       .then(write => api.write(write))
@@ -71,7 +72,7 @@ export class Typing {
   /** Takes a signal from the node, and tells the other tabs. Throws if it is forged. */
   take(wire: WireSignal): void {
     const { chat_id: chat, author, ts } = wire;
-    const isFresh = Math.abs(ts - Date.now() - this.session.api.clockErrorMs) <= FRESH_MS;
+    const isFresh = Math.abs(ts - this.session.env.now() - this.session.api.clockErrorMs) <= FRESH_MS;
     if (!this.isOn || !isFresh || !this.isNews(author, ts) || !this.mayType(author, chat)) return;
     checkSignal(wire);
     this.show({ chat, author, ts });
@@ -94,10 +95,10 @@ export class Typing {
     const isShown = this.timers.has(author);
     if (!this.isNews(author, ts) || (!isShown && this.timers.size >= MAX_TYPING)) return;
     this.latest.set(author, ts);
-    clearTimeout(this.timers.get(author));
+    this.timers.get(author)?.();
     this.timers.set(
       author,
-      setTimeout(() => this.hide(author), SHOWN_MS),
+      this.session.env.after(SHOWN_MS, () => this.hide(author)),
     );
     const old = this.typists.peek();
     this.typists.value = isShown ? old.map(one => (one.author === author ? typist : one)) : [...old, typist];
@@ -110,7 +111,7 @@ export class Typing {
   }
 
   private hide(author: Address): void {
-    clearTimeout(this.timers.get(author));
+    this.timers.get(author)?.();
     this.timers.delete(author);
     this.typists.value = this.typists.peek().filter(one => one.author !== author);
   }

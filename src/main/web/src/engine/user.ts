@@ -124,7 +124,7 @@ export class User {
       this.typing,
       this.files,
       this.status,
-      new Clock(this.end.signal),
+      new Clock(session.env, this.end.signal),
       this.successors,
     );
     this.outbox = new Outbox(
@@ -177,9 +177,9 @@ export class User {
 
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
     const away = () => store.tables.nodes.at('current').peek()?.away;
-    const api = new Api(base.href, keySigner(unhex(account.key)), away, undefined, siblings);
+    const api = new Api(store.env, base.href, keySigner(unhex(account.key)), away, undefined, siblings);
     const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
-    const user: User = new User({ self: account.address, store, api, background }, base, arrived);
+    const user: User = new User({ self: account.address, env: store.env, store, api, background }, base, arrived);
     background(user.deletions.finish());
     background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
     user.followNode();
@@ -346,8 +346,7 @@ export class User {
     return effect(() => {
       if (!isLive.value) return undefined;
       queueMicrotask(() => this.session.background(check()));
-      const timer = setInterval(() => this.session.background(check()), CHECK_LINKS_MS);
-      return () => clearInterval(timer);
+      return this.session.env.every(CHECK_LINKS_MS, () => this.session.background(check()));
     });
   }
 

@@ -46,7 +46,7 @@ export class AccountActions implements Account {
   /** Makes both keys from recovery words, and keeps these until the user has written them down. */
   async create(about: Partial<Stored>, chosen?: Uint8Array): Promise<void> {
     const { firstLine, newEntropy, signingKey } = await import('../keys/words');
-    const entropy = chosen ?? newEntropy();
+    const entropy = chosen ?? newEntropy(this.device.env.random);
     await this.begin(
       { key: await signingKey(entropy) },
       { entropy: hex(entropy), madeHere: true, secrets: [firstLine(entropy)], ...about },

@@ -19,7 +19,7 @@ export class ChatActions implements Chats {
   }
 
   pin(id: ChatId, pinned: boolean): void {
-    const time = (this.lastPin = Math.max(Date.now(), this.lastPin + 1));
+    const time = (this.lastPin = Math.max(this.user()!.session.env.now(), this.lastPin + 1));
     this.change(id, old =>
       pinned ? { pinned: old.pinned ?? time, archived: false, archivedUpTo: undefined } : { pinned: undefined },
     );

@@ -1,6 +1,6 @@
 import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
-import { base64, hex, random, uint, unhex } from '../bytes';
+import { base64, hex, uint, unhex } from '../bytes';
 import { MOVED } from '../chat-state';
 import { membersOf } from '../group';
 import { GroupWriter } from '../group-writer';
@@ -37,7 +37,7 @@ export class GroupActions implements Groups {
     terms = '',
   ): Promise<ChatId> {
     const { self } = this.present.session;
-    const nonce = hex(random(16));
+    const nonce = hex(this.present.session.env.random(16));
     const chat = groupId(self, kind, nonce);
     const adds = [...members]
       .filter(([member]) => member !== self)
@@ -60,7 +60,7 @@ export class GroupActions implements Groups {
     try {
       await work();
     } catch (e) {
-      throw new Refusal(problemOf(e));
+      throw new Refusal(problemOf(this.present.session.env, e));
     }
     await this.present.chats.group(chat);
   }
@@ -103,7 +103,7 @@ export class GroupActions implements Groups {
     const { groups, people, session } = this.present;
     const { ops } = await groups.refresh(chat);
     const now = groups.resolve(ops);
-    const plan = now && planUndo(ops, now, session.self, admin, since);
+    const plan = now && planUndo(ops, now, session.self, admin, since, session.env.now());
     if (!plan) throw new Refusal({ code: 'group_changed' });
     const { removal, seen, after } = plan;
     const [before, then] = [now, after].map(membersOf);
@@ -117,7 +117,9 @@ export class GroupActions implements Groups {
   }
 
   async recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
-    const state = await this.present.groups.current(chat).catch(e => Promise.reject(new Refusal(problemOf(e))));
+    const state = await this.present.groups
+      .current(chat)
+      .catch(e => Promise.reject(new Refusal(problemOf(this.present.session.env, e))));
     const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
     const picture = pictureOfOp(state.titled);
     const terms = writeTerms({
@@ -126,7 +128,7 @@ export class GroupActions implements Groups {
     });
     const next = await this.found(state.create.kind, state.title, members, terms);
     const text = `This group goes on as ${next}`;
-    const moved = newOutgoing(chat, { type: MOVED, text, control: base64(unhex(next)) });
+    const moved = newOutgoing(this.present.session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });
     await this.present.session.store.tables.outgoing.change(moved.id, () => moved);
     return next;
   }

@@ -1,7 +1,7 @@
-import type { Copy, DeviceOffer, UnsavedWords } from '../../model';
+import type { Copy, DeviceOffer, Time, UnsavedWords } from '../../model';
 import { Refusal } from '../../model';
 import { Merge } from '../archive/merge';
-import { hex, random, unhex } from '../bytes';
+import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
 import { keyOf, NO_IDENTITY } from '../identity';
 import { follow, isSameLine, presentKey } from '../e2ee/keyring';
@@ -67,7 +67,7 @@ export class KeyActions {
   }
 
   async proposePassphrase(): Promise<string> {
-    return newPassphrase();
+    return newPassphrase(this.device.env.random);
   }
 
   async words(): Promise<UnsavedWords> {
@@ -96,7 +96,10 @@ export class KeyActions {
     this.requireSafePage();
     const entropy = entropyOf(words);
     const [key, first] = [await signingKey(entropy), firstLine(entropy)];
-    await this.account.begin({ key }, { secrets: [anyway ? first : await recoverLine(this.device.base, key, first)] });
+    await this.account.begin(
+      { key },
+      { secrets: [anyway ? first : await recoverLine(this.device.env, this.device.base, key, first)] },
+    );
   }
 
   async useWords(words: string): Promise<void> {
@@ -112,7 +115,7 @@ export class KeyActions {
     const { people, session, identity: own } = this.device.user.peek()!;
     const known = await people.ask(session.self, 0);
     const identity = identityOf(known);
-    const line = identity && follow(first, identity, Date.now());
+    const line = identity && follow(first, identity, session.env.now());
     if (!line) throw new Refusal({ code: 'wrong_words' });
     await own.change(old => ({
       ...old,
@@ -134,9 +137,9 @@ export class KeyActions {
     const last = this.stored.secrets.at(-1);
     const kept = keyOf(identity) ? last && !served && follow(last, identity, known!.ts) : last;
     if (kept) return own.publish(identity, kept);
-    const entropy = newEntropy();
+    const entropy = newEntropy(session.env.random);
     const line = firstLine(entropy, identity.epoch + 1);
-    const now = Date.now();
+    const now = session.env.now();
     await own.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], secondEntropy: hex(entropy) }));
     await own.publish(identity, line);
   }
@@ -145,10 +148,10 @@ export class KeyActions {
     this.requireSafePage();
     const { api } = this.device.user.peek()!.session;
     const { transfer, settings } = this.device.store.tables;
-    const [id, history] = [hex(random(16)), hex(random(32))];
+    const [id, history] = [hex(this.device.env.random(16)), hex(this.device.env.random(32))];
     const movesTo = purpose === 'move' ? api.url : undefined;
     return Offer.start(new URL(api.url), api, purpose, async () => {
-      await transfer.change(id, old => old ?? { ...newTransfer('old', history), movesTo });
+      await transfer.change(id, old => old ?? { ...newTransfer('old', history, this.device.env.now()), movesTo });
       const { key, secrets } = this.stored;
       return JSON.stringify({ key, secrets, history, file_budget: settings.at('settings').peek()?.fileBudget });
     });
@@ -156,14 +159,16 @@ export class KeyActions {
 
   async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {
     this.requireSafePage();
-    const answer = JSON.parse(await join(this.device.base, parseCode(code), show, signal));
+    const answer = JSON.parse(await join(this.device.env, this.device.base, parseCode(code), show, signal));
     const { key, secrets, history, file_budget: fileBudget } = answer;
     const { store } = this.device;
     const address = addressOf(unhex(key));
     // One transaction, so that a device never has the account without waiting for the history.
     const merged = await store.db.write(async write => {
       const merge = new Merge(store, write, address);
-      await merge.change('transfer', hex(random(16)), () => newTransfer('new', history));
+      await merge.change('transfer', hex(this.device.env.random(16)), () =>
+        newTransfer('new', history, this.device.env.now()),
+      );
       // A lower limit would delete files as they arrive.
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
       const fresh = { address, key, secrets, wallet: false, madeHere: false, identityTs: 0 };
@@ -179,8 +184,8 @@ export class KeyActions {
   }
 }
 
-function newTransfer(role: Transfer['role'], secret: string): Transfer {
-  return { role, secret, began: Date.now(), active: Date.now(), count: 0, share: 0 };
+function newTransfer(role: Transfer['role'], secret: string, now: Time): Transfer {
+  return { role, secret, began: now, active: now, count: 0, share: 0 };
 }
 
 const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] =>

@@ -31,7 +31,7 @@ export class MessageActions {
   }
 
   private async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
-    const outgoing = newOutgoing(chat, fields);
+    const outgoing = newOutgoing(this.user.session.env, chat, fields);
     await this.tables.outgoing.change(outgoing.id, () => outgoing);
     await this.user.chats.accept(chat);
   }
@@ -101,9 +101,12 @@ export class MessageActions {
       copies.push({ ...attachmentOf(file), blob: await files.file(this.chat, id, index, stored).blob() });
     for (const chat of to) {
       const { timer } = conversations.at(chat).peek();
-      await files.send(newOutgoing(chat, { text, markup: { markdown }, forwarded: true, timer }), copies);
+      await files.send(
+        newOutgoing(this.user.session.env, chat, { text, markup: { markdown }, forwarded: true, timer }),
+        copies,
+      );
       await this.user.chats.accept(chat);
-      await this.tables.chat.change(chat, old => old && backInList(old));
+      await this.tables.chat.change(chat, old => old && backInList(old, this.user.session.env.now()));
     }
   }
 

@@ -35,9 +35,13 @@ export class PeopleActions implements People {
    * Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests.
    */
   private async lookUpAnonymously(address: Address): Promise<Person> {
-    const api = new Api(this.base.href, keySigner(newPrivateKey()));
+    const api = new Api(
+      this.present.session.env,
+      this.base.href,
+      keySigner(newPrivateKey(this.present.session.env.random)),
+    );
     const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
-    if (identity) checkIdentity(identity, Date.now());
+    if (identity) checkIdentity(identity, api.env.now());
     const isRequested = identity?.address === address;
     const name = isRequested ? nameOf(identityOf(identity)) : '';
     return { address, name: isMisleading(name) ? '' : name };
@@ -54,7 +58,7 @@ export class PeopleActions implements People {
     const { chats, session } = this.present;
     await this.change(id);
     const chat = session.store.tables.chat.at(id).peek();
-    await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(Date.now()), chat?.rejoined ?? '0'), true);
+    await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'), true);
     await chats.sendReadReceipts().catch(() => undefined);
   }
 
@@ -85,6 +89,9 @@ export class PeopleActions implements People {
   }
 
   async setVerified(address: Address, verified: boolean): Promise<void> {
-    await this.present.people.change(address, old => ({ ...old, checked: verified ? Date.now() : undefined }));
+    await this.present.people.change(address, old => ({
+      ...old,
+      checked: verified ? this.present.session.env.now() : undefined,
+    }));
   }
 }

@@ -25,7 +25,7 @@ export async function searchMessages(
 ): Promise<void> {
   const { store } = user.session;
   const { author } = result.peek()!.filter;
-  let oldest: Time = Date.now();
+  let oldest: Time = user.session.env.now();
   // A dialog is searched with those that it continues.
   const parts = chats.flatMap(chat => [chat.id, ...user.successors.earlier(chat.id).peek()].map(id => ({ chat, id })));
   for (const { chat, id } of parts) {

@@ -53,13 +53,13 @@ export class Search {
     const unfetched = user.progress.of(this.among(user, filter).map(({ id }) => id));
     this.found.value = { text, filter, searching: true, conversations, people, messages: [], unfetched };
     const isCurrent = (): boolean => run === this.run;
-    setTimeout(() => {
+    user.session.env.after(PAUSE_MS, () => {
       if (!isCurrent()) return;
       user.session.background(
         import('./search-messages').then(part =>
           part.searchMessages(user, this.among(user, filter), wanted, this.found, isCurrent),
         ),
       );
-    }, PAUSE_MS);
+    });
   }
 }

@@ -44,7 +44,7 @@ async function* storedPagesOf({ session, messages }: User, id: ChatId): AsyncGen
     yield page.flatMap(message => {
       if (message.type !== TEXT || message.closed || isDeleted(chat, message) || isHidden(facts, message.author))
         return [];
-      const view = viewOf(message, facts, Date.now());
+      const view = viewOf(message, facts, session.env.now());
       const text = view.content?.type === TEXT ? view.content : undefined;
       const isLeftOut = view.disappearsAt || view.state === 'disappeared' || (view.state === 'shown' && !text);
       return isLeftOut ? [] : [{ message, view, text }];
@@ -71,7 +71,13 @@ export async function exportJson(user: User, id: ChatId): Promise<Blob> {
       reactions: view.reactions.reactors.map(({ emoji, user }) => ({ emoji, user: name(user) })),
     }),
   });
-  const head = { chat_id: id, kind, ...(peer ? { peer } : { title }), exported_by: self, exported_ts: Date.now() };
+  const head = {
+    chat_id: id,
+    kind,
+    ...(peer ? { peer } : { title }),
+    exported_by: self,
+    exported_ts: user.session.env.now(),
+  };
   const parts: BlobPart[] = [`${JSON.stringify(head).slice(0, -1)},"messages":[`];
   let count = 0;
   for await (const lines of pagesOf(user, id))

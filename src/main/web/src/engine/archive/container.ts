@@ -2,9 +2,10 @@
 import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { Refusal } from '../../model';
-import { concat, equal, Malformed, random, Reader, uint, utf8 } from '../bytes';
+import { concat, equal, Malformed, Reader, uint, utf8 } from '../bytes';
 import { derive } from '../e2ee/keys';
 import { cipher } from '../e2ee/sealed';
+import type { Random } from '../environment';
 import { isScrypt } from '../keys/copy';
 import { ByteQueue } from './byte-queue';
 
@@ -34,9 +35,10 @@ const chunkCipher = (key: Uint8Array, index: number, isLast: boolean) =>
 export async function encrypt(
   content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   passphrase: string,
+  random: Random,
   cost = COST,
-  salt = random(32),
 ): Promise<Blob> {
+  const salt = random(32);
   const { key, check } = await keysOf(passphrase, cost, salt);
   const header = concat(MAGIC, Uint8Array.from(cost), salt, check);
   const [queue, blobs, sealed] = [new ByteQueue(), [] as Blob[], [header, checksumOf(header)]];

@@ -56,7 +56,7 @@ export async function* messagesOf({ session, messages }: User, id: ChatId, which
   for await (const page of db.allPages(tables.chat.numberOf(id)!))
     yield page.filter(message => {
       if (message.closed || [LINKING, SHARED].includes(message.type)) return false;
-      const { state, disappearsAt } = viewOf(message, facts, Date.now());
+      const { state, disappearsAt } = viewOf(message, facts, session.env.now());
       const isLasting = state !== 'disappeared' && !disappearsAt;
       return (isLasting || which === 'all') && !isDeleted(tables.chat.at(id).peek()!, message);
     });
@@ -100,7 +100,14 @@ export function accountOf(user: User): ArchiveRecord {
   const { tables } = user.session.store;
   const { key, secrets } = tables.account.at('me').peek()!;
   const former = user.successors.former.peek();
-  return { type: 'account', key, secrets, former, saved: Date.now(), covered: coveredPeriods(user.session.store) };
+  return {
+    type: 'account',
+    key,
+    secrets,
+    former,
+    saved: user.session.env.now(),
+    covered: coveredPeriods(user.session.store),
+  };
 }
 
 /** The map, and the people whom the device knows. */

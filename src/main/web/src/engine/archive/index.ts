@@ -22,7 +22,7 @@ export function saveArchive(user: User, passphrase: string, progress: Progress):
   async function* content(): AsyncGenerator<Uint8Array> {
     for await (const record of contentsOf(user, progress)) yield encodeRecord(record);
   }
-  return encrypt(content(), passphrase).catch(explain);
+  return encrypt(content(), passphrase, user.session.env.random).catch(explain);
 }
 
 function explain(e: unknown): never {

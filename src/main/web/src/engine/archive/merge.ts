@@ -1,5 +1,5 @@
 /** Merges records into the database within one transaction, so that a failure changes nothing. */
-import type { Address, ChatId } from '../../model';
+import type { Address, ChatId, Time } from '../../model';
 import { withCovered } from '../backfill/coverage';
 import { equal, unhex } from '../bytes';
 import { isDeleted, isShown } from '../chat-state';
@@ -30,9 +30,9 @@ import { type ArchivedChat, type ArchiveRecord, MAX_GIVEN, type Piece } from './
 /** How long a change waits for a message that the archive does not have. */
 const WAITING_MS = 31 * 86_400_000;
 
-function withKeys(old: readonly KeptKey[] = [], keys: ArchivedChat['keys'], limit: number): KeptKey[] {
+function withKeys(old: readonly KeptKey[] = [], keys: ArchivedChat['keys'], limit: number, now: Time): KeptKey[] {
   const known = new Set(old.map(({ key }) => key));
-  const added = keys.filter(({ key, until }) => until > Date.now() && !known.has(key));
+  const added = keys.filter(({ key, until }) => until > now && !known.has(key));
   return [...added.map(({ key, until }) => ({ id: keyId(unhex(key)), key, until })), ...old].slice(-limit);
 }
 
@@ -78,10 +78,10 @@ export class Merge {
   async add(record: ArchiveRecord): Promise<unknown> {
     switch (record.type) {
       case 'account':
-        return this.change('coverage', 'current', old => withCovered(old, record.covered ?? []));
+        return this.change('coverage', 'current', old => withCovered(old, record.covered ?? [], this.store.env.now()));
       case 'map':
         for (const entry of decodeEntries(record.entries))
-          if (entry.kind !== Kind.device && entry.time <= Date.now() + MAX_AHEAD_MS)
+          if (entry.kind !== Kind.device && entry.time <= this.store.env.now() + MAX_AHEAD_MS)
             await this.change('entry', idOf(entry), old => merged(old, entry, 0));
         return undefined;
       case 'people':
@@ -109,14 +109,14 @@ export class Merge {
     const { id, kind, peer, accepted, position, reads, plain, keys, kept, unsent } = record;
     const readings = Object.entries(reads).map(([user, { position, time }]) => [user, { position, ts: time }] as const);
     await this.change('chat', id, old => {
-      const chat = old ?? { ...newChat(id, { kind, peer }), accepted, position };
+      const chat = old ?? { ...newChat(id, { kind, peer }, this.store.env.now()), accepted, position };
       const draft = unsent && !chat.draft && { draft: unsent.text, draftMentions: unsent.mentions };
-      const given = withKeys(chat.given, keys, MAX_GIVEN);
+      const given = withKeys(chat.given, keys, MAX_GIVEN, this.store.env.now());
       // Where something is unread, the count and the position must stay in step.
       const read = chat.unread > 0 ? chat.position : laterHlc(chat.position, position);
       return withReadings({ ...chat, ...draft, given, plain: chat.plain || plain, position: read }, new Map(readings));
     });
-    if (kept) await this.change('keys', id, old => withKeys(old, kept, MAX_KEPT_KEYS));
+    if (kept) await this.change('keys', id, old => withKeys(old, kept, MAX_KEPT_KEYS, this.store.env.now()));
   }
 
   private numberOf(chat: ChatId): number | undefined {
@@ -135,7 +135,7 @@ export class Merge {
     const number = this.numberOf(id);
     require(number !== undefined, 'a record before its chat');
     const rows = new Rows(this.write, number);
-    const [before, now] = [await rows.chat(), Date.now()];
+    const [before, now] = [await rows.chat(), this.store.env.now()];
     const blocked = (user: Address): boolean => this.store.tables.person.at(user).peek()?.blocked === true;
     const facts = { self: this.self, peer: before.peer, group: await this.stateOf(id), blocked };
     const update = new Update(rows, before, facts, now, WAITING_MS);

@@ -71,14 +71,13 @@ export class Backfill {
     return effect(() => {
       this.hasWaitedForList.value = false;
       if (!this.canFetch.value) return undefined;
-      this.connectedAt.value = Date.now();
-      const timer = setTimeout(() => (this.hasWaitedForList.value = true), LIST_PATIENCE_MS);
-      return () => clearTimeout(timer);
+      this.connectedAt.value = this.user.session.env.now();
+      return this.user.session.env.after(LIST_PATIENCE_MS, () => (this.hasWaitedForList.value = true));
     });
   }
 
   private async plan(): Promise<boolean> {
-    const now = Date.now();
+    const now = this.user.session.env.now();
     await this.chats.changeAll(new Map(this.unplanned.peek().map(id => [id, old => old && withEarlier(old, now)])));
     return true;
   }
@@ -115,7 +114,7 @@ export class Backfill {
   private watchCoverage(): () => void {
     const { session, status } = this.user;
     const note = (): void => {
-      const [now, days] = [Date.now(), status.peek().messageDays];
+      const [now, days] = [session.env.now(), status.peek().messageDays];
       if (!session.api.isClockWrong)
         session.background(addCovered(session.store, [{ from: days ? Math.max(0, now - days * DAY) : 0, to: now }]));
     };
@@ -124,8 +123,7 @@ export class Backfill {
       if (!this.hasEverything.value) return undefined;
       if (noted !== this.connectedAt.value) queueMicrotask(note);
       noted = this.connectedAt.value;
-      const timer = setInterval(note, NOTE_EVERY_MS);
-      return () => clearInterval(timer);
+      return session.env.every(NOTE_EVERY_MS, note);
     });
   }
 

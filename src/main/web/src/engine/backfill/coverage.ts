@@ -1,5 +1,5 @@
 /** The periods of which this device has all messages. What lies between them had expired before it could be fetched. */
-import type { Period } from '../../model';
+import type { Period, Time } from '../../model';
 import type { Coverage } from '../store/documents';
 import type { Store } from '../store/store';
 
@@ -16,10 +16,8 @@ export function missingPeriods(store: Store): Period[] {
 }
 
 /** Adds periods of which this device now has all messages. */
-export function withCovered(old: Coverage | undefined, periods: readonly Period[]): Coverage {
-  const past = periods
-    .map(({ from, to }) => ({ from, to: Math.min(to, Date.now()) }))
-    .filter(({ from, to }) => from < to);
+export function withCovered(old: Coverage | undefined, periods: readonly Period[], now: Time): Coverage {
+  const past = periods.map(({ from, to }) => ({ from, to: Math.min(to, now) })).filter(({ from, to }) => from < to);
   const joined: Period[] = [];
   for (const period of [...(old?.periods ?? []), ...past].sort((a, b) => a.from - b.from)) {
     const last = joined.at(-1);
@@ -29,8 +27,8 @@ export function withCovered(old: Coverage | undefined, periods: readonly Period[
   return { ...old, periods: joined.slice(-MAX_PERIODS) };
 }
 
-export async function addCovered({ tables }: Store, periods: readonly Period[]): Promise<void> {
-  await tables.coverage.change(CURRENT, old => withCovered(old, periods));
+export async function addCovered({ env, tables }: Store, periods: readonly Period[]): Promise<void> {
+  await tables.coverage.change(CURRENT, old => withCovered(old, periods, env.now()));
 }
 
 /** The newest missing period, until the user has dismissed it. It is reactive. */

@@ -3,6 +3,7 @@
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { filesCache, pushCache } from '../../base-url';
+import type { Environment } from '../environment';
 
 /** Relative to the page, so that the worker's scope is the node's base URL. */
 const WORKER = 'worker.js';
@@ -28,7 +29,10 @@ export async function ownRegistration(base: string): Promise<ServiceWorkerRegist
 }
 
 /** Installs the worker. The signal gets a function that loads a newer version, as soon as the browser has one. */
-export function installWorker(isConnected: ReadonlySignal<boolean>): ReadonlySignal<(() => void) | undefined> {
+export function installWorker(
+  env: Environment,
+  isConnected: ReadonlySignal<boolean>,
+): ReadonlySignal<(() => void) | undefined> {
   const update = signal<(() => void) | undefined>(undefined);
   const container = workers();
   const offer = (worker: ServiceWorker | null, { active }: ServiceWorkerRegistration): void => {
@@ -37,7 +41,7 @@ export function installWorker(isConnected: ReadonlySignal<boolean>): ReadonlySig
       container!.addEventListener('controllerchange', () => location.reload(), { once: true });
       worker.postMessage('update');
       // The new worker takes over only when the old one is idle, and the page's requests can keep that busy.
-      setTimeout(() => location.reload(), 10_000);
+      env.after(10_000, () => location.reload());
     };
   };
   container

@@ -1,7 +1,8 @@
 /** The user's devices, as they have entered themselves in the map. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { OwnDevice } from '../../model';
-import { hex, Malformed, random } from '../bytes';
+import { hex, Malformed } from '../bytes';
+import { type Environment, within } from '../environment';
 import { clean } from '../names';
 import type { Session } from '../session';
 import type { StoredEntry, ThisDevice } from '../store/documents';
@@ -34,10 +35,10 @@ export function nameOfBrowser(userAgent: string): string {
   return system && browser ? `${system} (${browser})` : (system ?? browser ?? 'Browser');
 }
 
-export const newDevice = (): ThisDevice => ({
-  id: hex(random(16)),
+export const newDevice = (env: Environment): ThisDevice => ({
+  id: hex(env.random(16)),
   name: nameOfBrowser(globalThis.navigator?.userAgent ?? ''),
-  added: Date.now(),
+  added: env.now(),
   noticed: [],
 });
 
@@ -66,7 +67,7 @@ export class DeviceList {
       .flatMap(one => deviceIn(one, own))
       .sort((a, b) => b.seen - a.seen);
     const { id, name, added } = own;
-    return [{ id, name, added, seen: Date.now(), isThis: true, isNew: false }, ...others];
+    return [{ id, name, added, seen: this.session.env.now(), isThis: true, isNew: false }, ...others];
   });
 
   constructor(private readonly session: Session) {}
@@ -80,8 +81,8 @@ export class DeviceList {
     const { id: key, name, added } = this.tables.device.at('this').peek()!;
     const entry = { kind: Kind.device, key, value: u64(added) + encodeName(name) };
     const known = this.tables.entry.at(idOf(entry)).peek();
-    if (known?.value !== entry.value || Date.now() - known.time >= DAY)
-      await this.tables.entry.change(idOf(entry), old => changed(old, entry));
+    if (known?.value !== entry.value || this.session.env.now() - known.time >= DAY)
+      await this.tables.entry.change(idOf(entry), old => changed(old, entry, this.session.env.now()));
   }
 
   async rename(name: string): Promise<void> {
@@ -91,7 +92,7 @@ export class DeviceList {
 
   async forget(key: string): Promise<void> {
     const entry = { kind: Kind.device, key, value: '' };
-    await this.tables.entry.change(idOf(entry), old => old && changed(old, entry));
+    await this.tables.entry.change(idOf(entry), old => old && changed(old, entry, this.session.env.now()));
   }
 
   async dismiss(id: string): Promise<void> {
@@ -104,13 +105,12 @@ export class DeviceList {
     const all = entry.ids.peek().map(id => entry.at(id).peek()!);
     const own = all.find(({ kind, key }) => kind === Kind.device && key === device.at('this').peek()?.id);
     if (!own || (all.length === 1 && own.sent === 0)) return;
-    const unsent = all.filter(one => one !== own && one.sent === 0 && one.time <= Date.now());
-    const messages = inMessages([changed(own, { ...own, value: '' }), ...unsent]);
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    await Promise.race([
+    const unsent = all.filter(one => one !== own && one.sent === 0 && one.time <= this.session.env.now());
+    const messages = inMessages([changed(own, { ...own, value: '' }, this.session.env.now()), ...unsent]);
+    await within(
+      this.session.env,
+      LEAVE_MS,
       Promise.allSettled(messages.map(entries => sendEntries(this.session, entries))),
-      new Promise(resolve => (timer = setTimeout(resolve, LEAVE_MS))),
-    ]);
-    clearTimeout(timer);
+    );
   }
 }

@@ -18,7 +18,8 @@ export function merged(old: StoredEntry | undefined, entry: Entry, sent: Time): 
 export const changed = (
   old: Entry | undefined,
   { kind, key, value }: Omit<Entry, 'time'>,
-  time = Math.max(Date.now(), (old?.time ?? 0) + 1),
+  now: Time,
+  time = Math.max(now, (old?.time ?? 0) + 1),
 ): StoredEntry => ({ kind, key, time, value, sent: 0, local: value });
 
 export class DeviceMap {
@@ -50,7 +51,7 @@ export class DeviceMap {
   take(messages: readonly Message[]): Promise<void> {
     return this.add(
       messages
-        .filter(({ ts }) => ts <= Date.now() + MAX_AHEAD_MS)
+        .filter(({ ts }) => ts <= this.session.env.now() + MAX_AHEAD_MS)
         .flatMap(({ text, control, ts }) =>
           entriesIn({ text, control: unbase64(control), ts }).map(entry => [entry, ts] as const),
         ),
@@ -67,7 +68,8 @@ export class DeviceMap {
     const byId = new Map<string, (readonly [Entry, Time])[]>();
     for (const one of entries) {
       const id = idOf(one[0]);
-      if (one[0].time > Date.now() + MAX_AHEAD_MS || (!known.has(id) && known.size >= MAX_ENTRIES)) continue;
+      if (one[0].time > this.session.env.now() + MAX_AHEAD_MS || (!known.has(id) && known.size >= MAX_ENTRIES))
+        continue;
       known.add(id);
       const old = this.table.at(id).peek();
       if (merged(old, ...one) === old) continue;

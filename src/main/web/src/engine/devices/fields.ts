@@ -21,14 +21,14 @@ export interface Field<T> {
   /** The entry's key, if that is not the document's. */
   readonly key?: string;
   /** The value in hex; undefined if the document says nothing about it now. */
-  read(document: T): string | undefined;
+  read(document: T, now: Time): string | undefined;
   /** Throws {@link Malformed} if the value cannot be read. */
-  write(document: T, entry: Entry): T;
+  write(document: T, entry: Entry, now: Time): T;
   /**
    * The time of a value that a device also finds out by itself, perhaps long after the user has changed it elsewhere.
    * Without this, a value is a choice that the user has just made.
    */
-  time?(document: T, replaced: Entry | undefined): Time;
+  time?(document: T, replaced: Entry | undefined, now: Time): Time;
 }
 
 export const u64 = (value: number | string): string => hex(uint(value, 8));
@@ -109,7 +109,7 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
       if (chat.accepted || !joined || compareHlc(joined, chat.joined ?? '0') < 0) return chat;
       return { ...chat, accepted: true, time: chat.last ? chat.time : entry.time };
     },
-    time: ({ joined, time }) => Math.min(Date.now(), joined ? timeOf(joined) : time),
+    time: ({ joined, time }, _, now) => Math.min(now, joined ? timeOf(joined) : time),
   },
   {
     kind: Kind.muted,
@@ -130,9 +130,9 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
   {
     kind: Kind.archived,
     read: ({ archivedUpTo }) => optional(archivedUpTo),
-    write(chat, entry) {
+    write(chat, entry, now) {
       const archivedUpTo = parse(entry, readHlc);
-      const stays = (hlc: string) => mutedUntil(chat) > Date.now() || compareHlc(chat.last?.hlc ?? '0', hlc) <= 0;
+      const stays = (hlc: string) => mutedUntil(chat) > now || compareHlc(chat.last?.hlc ?? '0', hlc) <= 0;
       const archived = archivedUpTo !== undefined && chat.pinned === undefined && stays(archivedUpTo);
       return { ...chat, archivedUpTo, archived };
     },
@@ -145,8 +145,8 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
   },
   {
     kind: Kind.timer,
-    read({ timers = [] }) {
-      const timer = latestTimer(timers, Date.now());
+    read({ timers = [] }, now) {
+      const timer = latestTimer(timers, now);
       return timer?.content?.type === TIMER
         ? u64(timer.ts) + timer.id + hex(uint(timer.content.seconds, 4))
         : undefined;
@@ -160,7 +160,7 @@ export const CHAT_FIELDS: readonly Field<Chat>[] = [
       if (!timer || !chat.peer || chat.timers?.some(({ id }) => id === timer.id)) return chat;
       return { ...chat, timers: [...(chat.timers ?? []), timer].sort(bySignedTime) };
     },
-    time: ({ timers }) => latestTimer(timers!, Date.now())!.ts,
+    time: ({ timers }, _, now) => latestTimer(timers!, now)!.ts,
   },
 ];
 

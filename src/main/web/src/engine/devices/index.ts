@@ -14,7 +14,7 @@ export interface Shared {
 export async function loadShared(user: User): Promise<Shared> {
   const { entry, device } = user.session.store.tables;
   await entry.load();
-  if (!(await device.read('this'))) await device.change('this', old => old ?? newDevice());
+  if (!(await device.read('this'))) await device.change('this', old => old ?? newDevice(user.session.env));
   const [map, devices] = [new DeviceMap(user.session), new DeviceList(user.session)];
   return { map, devices, lead: end => new Sharing(user, map, devices, end).start() };
 }

@@ -4,6 +4,7 @@
  * repeated after a crash, and the code that changes documents need not know the map.
  */
 import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Time } from '../../model';
 import { Malformed } from '../bytes';
 import { computedFor } from '../signals';
 import type { Edit } from '../store/database';
@@ -28,9 +29,9 @@ export interface Mapping<T extends Mirrored> {
   isUnsettled?(document: Documents[T]): boolean;
 }
 
-function applied<D>(field: Field<D>, document: D, entry: Entry): D {
+function applied<D>(field: Field<D>, document: D, entry: Entry, now: Time): D {
   try {
-    return field.write(document, entry);
+    return field.write(document, entry, now);
   } catch (e) {
     if (e instanceof Malformed) return document;
     throw e;
@@ -41,7 +42,7 @@ export class Mirror<T extends Mirrored> {
   private readonly valuesOf = computedFor(id => {
     const document = this.table.get(id);
     if (!document || this.mapping.isUnsettled?.(document)) return undefined;
-    return this.mapping.fields.map(field => field.read(document)).join();
+    return this.mapping.fields.map(field => field.read(document, this.store.env.now())).join();
   });
 
   /** A new object whenever a shared field changes or a document appears, but not with other changes of documents. */
@@ -73,11 +74,16 @@ export class Mirror<T extends Mirrored> {
     return this.mapping.fields.flatMap((field): [string, Edit<'entry'>][] => {
       const [name, value] = [
         { kind: field.kind, key: field.key ?? this.mapping.keyOf(document) },
-        field.read(document),
+        field.read(document, this.store.env.now()),
       ];
       if (value === undefined || value === (this.store.tables.entry.at(idOf(name)).peek()?.local ?? '')) return [];
       const edit: Edit<'entry'> = old => {
-        const next = changed(old, { ...name, value }, field.time?.(document, old));
+        const next = changed(
+          old,
+          { ...name, value },
+          this.store.env.now(),
+          field.time?.(document, old, this.store.env.now()),
+        );
         return old && (old.value === value || !beats(next, old)) ? { ...old, local: value } : next;
       };
       return [[idOf(name), edit]];
@@ -102,9 +108,14 @@ export class Mirror<T extends Mirrored> {
         const before = old ?? this.mapping.create(all[0]![1].key);
         if (!before || !this.isReady(before)) return old;
         // A field that was changed here meanwhile is collected first.
-        const unchanged = all.filter(([field, { local }]) => (field.read(before) ?? local) === local);
-        const after = unchanged.reduce((document, [field, entry]) => applied(field, document, entry), before);
-        for (const [field, entry] of unchanged) done.set(entry, field.read(after) ?? entry.local);
+        const unchanged = all.filter(
+          ([field, { local }]) => (field.read(before, this.store.env.now()) ?? local) === local,
+        );
+        const after = unchanged.reduce(
+          (document, [field, entry]) => applied(field, document, entry, this.store.env.now()),
+          before,
+        );
+        for (const [field, entry] of unchanged) done.set(entry, field.read(after, this.store.env.now()) ?? entry.local);
         return after;
       }),
     );

@@ -26,8 +26,9 @@ export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: 
 export function removeWhenMoved(device: Device): void {
   effect(() => {
     const move = device.phase.value === 'ready' ? moveIn(device.store) : undefined;
-    if (move?.step !== 'ready' || Date.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS) return;
+    if (move?.step !== 'ready' || device.env.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS)
+      return;
     // The write that has led here must tell the other tabs first.
-    setTimeout(() => moveIn(device.store)?.step === 'ready' && void device.remove());
+    device.env.after(0, () => moveIn(device.store)?.step === 'ready' && void device.remove());
   });
 }

@@ -20,7 +20,7 @@ export async function sendEntries(session: Session, entries: readonly Entry[]): 
   const context = { chat: chat.id, author: self, dialog: true };
   const content = { type: SHARED, text: '', control: encodeEntries(entries) };
   const key = pairKey(own, own.public, own.public, context);
-  const control = seal(key, pairSource(own.public, own.public), context, content);
+  const control = seal(key, pairSource(own.public, own.public), context, content, session.env.random);
   const message = { msg_type: NOT_FOR_READING, text: '' };
   const write = await api.prepare(
     'POST',

@@ -2,6 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import type { Time } from '../../model';
 import { newChat } from '../chats';
+import type { Cancel } from '../environment';
 import { newPerson } from '../people';
 import { MuteTeller } from '../push/mutes';
 import { dialogId, hlcAt, pathOf } from '../records';
@@ -54,14 +55,14 @@ export class Sharing {
         // The user's own dialog carries the map, and is a chat only from its first note on.
         fields: CHAT_FIELDS.map((field): typeof field =>
           field.kind === Kind.accepted
-            ? { ...field, read: chat => (chat.peer === self && !chat.last ? undefined : field.read(chat)) }
+            ? { ...field, read: (chat, now) => (chat.peer === self && !chat.last ? undefined : field.read(chat, now)) }
             : field,
         ),
         keyOf: ({ id, peer }) => peer?.slice(2) ?? id,
         idOf: key => chatIn(key, self),
         create(key) {
           const peer = addressIn(key);
-          return peer ? newChat(dialogId(self, peer), { kind: 'dm', peer }) : undefined;
+          return peer ? newChat(dialogId(self, peer), { kind: 'dm', peer }, user.session.env.now()) : undefined;
         },
         // The entries of a dialog of a former key belong to the dialog that continues it.
         isUnsettled: chat => chat.deleting !== undefined || isFormerDialog(chat, user.session),
@@ -88,7 +89,7 @@ export class Sharing {
     const exchange = this.job(async () => {
       await this.exchange();
       // An entry that replaces one from a faster clock waits for its time.
-      if (this.map.stored().some(({ time, sent }) => sent === 0 && time > Date.now())) exchange();
+      if (this.map.stored().some(({ time, sent }) => sent === 0 && time > this.user.session.env.now())) exchange();
     }, BATCH_MS);
     const entries = computed(() => entry.ids.value.map(id => entry.get(id)));
     const connection = computed(() => {
@@ -97,9 +98,8 @@ export class Sharing {
       const { identityTs, secrets } = account.get('me') ?? {};
       return [state, messageDays, era, listed, identityTs, secrets?.at(-1)?.latest].join();
     });
-    const timer = setInterval(() => exchange(), CHECK_MS);
     this.stops.push(
-      () => clearInterval(timer),
+      this.user.session.env.every(CHECK_MS, () => exchange()),
       entries.subscribe(() => exchange()),
       // A new device must not wait for its blocks and chats.
       connection.subscribe(() => exchange(0)),
@@ -114,11 +114,11 @@ export class Sharing {
 
   /** Returns a function that asks for a run of `work`. Runs never overlap, and a failed one is repeated. */
   private job(work: () => Promise<void>, delayMs: number): (ms?: number) => void {
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let cancelTimer: Cancel | undefined;
     let last = Promise.resolve();
     let failures = 0;
     const run = async (): Promise<void> => {
-      timer = undefined;
+      cancelTimer = undefined;
       if (this.end.aborted) return;
       const running = work();
       this.user.session.background(running);
@@ -128,11 +128,11 @@ export class Sharing {
       );
     };
     const ask = (ms = delayMs): void => {
-      if (this.end.aborted || (timer !== undefined && ms > 0)) return;
-      clearTimeout(timer);
-      timer = setTimeout(() => (last = last.then(run)), ms);
+      if (this.end.aborted || (cancelTimer !== undefined && ms > 0)) return;
+      cancelTimer?.();
+      cancelTimer = this.user.session.env.after(ms, () => (last = last.then(run)));
     };
-    this.stops.push(() => clearTimeout(timer));
+    this.stops.push(() => cancelTimer?.());
     return ask;
   }
 
@@ -164,7 +164,7 @@ export class Sharing {
     const line = this.tables.account.at('me').peek()!.secrets.at(-2)?.replaced ?? 0;
     const { read } = this.tables.device.at('this').peek()!;
     if (read?.era === era && read.line === line) return;
-    const time = Date.now();
+    const time = session.env.now();
     const since = read?.line === line ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
     const own = { id: dialogId(session.self, session.self), kind: 'dm', peer: session.self } as const;
     const { messages } = await session.api.get<{ messages: unknown[] }>(`${pathOf(own)}/messages?limit=1`);
@@ -177,7 +177,7 @@ export class Sharing {
 
   /** Sends what is new, or everything before the nodes delete some of it. */
   private async send(): Promise<void> {
-    const now = Date.now();
+    const now = this.user.session.env.now();
     // These were made while the device's clock was far ahead.
     const misdated = this.map.stored().filter(({ time, sent }) => sent === 0 && time > now + MAX_AHEAD_MS);
     await this.editAll(misdated, old => ({ ...old, time: now }));

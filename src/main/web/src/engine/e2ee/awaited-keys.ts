@@ -24,7 +24,7 @@ export function sendWhenKeysCome({ session: { store, background }, people, statu
       );
   });
   // The node may have no such dialog yet, and then sends no event about the reader's identity.
-  const asking = setInterval(() => {
+  const stopAsking = store.env.every(ASK_EVERY_MS, () => {
     if (status.value.state === 'live')
       background(
         people.askAll(
@@ -32,9 +32,9 @@ export function sendWhenKeysCome({ session: { store, background }, people, statu
           0,
         ),
       );
-  }, ASK_EVERY_MS);
+  });
   end.addEventListener('abort', () => {
     stop();
-    clearInterval(asking);
+    stopAsking();
   });
 }

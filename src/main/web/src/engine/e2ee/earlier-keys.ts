@@ -61,12 +61,12 @@ export class EarlierKeys {
       to: 0,
     });
     await this.send(id, of, ASKS_FOR_KEYS, encodePeriod({ ...bounds, ...(!isComplete && { from: 0 }) }));
-    await this.chats.change(id, old => old && { ...old, asked: { ...old.asked, [of]: Date.now() } });
+    await this.chats.change(id, old => old && { ...old, asked: { ...old.asked, [of]: this.session.env.now() } });
   }
 
   /** Sends a message that nobody but `to` can read. */
   private async send(chat: ChatId, to: Address, type: number, control: Uint8Array): Promise<void> {
-    const outgoing = newOutgoing(chat, { type, control: base64(control), to });
+    const outgoing = newOutgoing(this.session.env, chat, { type, control: base64(control), to });
     await this.session.store.tables.outgoing.change(outgoing.id, () => outgoing);
   }
 
@@ -81,7 +81,7 @@ export class EarlierKeys {
    */
   async offer(id: ChatId, askedBy?: Address): Promise<KeyOffer> {
     const chat = this.chats.at(id).peek()!;
-    const asked = chat.asking?.find(({ by }) => by === askedBy) ?? { from: 0, to: Date.now() };
+    const asked = chat.asking?.find(({ by }) => by === askedBy) ?? { from: 0, to: this.session.env.now() };
     const from = Math.max(asked.from, timeOf(chat.deleted?.upTo ?? '0'));
     const { to } = asked;
     const found = from <= to ? await this.keysSince(chat, chat.peer ? 0 : Math.max(0, from - KEY_LIFETIME_MS)) : [];
@@ -97,7 +97,7 @@ export class EarlierKeys {
     const keys = offered.map(({ key }) => key);
     return {
       messages: opened.length,
-      since: opened.reduce((since, { ts }) => Math.min(since, ts), Date.now()),
+      since: opened.reduce((since, { ts }) => Math.min(since, ts), this.session.env.now()),
       give: reader => this.give(id, reader, keys),
     };
   }
@@ -118,7 +118,7 @@ export class EarlierKeys {
       key: hex(key),
       until: opens[0]!.ts + (days + 1) * DAY,
     }));
-    const now = Date.now();
+    const now = this.session.env.now();
     await this.session.store.tables.keys.change(id, (old = []) => {
       const kept = [...old.filter(one => !seen.has(one.id)), ...safe].filter(({ until }) => until > now);
       return kept.length > 0 ? kept.slice(-MAX_KEPT_KEYS) : undefined;
@@ -156,7 +156,7 @@ export class EarlierKeys {
    * deletes among them, which this device may not have seen.
    */
   private async keysSince(chat: Chat, from: number, to?: number): Promise<UsedKey[]> {
-    const pause = pacer();
+    const pause = pacer(this.session.env);
     const found = new Map<string, UsedKey>();
     let next: string | undefined = '';
     let oldest: readonly WireMessage[] = [];

@@ -168,7 +168,7 @@ export class Opener {
 
   /** Stores keys of earlier messages that somebody shared, for this chat only. A wrong key decrypts nothing. */
   private async take(context: Context, keys: readonly MessageKey[]): Promise<Message[]> {
-    const now = Date.now();
+    const now = this.session.env.now();
     const until = now + (keptDays(this.session) + 1) * DAY;
     const given = new Map(keys.map(key => [keyId(key), { id: keyId(key), key: hex(key), until }]));
     await this.session.store.tables.chat.change(context.chat, old => {

@@ -1,7 +1,8 @@
 /** The format of encrypted messages: the `control` of the record, and the plaintext inside it. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import type { Address, ChatId } from '../../model';
-import { concat, equal, fromUtf8, hex, Malformed, random, Reader, sized, uint, unhex, utf8 } from '../bytes';
+import { concat, equal, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../bytes';
+import type { Random } from '../environment';
 import { agree, derive, type InboxKey } from './keys';
 
 export const VERSION = 1;
@@ -106,8 +107,9 @@ export function seal(
   source: KeySource,
   context: Context,
   content: Content,
-  salt: Uint8Array = random(16),
+  random: Random,
 ): Uint8Array {
+  const salt = random(16);
   const header = concat(PREFIX, uint(VERSION, 1), uint(source.way, 1), unhex(keyId(key)), encodeSource(source), salt);
   return concat(header, bodyCipher(key, salt, context, header).encrypt(encodeContent(content)));
 }

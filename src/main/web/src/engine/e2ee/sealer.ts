@@ -1,7 +1,7 @@
 /** Encrypts the user's messages for their readers. */
 import type { Address, ChatId } from '../../model';
 import { Refusal } from '../../model';
-import { hex, random, utf8 } from '../bytes';
+import { hex, utf8 } from '../bytes';
 import {
   type Content,
   type Context,
@@ -92,7 +92,15 @@ export class Sealer {
     const to = keyOf(identityOf(peer)) ?? (agreed ? undefined : await this.requireKey(chat.peer!));
     if (!to) return undefined;
     const own = this.own;
-    return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
+    return {
+      control: seal(
+        pairKey(own, own.public, to, context),
+        pairSource(own.public, to),
+        context,
+        content,
+        this.session.env.random,
+      ),
+    };
   }
 
   /**
@@ -118,9 +126,20 @@ export class Sealer {
     if (!isHere || !to) throw new Refusal({ code: 'no_reader' });
     const own = this.own;
     if (context.dialog)
-      return { control: seal(pairKey(own, own.public, to, context), pairSource(own.public, to), context, content) };
-    const key = random(32);
-    return { control: seal(key, slotSource(key, own, keys, context), context, content), sealedFor: [...keys.keys()] };
+      return {
+        control: seal(
+          pairKey(own, own.public, to, context),
+          pairSource(own.public, to),
+          context,
+          content,
+          this.session.env.random,
+        ),
+      };
+    const key = this.session.env.random(32);
+    return {
+      control: seal(key, slotSource(key, own, keys, context), context, content, this.session.env.random),
+      sealedFor: [...keys.keys()],
+    };
   }
 
   private async sealForMembers(
@@ -140,14 +159,14 @@ export class Sealer {
     }
     // Whoever has just joined by a link, or with a new account, publishes a key a moment later.
     const newcomers = state.memberships
-      .filter(({ from, user }) => members.has(user) && Date.now() - Number(from >> 16n) < MINUTE)
+      .filter(({ from, user }) => members.has(user) && this.session.env.now() - Number(from >> 16n) < MINUTE)
       .map(({ user }) => user)
       .filter(user => !keyOf(identityOf(this.session.store.tables.person.at(user).peek())));
     await this.people.askAll(newcomers, 0);
     const keys = await this.keysOf([...members.keys()]);
     const { heads } = state;
     const readers = JSON.stringify([heads, [...keys].map(([address, key]) => address + hex(key))]);
-    const now = Date.now();
+    const now = this.session.env.now();
     const known = this.shared.get(context.chat);
     if (
       known?.ts !== undefined &&
@@ -156,12 +175,15 @@ export class Sealer {
       expireTogether(known.ts, now)
     ) {
       this.shared.set(context.chat, { ...known, uses: known.uses + 1 });
-      return { control: seal(known.key, earlierSource(known.ts), context, content), sealedFor: [...keys.keys()] };
+      return {
+        control: seal(known.key, earlierSource(known.ts), context, content, this.session.env.random),
+        sealedFor: [...keys.keys()],
+      };
     }
-    const key = random(32);
+    const key = this.session.env.random(32);
     this.shared.set(context.chat, { key, readers, uses: 0 });
     return {
-      control: seal(key, slotSource(key, this.own, keys, context), context, content),
+      control: seal(key, slotSource(key, this.own, keys, context), context, content, this.session.env.random),
       sealedFor: [...keys.keys()],
     };
   }

@@ -53,7 +53,8 @@ export class Budget {
    */
   async trim(played?: string): Promise<void> {
     const [all, budget] = [await this.sentFiles(), this.bytes.peek()];
-    const mayResume = ({ bytes, size, used }: HeldFile): boolean => bytes < size && Date.now() - used < RESUME_MS;
+    const mayResume = ({ bytes, size, used }: HeldFile): boolean =>
+      bytes < size && this.store.env.now() - used < RESUME_MS;
     const tooLarge = all.filter(file => file.size > budget && file.name !== played && !mayResume(file));
     const others = all.filter(({ size }) => size <= budget);
     await this.delete([...this.choose(tooLarge, Infinity), ...this.choose(others, bytesOf(others) - budget)]);
@@ -100,7 +101,7 @@ export class Budget {
     const expired = new Map(byNumber);
     for (const { chat, bytes, time } of await this.sentFiles()) {
       byNumber.set(chat, (byNumber.get(chat) ?? 0) + bytes);
-      if (hasExpired(time, days)) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
+      if (hasExpired(time, this.store.env.now(), days)) expired.set(chat, (expired.get(chat) ?? 0) + bytes);
     }
     const chats = table.ids
       .peek()

@@ -7,7 +7,7 @@ import { backOff } from './connections';
  * time, unless `isDue` has changed meanwhile. Returns how to stop.
  */
 export function whileDue(
-  { background }: Session,
+  { env, background }: Session,
   isDue: ReadonlySignal<boolean>,
   work: (signal: AbortSignal) => Promise<boolean>,
 ): () => void {
@@ -17,7 +17,7 @@ export function whileDue(
       const run = work(signal);
       background(run);
       if (await run.catch(() => false)) failures = 0;
-      else await backOff(failures++, signal);
+      else await backOff(env, failures++, signal);
     }
   };
   return effect(() => {

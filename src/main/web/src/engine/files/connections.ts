@@ -1,4 +1,5 @@
 /** Shares a browser's few connections between files, and leaves some for messages. */
+import { type Environment, sleep } from '../environment';
 
 /** Browsers open six connections to a node. The event stream has one, and texts need another. */
 const MAX_REQUESTS = 4;
@@ -55,15 +56,6 @@ const FIRST_PAUSE_MS = 250;
 const LONGEST_PAUSE_MS = 30_000;
 
 /** Waits longer after each failure, and at least `leastMs`. An abort ends the wait. */
-export function backOff(failures: number, signal: AbortSignal, leastMs = 0): Promise<void> {
-  return new Promise(resolve => {
-    const end = (): void => {
-      clearTimeout(timer);
-      signal.removeEventListener('abort', end);
-      resolve();
-    };
-    const timer = setTimeout(end, Math.min(LONGEST_PAUSE_MS, Math.max(leastMs, FIRST_PAUSE_MS * 2 ** failures)));
-    if (signal.aborted) end();
-    else signal.addEventListener('abort', end);
-  });
+export function backOff(env: Environment, failures: number, signal: AbortSignal, leastMs = 0): Promise<void> {
+  return sleep(env, Math.min(LONGEST_PAUSE_MS, Math.max(leastMs, FIRST_PAUSE_MS * 2 ** failures)), signal);
 }

@@ -123,7 +123,7 @@ export class Downloads {
     if (e instanceof Unreachable || e instanceof Refusal) return new Unavailable('offline');
     if (!(e instanceof ApiError)) return e;
     if (isRetryable(e)) return new Unavailable('busy', e.retryAfterMs);
-    const mayCome = Date.now() - time < LATE_MS || this.status.peek().catchingUp;
+    const mayCome = this.session.env.now() - time < LATE_MS || this.status.peek().catchingUp;
     return new Unavailable(hasCode(e, 'piece_missing') || (hasCode(e, 'no_file') && mayCome) ? 'arriving' : 'gone');
   }
 

@@ -1,7 +1,7 @@
 /** Puts messages with files into the outbox, and encrypts their files there, slice by slice. */
 import { MAX_FILES, SLICE_BYTES } from '../../file-format';
 import { type NewFile, type Problem, Refusal } from '../../model';
-import { hex, random, utf8 } from '../bytes';
+import { hex, utf8 } from '../bytes';
 import { encodeContent, type Text } from '../content';
 import { MAX_CONTENT } from '../e2ee/sealed';
 import { contentToSend, filesToSend, isEncrypted } from '../messages/outgoing';
@@ -134,14 +134,14 @@ export class Encryptor {
 
   private async encryptFile({ id: message, chat }: Outgoing, file: FileItem, blob: Blob) {
     const { size } = file;
-    const [key, context] = [hex(random(32)), { chat, author: this.session.self }];
+    const [key, context] = [hex(this.session.env.random(32)), { chat, author: this.session.self }];
     const number = await this.budget.makingRoom(() => this.held.begin(message, chat, size));
     const append = async (index: number, bytes: Uint8Array, name?: string): Promise<void> => {
       if (!number || !(await this.budget.makingRoom(() => this.held.append(number, index, bytes, name))))
         throw new Discarded();
     };
     const list = new Uint8Array(ID_BYTES * pieceCount(size));
-    const pause = pacer();
+    const pause = pacer(this.session.env);
     for (const index of indexesOf(size)) {
       const slice = new Uint8Array(await blob.slice(index * SLICE_BYTES, (index + 1) * SLICE_BYTES).arrayBuffer());
       if (slice.length !== sliceLength(size, index)) throw new Error('the file has changed');

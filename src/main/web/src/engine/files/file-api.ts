@@ -85,12 +85,12 @@ export class FileApi {
       signal.throwIfAborted();
       const timeout = new AbortController();
       const abort = (): void => timeout.abort();
-      const timer = setTimeout(abort, TIMEOUT_MS);
+      const cancelTimer = this.api.env.after(TIMEOUT_MS, abort);
       signal.addEventListener('abort', abort);
       try {
         return await request(timeout.signal);
       } finally {
-        clearTimeout(timer);
+        cancelTimer();
         signal.removeEventListener('abort', abort);
       }
     });

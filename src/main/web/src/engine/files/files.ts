@@ -5,6 +5,7 @@ import { Cache } from '../cache';
 import { isDeleted } from '../chat-state';
 import { filesOf } from '../content';
 import type { Sealer } from '../e2ee/sealer';
+import type { Cancel } from '../environment';
 import { bytesToSend, filesToSend } from '../messages/outgoing';
 import { idOf } from '../messages/stored';
 import type { Status } from '../node/status';
@@ -60,7 +61,7 @@ export class Files {
   /** How many bytes of a message in the outbox the node has. */
   private readonly progress = signal<ReadonlyMap<string, number>>(new Map());
   private connections = 0;
-  private trimming: ReturnType<typeof setTimeout> | undefined;
+  private cancelTrim: Cancel | undefined;
 
   constructor(
     private readonly session: Session,
@@ -74,6 +75,7 @@ export class Files {
     const downloads = (this.downloads = new Downloads(session, this.api, held, budget, status, end));
     this.encryptor = new Encryptor(session, held, budget);
     this.parts = {
+      env: session.env,
       ...{ downloads, held, budget, status, end },
       connections: () => this.connections,
       idle: file => this.keepIdle(file),
@@ -85,7 +87,7 @@ export class Files {
       this.isLive.subscribe(isLive => isLive && this.resume()),
       this.tables.outgoing.ids.subscribe(() => this.encryptor.forgetDiscarded()),
       () => this.known.forEach(file => file.isLoading && file.stop({ state: 'failed', reason: 'offline' })),
-      () => clearTimeout(this.trimming),
+      () => this.cancelTrim?.(),
     ];
     end.addEventListener('abort', () => stops.forEach(stop => stop()));
   }
@@ -217,10 +219,10 @@ export class Files {
   }
 
   private played(source: Source): void {
-    this.trimming ??= setTimeout(() => {
-      this.trimming = undefined;
+    this.cancelTrim ??= this.session.env.after(TRIM_MS, () => {
+      this.cancelTrim = undefined;
       this.session.background(this.held.touch(source).then(() => this.budget.trim(nameOf(source))));
-    }, TRIM_MS);
+    });
   }
 
   /** Drops the oldest files from memory, but never the one that has just become idle. */

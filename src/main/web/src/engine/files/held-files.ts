@@ -71,7 +71,7 @@ export class HeldFiles {
         time,
         used: time,
       };
-      await addPiece(write, isAsked ? usedNow(file) : file, index, bytes);
+      await addPiece(write, isAsked ? usedNow(file, this.store.env.now()) : file, index, bytes);
     });
   }
 
@@ -79,7 +79,7 @@ export class HeldFiles {
   touch(source: Source): Promise<void> {
     return this.db.write(async ({ tx }) => {
       const file = await tx.objectStore('held').index('name').get(nameOf(source));
-      if (file) await tx.objectStore('held').put(usedNow(file));
+      if (file) await tx.objectStore('held').put(usedNow(file, this.store.env.now()));
     });
   }
 
@@ -95,7 +95,7 @@ export class HeldFiles {
     return this.db.write(async ({ tx, cipher }) => {
       if (!(await tx.objectStore('documents').index('tag').getKey(cipher.tag('outgoing', outgoing)))) return undefined;
       const file = { chat: this.numberOf(chat), unsent: outgoing, size: recordSize(size), bytes: 0, used: 0 };
-      return tx.objectStore('held').add(usedNow({ ...file, time: Date.now() }));
+      return tx.objectStore('held').add(usedNow({ ...file, time: this.store.env.now() }, this.store.env.now()));
     });
   }
 
@@ -114,7 +114,7 @@ export class HeldFiles {
   }
 }
 
-const usedNow = (file: HeldFile): HeldFile => ({ ...file, used: Date.now(), wasOpened: true });
+const usedNow = (file: HeldFile, now: Time): HeldFile => ({ ...file, used: now, wasOpened: true });
 
 async function hasMessage({ tx, cipher }: Write, id: MessageId | undefined): Promise<boolean> {
   const row = id && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', id)));

@@ -3,6 +3,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import { formatOf, SLICE_BYTES } from '../../file-format';
 import { type ChatFile, type FileState, type Format, Refusal } from '../../model';
 import { concat } from '../bytes';
+import type { Environment } from '../environment';
 import type { Status } from '../node/status';
 import type { Budget } from './budget';
 import { backOff, severalAtOnce, SMALL_FILE_BYTES } from './connections';
@@ -18,6 +19,7 @@ const RECONNECTS = 4;
 const READ_WAITS = 7;
 
 export interface Parts {
+  readonly env: Environment;
   readonly downloads: Downloads;
   readonly held: HeldFiles;
   readonly budget: Budget;
@@ -198,7 +200,7 @@ export class MessageFile implements ChatFile {
             : (e.reason === 'arriving' || e.reason === 'busy') && (waiting !== undefined || failures < READ_WAITS);
         if (!mayPass) throw e;
         if (e.reason === 'arriving') waiting?.();
-        await backOff(failures, signal, e.retryMs);
+        await backOff(this.parts.env, failures, signal, e.retryMs);
       }
     }
   }

@@ -70,7 +70,7 @@ export class Prefetcher {
       } catch (e) {
         if (!(e instanceof Unavailable)) throw e;
         if (e.reason === 'offline' || e.reason === 'busy') return false;
-        if (e.reason === 'arriving' && Date.now() - time < LATE_MS) return false;
+        if (e.reason === 'arriving' && this.parts.session.env.now() - time < LATE_MS) return false;
       }
     }
     this.parts.fetched(chat, message);

@@ -75,7 +75,7 @@ export class Uploads {
     this.parts.session.background(work);
     // If not even a failure can be stored, the next attempt must not follow at once.
     void work
-      .catch(() => backOff(Infinity, stop.signal))
+      .catch(() => backOff(this.parts.session.env, Infinity, stop.signal))
       .then(() => {
         this.running.delete(lane);
         this.schedule();
@@ -90,21 +90,21 @@ export class Uploads {
     for (let failures = 0, restarts = 0; !signal.aborted; failures++) {
       try {
         await this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0));
-        return void (await outgoing.change(id, old => old && { ...old, uploaded: Date.now() }));
+        return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
       } catch (e) {
         if (signal.aborted) return;
         const problem = this.problemOf(e);
         const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : isTemporary(e);
         if (!mayPass || problem.code === 'node_full')
           return void (await outgoing.change(id, old => old && { ...old, problem }));
-        await backOff(failures, signal, e instanceof ApiError ? e.retryAfterMs : 0);
+        await backOff(this.parts.session.env, failures, signal, e instanceof ApiError ? e.retryAfterMs : 0);
       }
     }
   }
 
   private problemOf(e: unknown): Problem {
     if (hasCode(e, 'file_too_large')) return { code: 'file_too_large', limit: this.parts.largest.peek() };
-    return problemOf(e, this.tables.network.at('current').peek()?.roster?.settings.quota);
+    return problemOf(this.parts.session.env, e, this.tables.network.at('current').peek()?.roster?.settings.quota);
   }
 
   /** All records go first, so that an album above the quota is refused before any of its bytes travel. */

@@ -9,8 +9,9 @@ import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import { Refusal } from '../../model';
-import { concat, equal, hex, Malformed, random, uint, unhex, utf8 } from '../bytes';
+import { concat, equal, hex, Malformed, uint, unhex, utf8 } from '../bytes';
 import { derive, type UserSecret } from '../e2ee/keys';
+import type { Random } from '../environment';
 import { addressOf, isPrivateKey } from '../signing';
 
 const MAX_CHARS = 16 * 1024;
@@ -42,14 +43,14 @@ interface KeyFile {
   readonly parley?: { readonly epoch: number; readonly secret: string };
 }
 
-export async function writeCopy({ key, secret }: Keys, passphrase: string): Promise<string> {
+export async function writeCopy({ key, secret }: Keys, passphrase: string, random: Random): Promise<string> {
   const [salt, iv] = [random(32), random(16)];
   const kdfparams = { dklen: KEY_BYTES, salt: hex(salt), ...COST };
   const derived = await deriveKey('scrypt', kdfparams, passphrase);
   const ciphertext = ctr(derived.subarray(0, 16), iv).encrypt(key);
   const file: KeyFile & { readonly id: string; readonly address: string } = {
     version: 3,
-    id: uuid(),
+    id: uuid(random),
     address: addressOf(key).slice(2),
     crypto: {
       cipher: 'aes-128-ctr',
@@ -59,7 +60,7 @@ export async function writeCopy({ key, secret }: Keys, passphrase: string): Prom
       kdfparams,
       mac: hex(macOf(derived, ciphertext)),
     },
-    ...(secret && { parley: { epoch: secret.epoch, secret: hex(sealSecret(key, secret)) } }),
+    ...(secret && { parley: { epoch: secret.epoch, secret: hex(sealSecret(key, secret, random)) } }),
   };
   return JSON.stringify(file);
 }
@@ -123,7 +124,7 @@ const secretCipher = (key: Uint8Array, salt: Uint8Array, epoch: number) => {
   return chacha20poly1305(derived.subarray(0, 32), derived.subarray(32), concat(unhex(addressOf(key)), uint(epoch, 4)));
 };
 
-function sealSecret(key: Uint8Array, { epoch, secret }: UserSecret): Uint8Array {
+function sealSecret(key: Uint8Array, { epoch, secret }: UserSecret, random: Random): Uint8Array {
   const salt = random(SALT_BYTES);
   return concat(salt, secretCipher(key, salt, epoch).encrypt(secret));
 }
@@ -140,7 +141,7 @@ function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['par
   }
 }
 
-function uuid(): string {
+function uuid(random: Random): string {
   const id = random(16);
   id[6] = (id[6]! & 0x0f) | 0x40;
   id[8] = (id[8]! & 0x3f) | 0x80;

@@ -8,6 +8,7 @@ import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
+import { type Environment, sleep } from '../environment';
 import { Api, ApiError } from '../node/api';
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../bytes';
 import { agree, derive, isUsable } from '../e2ee/keys';
@@ -51,9 +52,9 @@ class TemporaryUser {
   readonly address: Address;
   private readonly api: Api;
 
-  constructor(base: URL, key: Uint8Array) {
+  constructor(env: Environment, base: URL, key: Uint8Array) {
     this.address = addressOf(key);
-    this.api = new Api(base.href, keySigner(key));
+    this.api = new Api(env, base.href, keySigner(key));
   }
 
   async send(to: Address, control: Uint8Array): Promise<void> {
@@ -97,10 +98,8 @@ class TemporaryUser {
   }
 }
 
-const pause = (): Promise<void> => new Promise(resolve => setTimeout(resolve, POLL_MS));
-
-function refuse(e: unknown): never {
-  throw new Refusal(problemOf(e));
+function refuse(env: Environment, e: unknown): never {
+  throw new Refusal(problemOf(env, e));
 }
 
 /** A private node serves the throwaway users only if a member asks for that. */
@@ -109,9 +108,9 @@ async function openMailbox(owner: Api, address: Address): Promise<void> {
 }
 
 /** For the new device: a private node has no mailbox for a code that is wrong or old. */
-function refuseCode(e: unknown): never {
+function refuseCode(env: Environment, e: unknown): never {
   if (e instanceof ApiError && e.code === 'not_invited') throw new Refusal({ code: 'code_expired' });
-  refuse(e);
+  refuse(env, e);
 }
 
 /** A device that has proved that it knows the code. */
@@ -122,8 +121,8 @@ interface Asker {
 
 /** The old device's side. */
 export class Offer implements DeviceOffer {
-  private readonly own = x25519.keygen();
-  private readonly secret = codeOf(this.own.publicKey);
+  private readonly own: ReturnType<typeof x25519.keygen>;
+  private readonly secret: Uint8Array;
   private readonly rendezvous: TemporaryUser;
   /** All addresses that have had a dialog with the rendezvous address so far. */
   private readonly callers = new Set<Address>();
@@ -133,18 +132,23 @@ export class Offer implements DeviceOffer {
   /** What the answer holds. A retry must encrypt the same bytes, since it has the same key and nonce. */
   private content: string | undefined;
 
-  readonly code = showCode(this.secret);
+  readonly code: string;
   readonly link?: string;
-  readonly expires = Date.now() + LIFETIME_MS;
+  readonly expires: number;
   readonly state = signal<OfferState>({ step: 'waiting' });
   readonly problem = signal<Problem | null>(null);
 
   private constructor(
+    private readonly env: Environment,
     base: URL,
     purpose: 'link' | 'move',
     private readonly keys: () => Promise<string>,
   ) {
-    this.rendezvous = new TemporaryUser(base, rendezvousKey(this.secret));
+    this.own = x25519.keygen(env.random(32));
+    this.secret = codeOf(this.own.publicKey);
+    this.code = showCode(this.secret);
+    this.expires = env.now() + LIFETIME_MS;
+    this.rendezvous = new TemporaryUser(env, base, rendezvousKey(this.secret));
     if (purpose === 'move') this.link = codeLink(base, this.secret, 'move');
     else if (originOf(base) === 'https') this.link = codeLink(base, this.secret);
   }
@@ -154,9 +158,9 @@ export class Offer implements DeviceOffer {
    * @param keys is called when the user has agreed
    */
   static async start(base: URL, owner: Api, purpose: 'link' | 'move', keys: () => Promise<string>): Promise<Offer> {
-    const offer = new Offer(base, purpose, keys);
-    await openMailbox(owner, offer.rendezvous.address).catch(refuse);
-    await offer.poll().catch(refuse);
+    const offer = new Offer(owner.env, base, purpose, keys);
+    await openMailbox(owner, offer.rendezvous.address).catch(e => refuse(owner.env, e));
+    await offer.poll().catch(e => refuse(owner.env, e));
     void offer.watch();
     return offer;
   }
@@ -167,8 +171,11 @@ export class Offer implements DeviceOffer {
 
   /** Polls until the keys are sent, also while the user compares the digits: a second device may ask later. */
   private async watch(): Promise<void> {
-    for (await pause(); this.isOpen; await pause()) {
-      this.problem.value = await this.poll().then(() => null, problemOf);
+    for (await sleep(this.env, POLL_MS); this.isOpen; await sleep(this.env, POLL_MS)) {
+      this.problem.value = await this.poll().then(
+        () => null,
+        e => problemOf(this.env, e),
+      );
     }
   }
 
@@ -177,7 +184,7 @@ export class Offer implements DeviceOffer {
    * as the rendezvous address, and could bury the request of the real device under other messages or conversations.
    */
   private async poll(): Promise<void> {
-    if (Date.now() >= this.expires) return this.end('code_expired');
+    if (this.env.now() >= this.expires) return this.end('code_expired');
     const { peers, more } = await this.rendezvous.callers();
     for (const peer of peers) if (peer) this.callers.add(peer);
     if (peers.length === 0 && !more) return;
@@ -207,7 +214,7 @@ export class Offer implements DeviceOffer {
 
   async confirm(): Promise<void> {
     if (this.state.peek().step !== 'asking') return;
-    if (!this.answered) await this.poll().catch(refuse);
+    if (!this.answered) await this.poll().catch(e => refuse(this.env, e));
     if (this.state.peek().step !== 'asking') return;
     const { address, key } = this.asker!;
     this.answered = true;
@@ -216,7 +223,7 @@ export class Offer implements DeviceOffer {
       utf8((this.content ??= fresh)),
     );
     this.problem.value = null;
-    await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(refuse);
+    await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(e => refuse(this.env, e));
     this.state.value = { step: 'done' };
   }
 
@@ -230,21 +237,24 @@ export class Offer implements DeviceOffer {
  * compare.
  */
 export async function join(
+  env: Environment,
   base: URL,
   code: Uint8Array,
   show: (digits: string) => void,
   signal?: AbortSignal,
 ): Promise<string> {
-  const own = x25519.keygen();
-  const self = new TemporaryUser(base, newPrivateKey());
+  const own = x25519.keygen(env.random(32));
+  const self = new TemporaryUser(env, base, newPrivateKey(env.random));
   const rendezvous = addressOf(rendezvousKey(code));
-  await self.send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address))).catch(refuseCode);
+  await self
+    .send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address)))
+    .catch(e => refuseCode(env, e));
   show(digitsOf(code, own.publicKey));
-  for (const expires = Date.now() + LIFETIME_MS; Date.now() < expires; await pause()) {
+  for (const expires = env.now() + LIFETIME_MS; env.now() < expires; await sleep(env, POLL_MS)) {
     signal?.throwIfAborted();
     const answers = await self.from(rendezvous).then(
       ({ controls }) => controls,
-      e => (isTemporary(e) ? [] : refuseCode(e)),
+      e => (isTemporary(e) ? [] : refuseCode(env, e)),
     );
     signal?.throwIfAborted();
     const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);

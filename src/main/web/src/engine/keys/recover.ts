@@ -1,6 +1,7 @@
 /** Finds the account that recovery words belong to, before anything is stored. */
 import { Refusal } from '../../model';
 import { follow, upTo } from '../e2ee/keyring';
+import type { Environment } from '../environment';
 import { keyOf } from '../identity';
 import { Api, ApiError } from '../node/api';
 import { problemOf } from '../outbox';
@@ -13,16 +14,21 @@ import { checkIdentity, type WireIdentity } from '../wire';
  * Advances the first secret of the words to the user's present epoch. Rejects if the node does not know the user: one
  * in sixteen wrong words passes the checksum, and would open an empty account.
  */
-export async function recoverLine(base: URL, key: Uint8Array, first: SecretLine): Promise<SecretLine> {
-  const served = await ownIdentity(new Api(base.href, keySigner(key))).catch(e => {
-    const problem = problemOf(e);
+export async function recoverLine(
+  env: Environment,
+  base: URL,
+  key: Uint8Array,
+  first: SecretLine,
+): Promise<SecretLine> {
+  const served = await ownIdentity(new Api(env, base.href, keySigner(key))).catch(e => {
+    const problem = problemOf(env, e);
     if (problem.code !== 'not_invited') throw new Refusal(problem);
     throw new Refusal({ code: problem.replaced ? 'words_replaced' : 'words_no_account' });
   });
   const identity = identityOf(served);
   if (!identity || !keyOf(identity)) return first;
   // The past epochs count as replaced now, so none is forgotten before the device knows which chats to fetch.
-  const now = Date.now();
+  const now = env.now();
   // After a new beginning, these words still open what was written before it.
   return follow(first, identity, now) ?? upTo(first, identity.epoch - 1, now);
 }
@@ -32,7 +38,7 @@ async function ownIdentity(api: Api): Promise<WireIdentity | undefined> {
   const { address } = api.signer;
   try {
     const identity = { ...(await api.get<WireIdentity>(`/identity/${address}`)), address };
-    checkIdentity(identity, Date.now());
+    checkIdentity(identity, api.env.now());
     return identity;
   } catch (e) {
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });

@@ -6,9 +6,10 @@ import { entropyToMnemonic, mnemonicToEntropy, mnemonicToSeed } from '@scure/bip
 import { wordlist } from '@scure/bip39/wordlists/english.js';
 import { Refusal } from '../../model';
 import { corrections, isWord, WORD_COUNT, wordsIn } from '../../word-list';
-import { concat, random, uint, utf8 } from '../bytes';
+import { concat, uint, utf8 } from '../bytes';
 import { lineOf } from '../e2ee/keyring';
 import { derive } from '../e2ee/keys';
+import type { Random } from '../environment';
 import type { SecretLine } from '../store/documents';
 
 const HARDENED = 0x8000_0000;
@@ -17,7 +18,7 @@ const PATH = [44 + HARDENED, 60 + HARDENED, HARDENED, 0, 0];
 
 export const ENTROPY_BYTES = 16;
 
-export const newEntropy = (): Uint8Array => random(ENTROPY_BYTES);
+export const newEntropy = (random: Random): Uint8Array => random(ENTROPY_BYTES);
 
 export const wordsOf = (entropy: Uint8Array): string => entropyToMnemonic(entropy, wordlist);
 
@@ -59,7 +60,7 @@ function child(node: Uint8Array, index: number): Uint8Array {
 }
 
 /** A passphrase of six words, 66 random bits. */
-export function newPassphrase(): string {
+export function newPassphrase(random: Random): string {
   const bytes = random(12);
   // The list has 2^11 words.
   return Array.from(

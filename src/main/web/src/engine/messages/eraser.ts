@@ -1,6 +1,7 @@
 /** Erases messages when their time has come. Every tab does it, since timers are slow in a hidden one. */
 import type { ChatId, MessageId, Time } from '../../model';
 import { contentIn, isChange, TEXT, TIMER } from '../content';
+import type { Cancel } from '../environment';
 import type { Groups } from '../groups';
 import { ApiError } from '../node/api';
 import type { Session } from '../session';
@@ -18,7 +19,7 @@ function needsNewRow(message: Message): boolean {
 
 export class Eraser {
   private next: Time = Infinity;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private cancelTimer: Cancel | undefined;
 
   constructor(
     private readonly session: Session,
@@ -32,7 +33,7 @@ export class Eraser {
     const stop = this.session.store.onMessages(({ due }) => due !== undefined && this.wakeAt(due));
     this.end.addEventListener('abort', () => {
       stop();
-      clearTimeout(this.timer);
+      this.cancelTimer?.();
     });
     await this.sweep();
     if (await this.session.store.db.hasOldMessages()) await this.upgrade();
@@ -41,16 +42,18 @@ export class Eraser {
   private wakeAt(time: Time): void {
     if (time >= this.next || this.end.aborted) return;
     this.next = time;
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.session.background(this.sweep()), Math.max(0, time - Date.now()));
+    this.cancelTimer?.();
+    this.cancelTimer = this.session.env.after(Math.max(0, time - this.session.env.now()), () =>
+      this.session.background(this.sweep()),
+    );
   }
 
   private async sweep(): Promise<void> {
     const { db, tables } = this.session.store;
     this.next = Infinity;
     // Also if this fails.
-    this.wakeAt(Date.now() + LONGEST_WAIT_MS);
-    for (const [number, ids] of await db.due(Date.now())) {
+    this.wakeAt(this.session.env.now() + LONGEST_WAIT_MS);
+    for (const [number, ids] of await db.due(this.session.env.now())) {
       const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number);
       // Another tab has just made the chat.
       if (!chat) return;

@@ -42,7 +42,7 @@ export class Messages {
   }
 
   previewOf(chat: ChatId, message: Message): Preview {
-    return previewOf(message, viewOf(message, this.facts(chat), Date.now()));
+    return previewOf(message, viewOf(message, this.facts(chat), this.session.env.now()));
   }
 
   /**
@@ -84,7 +84,7 @@ export class Messages {
     const facts = await this.loadFacts(id);
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
-      const update = new Update(rows, old, facts, Date.now(), (keptDays(this.session) + 1) * DAY);
+      const update = new Update(rows, old, facts, this.session.env.now(), (keptDays(this.session) + 1) * DAY);
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

@@ -1,21 +1,22 @@
 /** Messages in the outbox, as the rules see them. */
-import type { Address, ChatId, Draft } from '../../model';
-import { hex, random } from '../bytes';
+import type { Address, ChatId, Draft, Time } from '../../model';
+import { hex } from '../bytes';
 import { ALL, type Content, DELETE, EDIT, type Markup, REACTION, TEXT, TIMER } from '../content';
 import { dialogTimer } from '../conversation/chat-timer';
 import type { Posted } from '../conversation/posted';
+import type { Environment } from '../environment';
 import { type FileItem, oldItem } from '../files/item';
 import { hlcAt } from '../records';
 import type { Chat, Outgoing } from '../store/documents';
 
-export const newOutgoing = (chat: ChatId, fields: Partial<Outgoing>): Outgoing => ({
-  id: hex(random(32)),
+export const newOutgoing = (env: Environment, chat: ChatId, fields: Partial<Outgoing>): Outgoing => ({
+  id: hex(env.random(32)),
   chat,
   type: TEXT,
   text: '',
   control: '',
   plain: false,
-  time: Date.now(),
+  time: env.now(),
   ...fields,
 });
 
@@ -70,11 +71,11 @@ const UNSIGNED = 2 ** 48;
  * It will be signed later than all that it replaces, and its timer does not run yet.
  * @param place its position in the outbox
  */
-export const postedToBe = (outgoing: Outgoing, author: Address, place = 0): Posted => ({
+export const postedToBe = (outgoing: Outgoing, author: Address, now: Time, place = 0): Posted => ({
   id: outgoing.id,
   author,
   ts: UNSIGNED + place,
-  hlc: hlcAt(Date.now()),
+  hlc: hlcAt(now),
   type: outgoing.type,
   encrypted: true,
   content: contentToSend(outgoing),
@@ -83,5 +84,5 @@ export const postedToBe = (outgoing: Outgoing, author: Address, place = 0): Post
 export const isUnsigned = (ts: number): boolean => ts >= UNSIGNED;
 
 /** The timer of a chat in seconds, without what waits in the outbox. */
-export const timerOf = ({ peer, timer = 0, timers }: Chat): number =>
-  peer && timers ? dialogTimer(timers, Date.now()) : timer;
+export const timerOf = ({ peer, timer = 0, timers }: Chat, now: Time): number =>
+  peer && timers ? dialogTimer(timers, now) : timer;

@@ -100,14 +100,14 @@ export class AdminActions implements Admin {
 
   /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
   private write<T>(work: () => Promise<T>): Promise<T> {
-    return explained(work).finally(() => {
+    return explained(this.session.env, work).finally(() => {
       Directory.of(this.user).forget();
       return this.user.network.refresh().catch(() => undefined);
     });
   }
 
   overview(): Promise<Overview> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const storageOf = (standing: string) =>
         this.session.api.get<WireStorage>(`/network/storage?standing=${standing}&limit=${MAX_OUTSIDERS}`);
       const [{ nodes }, former, strangers] = await Promise.all([
@@ -164,7 +164,7 @@ export class AdminActions implements Admin {
   }
 
   leftovers(personOrNode: Address): Promise<Leftovers> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const { letIn, links } = await this.findLeftovers(personOrNode);
       await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(() => undefined);
       return {
@@ -194,7 +194,7 @@ export class AdminActions implements Admin {
   }
 
   lostAccount(person: Address): Promise<LostAccount> {
-    return explained(() => describeLost(this.user, person));
+    return explained(this.session.env, () => describeLost(this.user, person));
   }
 
   /** The lost key stays in the groups, so that their admins can put the new one in its place. */

@@ -7,7 +7,11 @@ import { endLink, invitationsOf, type Place } from './invitations';
 const SETTLED_MS = 3_600_000;
 
 /** @param places the chats in which the user is an admin */
-export async function revokeEndedLinks(session: Session, places: readonly Place[], now = Date.now()): Promise<void> {
+export async function revokeEndedLinks(
+  session: Session,
+  places: readonly Place[],
+  now = session.env.now(),
+): Promise<void> {
   const { network } = await session.api.node(true);
   if (network.catching_up || session.api.isClockWrong) return;
   // One link or chat that fails does not hold up the others.

@@ -3,7 +3,7 @@ import { fold } from '../../fold';
 import { type Address, type ChatId, type MessageId, Refusal } from '../../model';
 import type { Colleague, ColleagueQuery, Colleagues } from '../../network';
 import { PeopleActions } from '../actions/people';
-import { hex, random } from '../bytes';
+import { hex } from '../bytes';
 import type { User } from '../user';
 import { isAddress } from '../wire';
 import { Directory, type Listing } from './directory';
@@ -33,7 +33,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
   constructor(private readonly user: User) {}
 
   find({ text = '', order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
-    return explained(async () => {
+    return explained(this.user.session.env, async () => {
       const words = fold(text).split(/\s+/).filter(Boolean);
       const listing = await Directory.of(this.user).list(pages =>
         words.length > 0 ? SEARCH_FRESH_MS : (pages - 1) * PAGE_FRESH_MS,
@@ -99,7 +99,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
   }
 
   report(chat: ChatId, message: MessageId): Promise<void> {
-    return explained(async () => {
+    return explained(this.user.session.env, async () => {
       const { self, store, api } = this.user.session;
       const admins = (await Directory.of(this.user).members())
         .filter(({ role, address }) => role === 'admin' && address !== self)
@@ -112,9 +112,9 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
       const people = new PeopleActions(() => this.user, new URL(api.base));
       for (const { address } of admins) {
-        const id = hex(random(32));
+        const id = hex(this.user.session.env.random(32));
         const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '', plain: false };
-        await store.tables.outgoing.change(id, () => ({ ...outgoing, time: Date.now() }));
+        await store.tables.outgoing.change(id, () => ({ ...outgoing, time: this.user.session.env.now() }));
       }
     });
   }

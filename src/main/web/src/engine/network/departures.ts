@@ -24,8 +24,8 @@ export class Departures {
   async check(addresses: readonly Address[], maxAge = FRESH_MS): Promise<void> {
     const { network, person } = this.session.store.tables;
     const roster = network.at('current').peek()?.roster;
-    const due = addresses.filter(one => Math.abs(Date.now() - (this.asked.get(one) ?? 0)) >= maxAge);
-    due.forEach(one => this.asked.set(one, Date.now()));
+    const due = addresses.filter(one => Math.abs(this.session.env.now() - (this.asked.get(one) ?? 0)) >= maxAge);
+    due.forEach(one => this.asked.set(one, this.session.env.now()));
     try {
       const limit = roster && (due.length === 1 || (due.length <= FEW && roster.people > PAGE)) ? 1 : PAGE;
       const missing = roster ? await this.findMissing(roster.id, due, limit) : new Set();

@@ -50,11 +50,12 @@ export class Directory {
 
   /** The people and their names. They are fetched again if they are older than `maxAge` gives for their pages. */
   list(maxAge: (pages: number) => number): Promise<Listing> {
-    if (this.listed !== undefined && Math.abs(Date.now() - this.listed) >= maxAge(this.pages)) this.forget();
+    if (this.listed !== undefined && Math.abs(this.user.session.env.now() - this.listed) >= maxAge(this.pages))
+      this.forget();
     if (this.listing) return this.listing;
     const listing = this.fetch();
     listing.then(
-      () => this.listing === listing && (this.listed = Date.now()),
+      () => this.listing === listing && (this.listed = this.user.session.env.now()),
       () => this.listing === listing && this.forget(),
     );
     return (this.listing = listing);
@@ -84,13 +85,13 @@ export class Directory {
   private async fetch(): Promise<Listing> {
     const members = await this.members();
     // Few names are cheap, so they are always fresh.
-    if (members.length <= BATCH || Math.abs(Date.now() - this.named) > NAMES_FRESH_MS) {
+    if (members.length <= BATCH || Math.abs(this.user.session.env.now() - this.named) > NAMES_FRESH_MS) {
       this.names = new Map();
-      this.named = Date.now();
+      this.named = this.user.session.env.now();
     }
     const { names } = this;
     const missing = members.map(({ address }) => address).filter(address => !names.has(address));
-    const pause = pacer();
+    const pause = pacer(this.user.session.env);
     for (let from = 0; from < missing.length; from += BATCH) {
       const addresses = missing.slice(from, from + BATCH);
       const answer = await this.user.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });

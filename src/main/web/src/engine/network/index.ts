@@ -26,7 +26,7 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
       if (!response.ok) throw new Error(`a status of ${response.status}`);
       answered.value = (await response.json()).access;
     } catch {
-      setTimeout(askAccess, ASK_AGAIN_MS);
+      device.env.after(ASK_AGAIN_MS, askAccess);
     }
   }
   void askAccess();

@@ -1,6 +1,7 @@
 /** The links of a group or of the roster, as the node lists them. Nothing here needs the chat's ops. */
 import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import type { LinkState } from '../../network';
+import type { Environment } from '../environment';
 import { ApiError } from '../node/api';
 import { type Change, type SendOptions, sendOps } from '../op-sender';
 import { problemOf } from '../outbox';
@@ -44,8 +45,8 @@ interface Page {
 }
 
 /** Runs work, and converts its failure to a problem that the page can show. */
-export const explained = <T>(work: () => Promise<T>): Promise<T> =>
-  work().catch(e => Promise.reject(new Refusal(problemOf(e))));
+export const explained = <T>(env: Environment, work: () => Promise<T>): Promise<T> =>
+  work().catch(e => Promise.reject(new Refusal(problemOf(env, e))));
 
 const firstPage = ({ api }: Session, chat: ChatId) => api.get<Page>(`/groups/${chat}/invitations?limit=1`);
 
@@ -85,7 +86,7 @@ export async function changeAsAdmin(
 /** Counts the ops of links and nodes that the user names, and fails with `many_joins` if the user must be asked. */
 export const askingFirst = ({ store }: Session, confirmed = false): SendOptions => ({
   async beforeNaming(more) {
-    const now = Date.now();
+    const now = store.env.now();
     const known = store.tables.network.at('current').peek()?.named;
     const { since, count } = known && now - known.since < DAY ? known : { since: now, count: 0 };
     if (count + more > MAX_NAMED_UNASKED && !confirmed) throw new Refusal({ code: 'many_joins', count: count + more });

@@ -47,7 +47,8 @@ export class Joiner {
   private apiOf(link: JoinLink): Api {
     const { base, siblings } = this.device;
     return (
-      this.user?.session.api.signedBy(link.signer) ?? new Api(base.href, link.signer, undefined, undefined, siblings)
+      this.user?.session.api.signedBy(link.signer) ??
+      new Api(this.device.env, base.href, link.signer, undefined, undefined, siblings)
     );
   }
 
@@ -120,7 +121,7 @@ export class Joiner {
   private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
     const { user, tables } = this;
     const attempt = await tables.joining.change('current', old => ({
-      ...(!user && { entropy: old?.entropy ?? hex(newEntropy()) }),
+      ...(!user && { entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
       link: asLink.signer.address,
       offer,
     }));
@@ -211,10 +212,10 @@ export class Joiner {
   }
 
   private async refusal(e: unknown, link: JoinLink): Promise<Refusal> {
-    if (!hasEnded(e)) return new Refusal(isUnknown(e) ? { code: 'link_invalid' } : problemOf(e));
+    if (!hasEnded(e)) return new Refusal(isUnknown(e) ? { code: 'link_invalid' } : problemOf(this.device.env, e));
     const reason = ENDS.find(one => one === e.members['reason']);
     if (!reason) return new Refusal({ code: 'link_invalid' });
-    const ask = await this.personOf(checkedInviter(e.members['inviter'], link));
+    const ask = await this.personOf(checkedInviter(e.members['inviter'], link, this.device.env.now()));
     return new Refusal({ code: 'link_ended', reason, ...(ask && { ask }) });
   }
 }

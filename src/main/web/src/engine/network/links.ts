@@ -63,14 +63,14 @@ export class LinkActions implements Links {
   }
 
   private plan(form: Form, to: string, days: number, uses: number): Plan {
-    const expires = Math.round(Date.now() + Math.min(days, NEVER_DAYS) * DAY);
+    const expires = Math.round(this.session.env.now() + Math.min(days, NEVER_DAYS) * DAY);
     // Two links of the same millisecond would have the same key.
     lastExpires = expires <= lastExpires && lastExpires - expires < 1_000 ? lastExpires + 1 : expires;
     return { link: this.derive(form, to, lastExpires), expires: lastExpires, uses };
   }
 
   forPerson(): Promise<Link> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const roster = await this.requireRoster(false);
       const plan = this.plan('person', this.session.self, DAYS, 1);
       await this.addToRoster(roster, plan);
@@ -96,7 +96,7 @@ export class LinkActions implements Links {
   }
 
   private forRoster(days: number, uses: number, forNodes: boolean): Promise<Link> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const roster = await this.requireRoster(true);
       const plan = { ...this.plan('network', roster.id, days, uses), forNodes };
       await this.addToRoster(roster, plan);
@@ -105,7 +105,7 @@ export class LinkActions implements Links {
   }
 
   forGroup(chat: ChatId, { days = DAYS, uses = GROUP_USES }: LinkOptions = {}): Promise<Link> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const group = this.groupAt(chat);
       if (!group) throw new Refusal({ code: 'not_member' });
       const roster = await this.freshRoster();
@@ -148,12 +148,12 @@ export class LinkActions implements Links {
   }
 
   private made({ link, expires, uses, group, forNodes = false }: Plan): Link {
-    const about = { address: link.address, maker: this.session.self, created: Date.now(), expires, uses };
+    const about = { address: link.address, maker: this.session.self, created: this.session.env.now(), expires, uses };
     return this.show({ ...about, used: 0, for_nodes: forNodes, group: group ?? null, state: 'live', joined: [] });
   }
 
   list(chat?: ChatId): Promise<readonly Link[]> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
       const roster = this.user.network.roster ?? (await this.freshRoster());
       return this.showAll(roster ? await checkLinks(this.user, roster.id) : []);
@@ -201,7 +201,7 @@ export class LinkActions implements Links {
   }
 
   revoke(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
-    return explained(async () => {
+    return explained(this.session.env, async () => {
       const { session } = this;
       const roster = await this.freshRoster();
       const group = link.group && this.groupAt(link.group.id);

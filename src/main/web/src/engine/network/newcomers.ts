@@ -3,6 +3,7 @@
  * event tells the group or the link's maker about that.
  */
 import type { Address } from '../../model';
+import type { Cancel } from '../environment';
 import { keyOf } from '../identity';
 import { identityOf, type People } from '../people';
 import type { Session } from '../session';
@@ -14,7 +15,7 @@ const MAX_AWAITED = 256;
 
 export class Newcomers {
   private readonly awaited = new Set<Address>();
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private cancelTimer: Cancel | undefined;
   private pauseMs = FIRST_PAUSE_MS;
 
   constructor(
@@ -22,28 +23,28 @@ export class Newcomers {
     private readonly people: People,
     private readonly end: AbortSignal,
   ) {
-    end.addEventListener('abort', () => clearTimeout(this.timer));
+    end.addEventListener('abort', () => this.cancelTimer?.());
   }
 
   expect(newcomer: Address): void {
     if (this.awaited.size >= MAX_AWAITED) return;
     this.awaited.add(newcomer);
     // Many joins in a row share one request, and don't put it off.
-    if (this.timer === undefined || this.pauseMs > FIRST_PAUSE_MS) this.askIn(FIRST_PAUSE_MS);
+    if (this.cancelTimer === undefined || this.pauseMs > FIRST_PAUSE_MS) this.askIn(FIRST_PAUSE_MS);
   }
 
   private askIn(ms: number): void {
-    clearTimeout(this.timer);
+    this.cancelTimer?.();
     this.pauseMs = ms;
-    if (!this.end.aborted) this.timer = setTimeout(() => this.session.background(this.ask()), ms);
+    if (!this.end.aborted) this.cancelTimer = this.session.env.after(ms, () => this.session.background(this.ask()));
   }
 
   private async ask(): Promise<void> {
-    this.timer = undefined;
+    this.cancelTimer = undefined;
     await this.people.askAll([...this.awaited], 0).catch(() => undefined);
     const { person } = this.session.store.tables;
     for (const one of this.awaited) if (keyOf(identityOf(person.at(one).peek()))) this.awaited.delete(one);
-    if (this.timer !== undefined) return;
+    if (this.cancelTimer !== undefined) return;
     if (this.pauseMs >= LAST_PAUSE_MS) this.awaited.clear();
     if (this.awaited.size > 0) this.askIn(2 * this.pauseMs);
   }

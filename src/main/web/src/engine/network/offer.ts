@@ -1,5 +1,5 @@
 /** What a node says about a link. It is checked against the link, so that no node can lead its holder elsewhere. */
-import { type Address, type ChatId, Refusal } from '../../model';
+import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import { clean } from '../names';
 import type { Api } from '../node/api';
 import type { GroupKind } from '../records';
@@ -42,7 +42,7 @@ export async function askOffer(api: Api, link: JoinLink): Promise<Offer> {
   const answer = await api.get<Offer>(path);
   const network = checked(answer.network, 'network');
   const group = link.form === 'group' ? checked(answer.group, 'group', 'channel') : undefined;
-  const inviter = checkedInviter(answer.inviter, link);
+  const inviter = checkedInviter(answer.inviter, link, api.env.now());
   if (link.form === 'person') requireMatch(network && inviter);
   else requireMatch((link.form === 'group' ? group : network)?.chat_id.startsWith(link.lead));
   return { network, group, inviter, ...(network && isAddress(answer.replaces) && { replaces: answer.replaces }) };
@@ -57,12 +57,12 @@ function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Des
 }
 
 /** The link's maker, unless the link names another one. An identity that the maker has not signed is left out. */
-export function checkedInviter(claimed: unknown, link: JoinLink): Inviter | undefined {
+export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inviter | undefined {
   const { address, identity } = (claimed ?? {}) as Partial<Inviter>;
   if (!isAddress(address) || (link.form === 'person' && address !== `0x${link.lead}`)) return undefined;
   try {
     if (identity?.address !== address) return { address };
-    checkIdentity(identity, Date.now());
+    checkIdentity(identity, now);
     return { address, identity };
   } catch {
     return { address };

@@ -118,13 +118,14 @@ export class NetworkState {
       if (this.session.api.isAway) return;
       await this.table.change('current', old => ({ ...old, access, roster: undefined }));
     }
-    if (access === 'private' && (fresh || Math.abs(Date.now() - this.refreshed) > REFRESH_MS)) await this.refresh();
+    if (access === 'private' && (fresh || Math.abs(this.session.env.now() - this.refreshed) > REFRESH_MS))
+      await this.refresh();
   }
 
   async refresh(): Promise<WireNetwork> {
     const wire = await this.session.api.get<WireNetwork>('/network');
     require(!this.session.api.isAway || wire.id === this.roster?.id, 'the same network');
-    this.refreshed = Date.now();
+    this.refreshed = this.session.env.now();
     if (JSON.stringify(rosterOf(wire, this.roster)) !== JSON.stringify(this.roster)) {
       await this.table.change('current', old => ({ ...old, roster: rosterOf(wire, old?.roster) }));
     }

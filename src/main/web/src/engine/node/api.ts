@@ -1,6 +1,7 @@
 /** Signed requests to the node in use. */
 import { type Access, Refusal } from '../../model';
 import { utf8 } from '../bytes';
+import { type Environment, timeoutSignal } from '../environment';
 import { type RecordKind, type Signable, signingString } from '../records';
 import type { Signature, Signer } from '../signing';
 import { Siblings } from './siblings';
@@ -103,11 +104,12 @@ export class Api {
    * @param end aborts all requests
    */
   constructor(
+    readonly env: Environment,
     readonly base: string,
     readonly signer: Signer,
     private readonly away: () => NodeAddress | undefined = () => undefined,
     private readonly end?: AbortSignal,
-    readonly siblings = new Siblings(),
+    readonly siblings = new Siblings(env),
   ) {}
 
   /** The base URL of the node in use. */
@@ -121,7 +123,7 @@ export class Api {
 
   /** Requests of another key, which go to the same node. */
   signedBy(signer: Signer): Api {
-    return new Api(this.base, signer, this.away, undefined, this.siblings);
+    return new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
   }
 
   /** Fails the requests that are running, because their node is no longer used. */
@@ -154,9 +156,9 @@ export class Api {
   }
 
   private async ask(expected: string | undefined): Promise<NodeInfo> {
-    const sent = Date.now();
+    const sent = this.env.now();
     const response = await this.fetch('/node', {});
-    const received = Date.now();
+    const received = this.env.now();
     const info = await jsonOf<NodeInfo>(response);
     this.siblings.exist = info.has_siblings === true;
     if (expected && info.peer_id !== expected && !this.siblings.exist)
@@ -188,7 +190,7 @@ export class Api {
       const { url } = this;
       const { peer_id: node } = await this.node(attempt > 0);
       const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
-      const ts = Math.round(Date.now() + correction);
+      const ts = Math.round(this.env.now() + correction);
       const signature = await this.sign(
         { method, path, ...(typeof body === 'string' ? { body: utf8(body) } : { digest: body.digest }) },
         ts,
@@ -223,7 +225,7 @@ export class Api {
     replacedTs = 0,
   ): Promise<SignedWrite> {
     const { peer_id: node } = await this.node();
-    const ts = Math.max(Date.now(), replacedTs + 1);
+    const ts = Math.max(this.env.now(), replacedTs + 1);
     const signature = await this.sign({ record, content }, ts, node);
     return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
   }
@@ -260,7 +262,7 @@ export class Api {
   /** Repeats a request at once if a load balancer may choose another node for it. */
   private async fetch(path: string, init: Outgoing): Promise<Response> {
     const { url } = this;
-    const signal = firstOf(init.signal ?? AbortSignal.timeout(TIMEOUT_MS), this.end ?? this.running.signal);
+    const signal = firstOf(init.signal ?? timeoutSignal(this.env, TIMEOUT_MS), this.end ?? this.running.signal);
     for (let attempt = 1; ; attempt++) {
       try {
         return await this.fetchOnce(path, { ...init, signal });

@@ -1,7 +1,7 @@
 /**
  * Reads the node's list of conversations. Previews are verified like all messages; the counts are the node's claims.
  */
-import type { ChatId, MessageId } from '../../model';
+import type { ChatId, MessageId, Time } from '../../model';
 import { withMissed } from '../backfill/backlog';
 import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from '../chat-state';
 import { type Chats, newChat, withReadings } from '../chats';
@@ -40,12 +40,12 @@ type Skip = (e: unknown) => undefined;
 type Count = Pick<Chat, 'unread' | 'unreadCapped'>;
 
 /** Replaces the preview, unless it is deleted or a newer message has arrived meanwhile. */
-function withLast(chat: Chat, last: Preview | undefined): Chat {
+function withLast(chat: Chat, last: Preview | undefined, now: Time): Chat {
   if (!last || !isShown(last) || isDeleted(chat, last)) return chat;
   const order = compareHlc(last.hlc, chat.last?.hlc ?? '0');
   if (order < 0) return chat;
   return {
-    ...(order > 0 && !isBeforeJoining(chat, last) ? backInList(chat, last.hlc) : chat),
+    ...(order > 0 && !isBeforeJoining(chat, last) ? backInList(chat, now, last.hlc) : chat),
     last,
     time: timeOf(last.hlc),
   };
@@ -176,14 +176,16 @@ export class ChatList {
       await this.history.fetchEarlier(id, LOOKUP_STEPS[step]);
     }
     if (!found) return;
-    await this.messages.changeChat(id, old => withLast(old, this.messages.previewOf(id, found)));
+    await this.messages.changeChat(id, old =>
+      withLast(old, this.messages.previewOf(id, found), this.session.env.now()),
+    );
     if (!chat().peer) await this.people.askAll([found.author]);
   }
 
   /** Stores a page of the node's list, in one transaction. */
   private async store(page: readonly WireConversation[], { era, missedAfter }: NodeState, skip: Skip): Promise<void> {
     const edits = new Map<ChatId, Edit<'chat'>>();
-    const pause = pacer();
+    const pause = pacer(this.session.env);
     for (const listed of page) {
       const edit = await this.editFor(listed, skip).catch(skip);
       if (edit) edits.set(listed.chat_id, old => withMissed(edit(old)!, era, listed.last_hlc, missedAfter));
@@ -208,12 +210,12 @@ export class ChatList {
     const known = this.table.at(id).peek()?.last;
     const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
     const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last).catch(skip) : undefined;
-    const counted = this.table.at(id).peek() ?? newChat(id, about);
+    const counted = this.table.at(id).peek() ?? newChat(id, about, this.session.env.now());
     const count = await this.count(counted, listed).catch(skip);
     return old => {
       const chat = old ?? counted;
       const isCountCurrent = unreadAfter(chat) === unreadAfter(counted) && chat.deleted?.time === counted.deleted?.time;
-      return withListed(withLast(chat, newest), listed, isCountCurrent ? count : undefined);
+      return withListed(withLast(chat, newest, this.session.env.now()), listed, isCountCurrent ? count : undefined);
     };
   }
 
@@ -247,7 +249,7 @@ export class ChatList {
   /** Gets the preview of a chat whose earlier messages came in no event. */
   async fetchLast(chat: Chat): Promise<void> {
     const newest = await this.newest(chat, undefined);
-    await this.messages.changeChat(chat.id, old => withLast(old, newest));
+    await this.messages.changeChat(chat.id, old => withLast(old, newest, this.session.env.now()));
     if (this.lookups.has(chat.id)) await this.lookUp(chat.id, this.lookups.get(chat.id)!);
   }
 

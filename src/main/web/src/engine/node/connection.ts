@@ -1,4 +1,5 @@
 /** Reconnects with exponential backoff. */
+import { type Environment, withJitter } from '../environment';
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
@@ -17,6 +18,7 @@ export class Connection {
   private stop = (): void => undefined;
 
   constructor(
+    private readonly env: Environment,
     private readonly connect: Connect,
     /** Returns whether the node has refused the user. */
     private readonly lost: (e: unknown) => boolean,
@@ -26,7 +28,7 @@ export class Connection {
   async run(end: AbortSignal): Promise<void> {
     let pause = FIRST_PAUSE_MS;
     while (!end.aborted) {
-      const began = Date.now();
+      const began = this.env.now();
       this.hurried = false;
       let longest = LONGEST_PAUSE_MS;
       try {
@@ -34,9 +36,8 @@ export class Connection {
       } catch (e) {
         if (!end.aborted && this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
       }
-      pause = Date.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
-      // Jitter, so that clients that lost a node together do not reconnect together.
-      if (!this.hurried) await this.wait(pause * (0.5 + Math.random() / 2), end);
+      pause = this.env.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
+      if (!this.hurried) await this.wait(withJitter(pause, this.env.random), end);
     }
   }
 
@@ -56,23 +57,23 @@ export class Connection {
     const stop = (): void => connection.abort();
     this.stop = stop;
     end.addEventListener('abort', stop);
-    let timer = setTimeout(stop, SILENCE_MS);
+    let cancelTimer = this.env.after(SILENCE_MS, stop);
     try {
       await this.connect(connection.signal, () => {
-        clearTimeout(timer);
-        timer = setTimeout(stop, SILENCE_MS);
+        cancelTimer();
+        cancelTimer = this.env.after(SILENCE_MS, stop);
       });
     } finally {
-      clearTimeout(timer);
+      cancelTimer();
       end.removeEventListener('abort', stop);
     }
   }
 
   private wait(ms: number, end: AbortSignal): Promise<void> {
     return new Promise(resolve => {
-      const timer = setTimeout(() => this.wake(), ms);
+      const cancelTimer = this.env.after(ms, () => this.wake());
       this.wake = () => {
-        clearTimeout(timer);
+        cancelTimer();
         end.removeEventListener('abort', this.wake);
         resolve();
       };

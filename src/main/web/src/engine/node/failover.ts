@@ -1,7 +1,9 @@
 /** Chooses the node: the page's own while that works, and otherwise another one of its list. Only one tab does it. */
 import { blake3 } from '@noble/hashes/blake3.js';
 import { computed, effect } from '@preact/signals';
+import type { Time } from '../../model';
 import { hex, utf8 } from '../bytes';
+import { type Cancel, timeoutSignal, within } from '../environment';
 import type { NetworkState, WireNode } from '../network/state';
 import type { Session } from '../session';
 import type { Away, KnownNode, NodeList } from '../store/documents';
@@ -25,12 +27,10 @@ export const othersIn = (list: NodeList | undefined, base: string): KnownNode[] 
 /** A node that refuses the user works: the others would answer the same. */
 const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status >= 500 || e.code === 'wrong_node';
 
-const after = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms));
-
 export class Failover {
   private checking: Promise<void> | undefined;
   private learning = Promise.resolve();
-  private watching: ReturnType<typeof setTimeout> | undefined;
+  private cancelWatch: Cancel | undefined;
   /** Whether the node in use must serve a signed request, since it has failed one. */
   private isSuspect = false;
   private triedHome = 0;
@@ -67,7 +67,7 @@ export class Failover {
     void this.check();
     return () => {
       stops.forEach(stop => stop());
-      clearTimeout(this.watching);
+      this.cancelWatch?.();
     };
   }
 
@@ -102,9 +102,9 @@ export class Failover {
       .catch(() => false)
       .then(hasNode => {
         this.checking = undefined;
-        clearTimeout(this.watching);
+        this.cancelWatch?.();
         const pause = hasNode && !globalThis.document?.hidden ? WATCH_MS : SLOW_WATCH_MS;
-        if (!this.end.aborted) this.watching = setTimeout(() => void this.check(), pause);
+        if (!this.end.aborted) this.cancelWatch = this.session.env.after(pause, () => void this.check());
       });
     return this.checking;
   }
@@ -114,13 +114,18 @@ export class Failover {
     const away = this.list?.away;
     const others = this.others.filter(({ peer }) => peer !== away?.peer);
     if (!away && others.length === 0) return true;
-    if (away && Math.abs(Date.now() - this.triedHome) >= SLOW_WATCH_MS) this.session.background(this.tryHome());
+    if (away && Math.abs(this.session.env.now() - this.triedHome) >= SLOW_WATCH_MS)
+      this.session.background(this.tryHome());
     let works = false;
     const present = this.probe(away, this.isSuspect).then(
       () => void (works = true),
       e => (isFailure(e) ? Promise.reject(e) : void (works = true)),
     );
-    await Promise.race([present.catch(() => undefined), after(HEAD_START_MS)]);
+    await within(
+      this.session.env,
+      HEAD_START_MS,
+      present.catch(() => undefined),
+    );
     const candidates = works ? [] : away ? [undefined, ...others] : others;
     const chosen = await Promise.any([
       present.then(() => away),
@@ -139,8 +144,15 @@ export class Failover {
   private async probe(node: KnownNode | undefined, signed: boolean): Promise<NodeInfo> {
     const { base, signer } = this.session.api;
     // Behind a load balancer a sibling may answer, as long as it accepts what is signed for the page's own node.
-    const siblings = new Siblings(() => (this.list?.homeRemoved ? undefined : this.list?.home));
-    const api = new Api(base, signer, () => node, AbortSignal.timeout(PROBE_MS), siblings);
+    const siblings = new Siblings(this.session.env, () => (this.list?.homeRemoved ? undefined : this.list?.home));
+    const api = new Api(
+      this.session.env,
+      base,
+      signer,
+      () => node,
+      timeoutSignal(this.session.env, PROBE_MS),
+      siblings,
+    );
     const expected = async (): Promise<NodeInfo> => {
       const info = await api.node();
       if (!node && !this.isHome(info.peer_id)) throw new Unreachable('another node has the address');
@@ -153,21 +165,21 @@ export class Failover {
 
   /** Returns to the page's own node if that works and has caught up. */
   private async tryHome(): Promise<void> {
-    this.triedHome = Date.now();
+    this.triedHome = this.session.env.now();
     const info = await this.probe(undefined, true).catch(() => undefined);
     const away = this.list?.away;
     if (!away) return;
     if (info && !info.network.catching_up) return this.use(undefined, away);
-    const isOverdue = !info && Date.now() - away.since >= MOVE_AFTER_MS;
+    const isOverdue = !info && this.session.env.now() - away.since >= MOVE_AFTER_MS;
     if (isOverdue !== Boolean(away.isOverdue))
       await this.table.change('current', old => (old?.away ? { ...old, away: { ...old.away, isOverdue } } : old));
   }
 
   /** Changes nothing if the page has left `from` meanwhile, or the roster has removed the node. */
   private async use(node: KnownNode | undefined, from: Away | undefined): Promise<void> {
-    if (!from) this.triedHome = Date.now();
+    if (!from) this.triedHome = this.session.env.now();
     await this.table.change('current', old =>
-      old && old.away?.peer === from?.peer ? withNode(old, node, this.session.api.base) : old,
+      old && old.away?.peer === from?.peer ? withNode(old, node, this.session.api.base, this.session.env.now()) : old,
     );
   }
 
@@ -204,18 +216,17 @@ export class Failover {
       const list = { ...learned, away: old?.away, switched: old?.switched };
       const others = othersIn(list, base);
       const stays = others.find(({ peer }) => peer === list.away?.peer);
-      if (stays) return stays.url === list.away!.url ? list : withNode(list, stays, base);
+      if (stays) return stays.url === list.away!.url ? list : withNode(list, stays, base, this.session.env.now());
       // A node that was removed is left at once, even if no other one answers yet.
-      if (list.homeRemoved && others.length > 0) return withNode(list, others[0], base);
-      return list.away ? withNode(list, undefined, base) : list;
+      if (list.homeRemoved && others.length > 0) return withNode(list, others[0], base, this.session.env.now());
+      return list.away ? withNode(list, undefined, base, this.session.env.now()) : list;
     };
     if (JSON.stringify(merge(this.list)) !== JSON.stringify(this.list)) await this.table.change('current', merge);
   }
 }
 
 /** The list with another node in use; undefined is the page's own. */
-function withNode(list: NodeList, node: KnownNode | undefined, base: string): NodeList {
-  const switched = Date.now();
+function withNode(list: NodeList, node: KnownNode | undefined, base: string, switched: Time): NodeList {
   if (!node) return { ...list, away: undefined, switched };
   if (!othersIn(list, base).some(({ peer }) => peer === node.peer)) return list;
   return { ...list, away: { since: switched, ...list.away, url: node.url, peer: node.peer }, switched };

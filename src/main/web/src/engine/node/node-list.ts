@@ -4,7 +4,7 @@ import type { Address, ChatId } from '../../model';
 import { originOf } from '../browser/location';
 import { hex, uint, unbase64 } from '../bytes';
 import type { Op } from '../group';
-import { keepValid } from '../pace';
+import { keepValid, pacer } from '../pace';
 import { MAX_OPS, resolve, withoutFlood } from '../rules/resolve';
 import type { Session } from '../session';
 import { addressOfPoint } from '../signing';
@@ -87,7 +87,7 @@ async function opsAboutNodes({ api, store }: Session, network: ChatId): Promise<
   const needed = new Set([...withoutFlood([...known, ...served]), ...served.filter(({ role }) => role === 'node')]);
   const unknown = served.filter(op => needed.has(op) && !ids.has(op.op_id));
   require(known.length + unknown.length <= MAX_OPS, 'a roster of a bounded size');
-  const valid = await keepValid(unknown, op => checkOp(op, network));
+  const valid = await keepValid(unknown, op => checkOp(op, network), pacer(store.env));
   const all = [...known, ...valid.filter(({ op_id }) => !ids.has(op_id) && ids.add(op_id)).map(opOf)];
   if (all.length > known.length) await store.tables.rosterOps.change(network, () => all);
   return all;
@@ -115,11 +115,15 @@ export async function verifiedNodes(
     .post<{ identities: WireIdentity[] }>('/identities', { addresses: asked })
     .then(answer => answer.identities.slice(0, MAX_IDENTITIES))
     .catch(() => undefined);
-  const signed = await keepValid(identities ?? [], identity => {
-    checkIdentity(identity, Date.now());
-    // With the peer id of another node, it would get signatures that it could use there.
-    require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
-  });
+  const signed = await keepValid(
+    identities ?? [],
+    identity => {
+      checkIdentity(identity, session.env.now());
+      // With the peer id of another node, it would get signatures that it could use there.
+      require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
+    },
+    pacer(session.env),
+  );
   const nodes = asked.flatMap(address => {
     const old = known.find(({ peer }) => addressOfPeer(peer) === address);
     const identity = signed.find(one => one.address === address && one.ts > (old?.ts ?? 0));

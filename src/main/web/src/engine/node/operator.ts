@@ -7,7 +7,7 @@ import { Api, ApiError, Unreachable } from './api';
 const LARGEST_AUTHORS = 10;
 
 /** An operator's requests go to the page's own node, also while the page uses another. */
-export const operatorOf = ({ base, signer }: Api): Operator => new NodeOperator(new Api(base, signer));
+export const operatorOf = ({ env, base, signer }: Api): Operator => new NodeOperator(new Api(env, base, signer));
 
 export class NodeOperator implements Operator {
   readonly view: Signal<View> = signal({ access: 'unknown' });
@@ -23,7 +23,7 @@ export class NodeOperator implements Operator {
       } else if (e instanceof Refusal && e.problem.code === 'clock') {
         this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };
       } else {
-        this.view.value = { silentSince: Date.now(), ...this.view.peek() };
+        this.view.value = { silentSince: this.api.env.now(), ...this.view.peek() };
       }
     }
   }

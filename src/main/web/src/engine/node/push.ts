@@ -1,6 +1,7 @@
 /** Web Push: the browser's push service wakes the service worker, even while no page is open. A push has no content. */
 import type { Problem } from '../../model';
 import { Refusal } from '../../model';
+import type { Environment } from '../environment';
 import { type Api, ApiError } from './api';
 import { ownRegistration } from '../browser/offline';
 import { equal, unbase64 } from '../bytes';
@@ -38,6 +39,7 @@ async function subscribe({ api, store, self }: Session): Promise<string> {
   const mutes = mutesIn(
     (await store.db.all('entry')).map(({ value }) => value),
     self,
+    api.env.now(),
   );
   // Without the list the node sends more pushes, which the service worker keeps silent.
   if (mutes) await api.request('PUT', '/push', mutes).catch(() => undefined);
@@ -53,9 +55,9 @@ function renewed(account: Account | undefined, id: string): Account | undefined 
   return { ...account, push: id, formerPushes };
 }
 
-function problemWith(e: unknown): Problem {
+function problemWith(env: Environment, e: unknown): Problem {
   if (e instanceof DOMException) return { code: e.name === 'NotAllowedError' ? 'push_forbidden' : 'push_failed' };
-  if (!(e instanceof ApiError)) return problemOf(e);
+  if (!(e instanceof ApiError)) return problemOf(env, e);
   return { code: e.code === 'rate_limited' || e.code === 'overloaded' ? 'push_full' : 'push_unknown' };
 }
 
@@ -65,7 +67,7 @@ export async function start(session: Session): Promise<void> {
     await session.store.tables.account.change('me', old => old && { ...old, push: id });
   } catch (e) {
     await stop(session);
-    throw new Refusal(problemWith(e));
+    throw new Refusal(problemWith(session.env, e));
   }
 }
 
@@ -82,7 +84,7 @@ export async function renew(session: Session): Promise<boolean> {
     if (!account?.push) await end(api, id);
     return true;
   } catch (e) {
-    if (problemWith(e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation'))
+    if (problemWith(session.env, e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation'))
       await stop(session);
     return false;
   }

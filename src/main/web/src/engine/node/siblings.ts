@@ -1,4 +1,5 @@
 /** What the requests of a page share so that they work behind a load balancer, where each may reach another node. */
+import type { Environment } from '../environment';
 
 /** How many own writes a request names, and how many ops that were events. */
 const MAX_WRITES = 8;
@@ -23,7 +24,10 @@ export class Siblings {
   private seenOps: Named[] = [];
 
   /** @param remembered the peer id that an earlier visit has signed for */
-  constructor(private readonly remembered: () => string | undefined = () => undefined) {}
+  constructor(
+    private readonly env: Environment,
+    private readonly remembered: () => string | undefined = () => undefined,
+  ) {}
 
   /** The peer id to sign for. Siblings accept each other's, so the page keeps one, and sees no change of node. */
   choose(answering: string): string {
@@ -40,19 +44,19 @@ export class Siblings {
   /** Keeps the tokens of the header `X-Written`. */
   wrote(user: string, header: string): void {
     const tokens = header.split(',', MAX_WRITES).filter(token => TOKEN.test(token));
-    this.writes = [...this.writes, ...tokens.map(token => ({ token, user, at: Date.now() }))].slice(-MAX_WRITES);
+    this.writes = [...this.writes, ...tokens.map(token => ({ token, user, at: this.env.now() }))].slice(-MAX_WRITES);
   }
 
   /** The same for an op that one node has sent, since the next request may be about its group. */
   saw(op: string): void {
     if (this.exist && /^[0-9a-f]{64}$/.test(op))
-      this.seenOps = [...this.seenOps, { token: OP + op, at: Date.now() }].slice(-MAX_SEEN_OPS);
+      this.seenOps = [...this.seenOps, { token: OP + op, at: this.env.now() }].slice(-MAX_SEEN_OPS);
   }
 
   /** The header for a request of a user; empty for none. An op may let another key in. */
   written(user: string): string {
     const named = [...this.seenOps, ...this.writes].filter(
-      one => Math.abs(Date.now() - one.at) <= LIFETIME_MS && (one.user === user || one.token.startsWith(OP)),
+      one => Math.abs(this.env.now() - one.at) <= LIFETIME_MS && (one.user === user || one.token.startsWith(OP)),
     );
     return [...new Set(named.map(({ token }) => token))].join();
   }

@@ -1,7 +1,8 @@
 /** Keeps this device up to date with the node in use. Only one tab does it. */
 import type { ChatId, Problem } from '../../model';
+import { type Cancel, type Environment, sleep, withJitter } from '../environment';
 import { ApiError, type NodeInfo, Unreachable } from './api';
-import { hex, random } from '../bytes';
+import { hex } from '../bytes';
 import type { ChatList } from './chat-list';
 import { isBeforeJoining, isShown } from '../chat-state';
 import type { Chats } from '../chats';
@@ -52,18 +53,16 @@ export interface Parts {
 export class Sync {
   private status = CONNECTING;
   private readonly problems = new Map<Problem['code'], Problem>();
-  private readonly connection = new Connection(
-    (signal, heard) => this.listen(signal, heard),
-    e => this.lost(e),
-  );
+  private readonly connection: Connection;
+  private readonly env: Environment;
   private subscribed = false;
   private sending = false;
   private sendAgain = false;
-  private checkingKeys: ReturnType<typeof setTimeout> | undefined;
+  private cancelKeyCheck: Cancel | undefined;
   /** The problems that were reported because the node refused a check of the user's key. */
   private readonly keyRefusals = new Set<Problem['code']>();
   private listing = false;
-  private listingAgain: ReturnType<typeof setTimeout> | undefined;
+  private cancelListing: Cancel | undefined;
   private listPauseMs = FIRST_LIST_PAUSE_MS;
   /** The problem that was reported because the list could not be read. */
   private listProblem: Problem['code'][] = [];
@@ -77,7 +76,14 @@ export class Sync {
     private readonly parts: Parts,
     private readonly tell: (status: Status) => void,
     private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
-  ) {}
+  ) {
+    this.env = parts.session.env;
+    this.connection = new Connection(
+      this.env,
+      (signal, heard) => this.listen(signal, heard),
+      e => this.lost(e),
+    );
+  }
 
   private get node() {
     return this.parts.session.store.tables.node;
@@ -86,15 +92,15 @@ export class Sync {
   /** Stays connected until `end`. */
   async run(end: AbortSignal): Promise<void> {
     this.end = end;
-    const checking = setInterval(() => {
+    const stopChecking = this.env.every(CHECK_NODE_MS, () => {
       // The event stream decides whether the node is reachable.
       if (this.status.state === 'live') this.checkNode().catch(() => undefined);
-    }, CHECK_NODE_MS);
+    });
     const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
       stopWatching();
-      clearInterval(checking);
-      clearTimeout(this.listingAgain);
+      stopChecking();
+      this.cancelListing?.();
     });
     await this.connection.run(end);
   }
@@ -121,7 +127,7 @@ export class Sync {
 
   private lost(e: unknown): boolean {
     this.parts.failover.failed(e);
-    if (!(e instanceof Unreachable)) this.report(problemOf(e));
+    if (!(e instanceof Unreachable)) this.report(problemOf(this.env, e));
     this.change({ state: 'offline', catchingUp: false });
     return e instanceof ApiError && e.code === 'not_invited';
   }
@@ -170,7 +176,7 @@ export class Sync {
     const newest = chat.ids.peek().reduce((hlc, id) => laterHlc(hlc, chat.at(id).peek()!.last?.hlc ?? '0'), '0');
     await this.node.change('current', old => ({
       peer,
-      era: hex(random(8)),
+      era: hex(this.env.random(8)),
       missedAfter: old?.missedAfter ?? (newest === '0' ? undefined : newest),
     }));
   }
@@ -288,7 +294,7 @@ export class Sync {
       await work();
       return true;
     } catch (e) {
-      if (!(e instanceof Unreachable)) this.report(problemOf(e));
+      if (!(e instanceof Unreachable)) this.report(problemOf(this.env, e));
       return false;
     }
   }
@@ -312,7 +318,7 @@ export class Sync {
       this.report(undefined, ...this.listProblem.splice(0));
       this.listPauseMs = FIRST_LIST_PAUSE_MS;
     } catch (e) {
-      const problem = e instanceof Unreachable ? undefined : problemOf(e);
+      const problem = e instanceof Unreachable ? undefined : problemOf(this.env, e);
       this.report(problem, ...this.listProblem);
       this.listProblem = problem ? [problem.code] : [];
       this.listPauseMs = Math.min(
@@ -328,18 +334,15 @@ export class Sync {
 
   private readListLater(): void {
     if (this.end?.aborted) return;
-    this.listingAgain ??= setTimeout(
-      () => {
-        this.listingAgain = undefined;
-        // Otherwise the next connection reads it.
-        if (this.status.state === 'live') this.parts.session.background(this.readList());
-      },
-      this.listPauseMs * (0.5 + Math.random() / 2),
-    );
+    this.cancelListing ??= this.env.after(withJitter(this.listPauseMs, this.env.random), () => {
+      this.cancelListing = undefined;
+      // Otherwise the next connection reads it.
+      if (this.status.state === 'live') this.parts.session.background(this.readList());
+    });
   }
 
   async checkKeys(): Promise<void> {
-    clearTimeout(this.checkingKeys);
+    this.cancelKeyCheck?.();
     try {
       this.report(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
       this.keyRefusals.clear();
@@ -347,7 +350,7 @@ export class Sync {
     } catch (e) {
       if (!(e instanceof ApiError && isRetryable(e))) throw e;
       // Tries again: while the key is not published, others can write to the user only in plain text.
-      const problem = problemOf(e);
+      const problem = problemOf(this.env, e);
       this.report(problem);
       this.keyRefusals.add(problem.code);
       this.checkKeysIn(e.retryAfterMs);
@@ -357,8 +360,8 @@ export class Sync {
   }
 
   private checkKeysIn(ms: number): void {
-    clearTimeout(this.checkingKeys);
-    this.checkingKeys = setTimeout(() => this.parts.session.background(this.attempt(() => this.checkKeys())), ms);
+    this.cancelKeyCheck?.();
+    this.cancelKeyCheck = this.env.after(ms, () => this.parts.session.background(this.attempt(() => this.checkKeys())));
   }
 
   private async checkNode(connecting = false) {
@@ -375,7 +378,7 @@ export class Sync {
       messageDays,
       fileDays: Number.isInteger(info.file_days) ? info.file_days : undefined,
       largestFile,
-      equal: equalSince(info, Date.now()),
+      equal: equalSince(info, this.env.now()),
     });
     await this.parts.network.update(info, connecting);
     // The signed answer may name a sibling.
@@ -395,7 +398,7 @@ export class Sync {
       if (typeof outcome === 'object') {
         this.report(outcome.problem);
         this.change({});
-        await new Promise(resolve => setTimeout(resolve, outcome.retryMs));
+        await sleep(this.env, outcome.retryMs);
         this.sendAgain = true;
       }
     }

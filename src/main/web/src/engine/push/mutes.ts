@@ -1,7 +1,8 @@
 /** Tells nodes which chats and people must cause no push. Every device does it, for the user's devices that are closed. */
-import type { Address } from '../../model';
+import type { Address, Time } from '../../model';
 import { type Entry, Kind } from '../devices/entries';
 import { addressIn, chatIn } from '../devices/fields';
+import type { Cancel } from '../environment';
 import { Api, ApiError } from '../node/api';
 import { othersIn } from '../node/failover';
 import type { Session } from '../session';
@@ -11,7 +12,7 @@ const MAX = 500;
 const RETRY_MS = 30_000;
 
 /** The body of `PUT /push`; undefined if the user has never muted or blocked. */
-export function mutesIn(entries: readonly Entry[], self: Address): string | undefined {
+export function mutesIn(entries: readonly Entry[], self: Address, now: Time): string | undefined {
   const all = entries
     .filter(({ kind }) => kind === Kind.muted || kind === Kind.blocked)
     .sort((a, b) => b.time - a.time);
@@ -19,7 +20,7 @@ export function mutesIn(entries: readonly Entry[], self: Address): string | unde
   const muted = all
     .filter(({ kind, value }) => kind === Kind.muted && /^0000[0-7].{11}$/.test(value))
     .map(({ key, value }) => ({ chat_id: chatIn(key, self), until_ts: parseInt(value, 16) }))
-    .filter(one => one.chat_id && one.until_ts > Date.now());
+    .filter(one => one.chat_id && one.until_ts > now);
   const blocked = all.flatMap(
     ({ kind, key, value }) => (kind === Kind.blocked && value === '01' && addressIn(key)) || [],
   );
@@ -43,17 +44,17 @@ export class MuteTeller {
   /** What each node was told last, by its URL. */
   private readonly told = new Map<string, string>();
   private readonly busy = new Set<string>();
-  private retry: ReturnType<typeof setTimeout> | undefined;
+  private cancelRetry: Cancel | undefined;
 
   constructor(
     private readonly session: Session,
     private readonly end: AbortSignal,
   ) {
-    end.addEventListener('abort', () => clearTimeout(this.retry));
+    end.addEventListener('abort', () => this.cancelRetry?.());
   }
 
   tell(entries: readonly Entry[]): void {
-    this.body = mutesIn(entries, this.session.self) ?? '';
+    this.body = mutesIn(entries, this.session.self, this.session.env.now()) ?? '';
     if (this.body) this.tellAll();
   }
 
@@ -62,7 +63,7 @@ export class MuteTeller {
     const list = store.tables.nodes.at('current').peek();
     const home = list?.homeRemoved ? [] : [list && { url: api.base, peer: list.home }];
     for (const node of [...home, ...othersIn(list, api.base)])
-      void this.tellNode(new Api(api.base, api.signer, () => node));
+      void this.tellNode(new Api(this.session.env, api.base, api.signer, () => node));
   }
 
   /** Each node gets one request at a time. A node that hangs does not hold up the others. */
@@ -78,8 +79,8 @@ export class MuteTeller {
         this.told.set(url, body);
       }
     } catch {
-      clearTimeout(this.retry);
-      if (!this.end.aborted) this.retry = setTimeout(() => this.tellAll(), RETRY_MS);
+      this.cancelRetry?.();
+      if (!this.end.aborted) this.cancelRetry = this.session.env.after(RETRY_MS, () => this.tellAll());
     } finally {
       this.busy.delete(url);
     }

@@ -6,6 +6,7 @@ import { isUnread, mutedUntil } from '../chat-state';
 import { newChat, withMembership } from '../chats';
 import { follow } from '../e2ee/keyring';
 import { Opener } from '../e2ee/opener';
+import type { Environment } from '../environment';
 import { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { postedOf, viewOf } from '../messages/stored';
@@ -57,16 +58,28 @@ export class NewsReader {
    * Runs `work` for the user of a database. Fails if there is none, or the database has a passphrase.
    * @param end aborts all requests
    */
-  static async use<T>(name: string, base: URL, end: AbortSignal, work: (reader: NewsReader) => Promise<T>): Promise<T> {
+  static async use<T>(
+    env: Environment,
+    name: string,
+    base: URL,
+    end: AbortSignal,
+    work: (reader: NewsReader) => Promise<T>,
+  ): Promise<T> {
     // No tab listens to this channel: they must not hear of changes that were not stored.
-    const store = new Store(await OverlayDatabase.over(name), new Tabs(`${name}-worker`));
+    const store = new Store(env, await OverlayDatabase.over(env, name), new Tabs(`${name}-worker`));
     try {
       await store.load();
       const account = store.tables.account.get('me');
       require(account !== undefined, 'an account');
-      const api = new Api(base.href, keySigner(unhex(account.key)), () => store.tables.nodes.get('current')?.away, end);
+      const api = new Api(
+        env,
+        base.href,
+        keySigner(unhex(account.key)),
+        () => store.tables.nodes.get('current')?.away,
+        end,
+      );
       const background = (task: Promise<unknown>): void => void task.catch(() => undefined);
-      return await work(new NewsReader({ self: account.address, store, api, background }));
+      return await work(new NewsReader({ self: account.address, env, store, api, background }));
     } finally {
       store.db.close();
       store.tabs.close();
@@ -105,10 +118,10 @@ export class NewsReader {
    * or is a stranger's.
    */
   async read(news: WireNews): Promise<News | undefined> {
-    if (Date.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
+    if (this.session.env.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
     // This comes before any request, since a failure rings.
     const known = this.tables.chat.get(news.chat_id);
-    if (known && mutedUntil(known) > Date.now()) return undefined;
+    if (known && mutedUntil(known) > this.session.env.now()) return undefined;
     const chat = await this.chatOf(news);
     const starter = chat.accepted ? undefined : (chat.peer ?? chat.addedBy);
     if (!chat.peer && !chat.role) return undefined;
@@ -123,12 +136,16 @@ export class NewsReader {
     const { self } = this.session;
     if (peer !== undefined) {
       require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
-      return (await this.tables.chat.change(id, old => old ?? newChat(id, { kind: 'dm', peer })))!;
+      return (await this.tables.chat.change(
+        id,
+        old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()),
+      ))!;
     }
     const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
     const { kind } = state.create;
     require(kind !== 'network', 'a chat');
-    const update = (old = newChat(id, { kind })) => withMembership({ ...old, title: clean(state.title) }, state, self);
+    const update = (old = newChat(id, { kind }, this.session.env.now())) =>
+      withMembership({ ...old, title: clean(state.title) }, state, self, this.session.env.now());
     return (await this.tables.chat.change(id, update))!;
   }
 
@@ -161,7 +178,7 @@ export class NewsReader {
 
     const group = chat.peer ? undefined : await groups.state(chat.id);
     const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
-    const view = viewOf(message, facts, Date.now(), all.map(postedOf));
+    const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
     if (view.state === 'disappeared') return undefined;
     await people.askAll([message.author]);
     return {

@@ -1,5 +1,6 @@
 /** The page's database as the service worker sees it. Changed documents stay in memory: nothing is ever written. */
 import { openDB } from 'idb';
+import type { Environment } from '../environment';
 import { Database, type Edit, type Found } from '../store/database';
 import type { DocumentType } from '../store/documents';
 import { type Schema, VERSION } from '../store/schema';
@@ -8,7 +9,7 @@ export class OverlayDatabase extends Database {
   private readonly changed = new Map<string, Found<DocumentType> | undefined>();
 
   /** Fails if there is no database of this version. If it has a passphrase, every read fails. */
-  static async over(name: string): Promise<OverlayDatabase> {
+  static async over(env: Environment, name: string): Promise<OverlayDatabase> {
     const db = await openDB<Schema>(name, undefined, {
       upgrade(_db, _from, _to, tx) {
         tx.done.catch(() => undefined);
@@ -16,7 +17,7 @@ export class OverlayDatabase extends Database {
       },
       blocking: () => db.close(),
     });
-    if (db.version === VERSION) return new OverlayDatabase(db, true);
+    if (db.version === VERSION) return new OverlayDatabase(env, db, true);
     db.close();
     throw new Error('the database has another version');
   }

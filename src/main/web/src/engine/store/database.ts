@@ -1,6 +1,7 @@
 /** The database of this browser: documents, and the messages of each chat in their order. */
 import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
+import type { Environment } from '../environment';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
 import { deleteUnsent, markSent } from './held';
@@ -36,14 +37,15 @@ export class Database {
   private readonly transactions: Transactions;
 
   protected constructor(
+    env: Environment,
     private readonly db: IDBPDatabase<Schema>,
     isReadOnly = false,
   ) {
-    this.transactions = new Transactions(db, isReadOnly);
+    this.transactions = new Transactions(env, db, isReadOnly);
   }
 
   /** @param closed is called when another tab deletes the database */
-  static async open(name: string, closed: () => void): Promise<Database> {
+  static async open(env: Environment, name: string, closed: () => void): Promise<Database> {
     const db = await openDB<Schema>(name, VERSION, {
       upgrade,
       blocking(_, newVersion) {
@@ -53,7 +55,7 @@ export class Database {
         else globalThis.location?.reload();
       },
     });
-    return new Database(db);
+    return new Database(env, db);
   }
 
   close(): void {

@@ -1,19 +1,20 @@
 /** Encrypts and decrypts the vault's key with a passphrase. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
-import { random, utf8 } from '../bytes';
-import { type Lock, lockedVault, NONCE_BYTES } from './vault';
+import { utf8 } from '../bytes';
+import type { Random } from '../environment';
+import { generationOf, type Lock, NONCE_BYTES } from './vault';
 
 const COST = { N: 2 ** 17, r: 8, p: 1, dkLen: 32 };
 
 const passphraseKey = (passphrase: string, salt: Uint8Array): Promise<Uint8Array> =>
   scryptAsync(utf8(passphrase.normalize('NFKC')), salt, COST);
 
-export async function lockWith(passphrase: string, key: Uint8Array): Promise<Lock> {
+export async function lockWith(passphrase: string, key: Uint8Array, random: Random): Promise<Lock> {
   const salt = random(32);
   // A zero nonce is safe, because this cipher key is used only once.
   const box = chacha20poly1305(await passphraseKey(passphrase, salt), new Uint8Array(NONCE_BYTES)).encrypt(key);
-  return { generation: lockedVault(key).generation, salt, box };
+  return { generation: generationOf(key), salt, box };
 }
 
 /** The vault's key; undefined if the passphrase is wrong. */

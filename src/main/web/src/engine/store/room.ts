@@ -1,5 +1,6 @@
 /** Knows whether the browser's storage is full, and finds out when it has room again. */
 import { signal } from '@preact/signals';
+import type { Cancel } from '../environment';
 import type { Store } from './store';
 
 const PROBE_EVERY_MS = 5_000;
@@ -12,13 +13,13 @@ export const isStorageFull = (e: unknown): boolean => (e as Error | undefined)?.
 
 export class Room {
   readonly isFull = signal(false);
-  private timer: ReturnType<typeof setInterval> | undefined;
+  private cancelTimer: Cancel | undefined;
 
   constructor(
     private readonly store: Store,
     private readonly end: AbortSignal,
   ) {
-    end.addEventListener('abort', () => clearInterval(this.timer));
+    end.addEventListener('abort', () => this.cancelTimer?.());
     store.tabs.subscribe(({ full }) => full && this.watch());
   }
 
@@ -32,7 +33,7 @@ export class Room {
   private watch(): void {
     if (this.isFull.peek() || this.end.aborted) return;
     this.isFull.value = true;
-    this.timer = setInterval(() => this.probe().catch(() => undefined), PROBE_EVERY_MS);
+    this.cancelTimer = this.store.env.every(PROBE_EVERY_MS, () => this.probe().catch(() => undefined));
   }
 
   private async probe(): Promise<void> {
@@ -40,7 +41,7 @@ export class Room {
       await tx.objectStore('pieces').put(new Uint8Array(PROBE_BYTES), PROBE);
       await tx.objectStore('pieces').delete(PROBE);
     });
-    clearInterval(this.timer);
+    this.cancelTimer?.();
     this.isFull.value = false;
   }
 }

@@ -6,7 +6,8 @@
  * old key is destroyed. What the browser has left behind is then unreadable.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
-import { fromUtf8, random, utf8 } from '../bytes';
+import { fromUtf8, utf8 } from '../bytes';
+import type { Random } from '../environment';
 import type { DocumentType } from './documents';
 import { decrypt, encrypt, type Vault } from './vault';
 
@@ -29,6 +30,7 @@ export class WrongRowKey extends Error {}
 export class RowCipher {
   /** @param keys one for each slot, and one more that assigns the slots */
   constructor(
+    private readonly random: Random,
     readonly vault: Vault,
     readonly keys: Uint8Array = random((SLOTS + 1) * KEY_BYTES),
   ) {}
@@ -39,8 +41,8 @@ export class RowCipher {
 
   withNewKey(slot: number): RowCipher {
     const keys = this.keys.slice();
-    keys.set(random(KEY_BYTES), slot * KEY_BYTES);
-    return new RowCipher(this.vault, keys);
+    keys.set(this.random(KEY_BYTES), slot * KEY_BYTES);
+    return new RowCipher(this.random, this.vault, keys);
   }
 
   /** The index key of a row. */
@@ -63,7 +65,7 @@ export class RowCipher {
   }
 
   sealBytes(slot: number, bytes: Uint8Array): Sealed {
-    return { slot, data: encrypt(this.key(slot), bytes) };
+    return { slot, data: encrypt(this.key(slot), bytes, this.random) };
   }
 
   openBytes({ slot, data }: Sealed): Uint8Array {

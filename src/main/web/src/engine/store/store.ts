@@ -1,6 +1,7 @@
 /** This device's data: stored on disk, mirrored in memory as signals, and synchronized between tabs. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId, MessageId, Time } from '../../model';
+import type { Environment } from '../environment';
 import type { Status } from '../node/status';
 import type { Tabs } from '../browser/tabs';
 import { Database, type Edit, type Found } from './database';
@@ -153,6 +154,7 @@ export class Store {
   private readonly listeners = new Set<(written: Written) => void>();
 
   constructor(
+    readonly env: Environment,
     readonly db: Database,
     readonly tabs: Tabs<WriteNotice>,
   ) {

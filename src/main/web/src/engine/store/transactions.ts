@@ -1,6 +1,7 @@
 /** Runs transactions with the current keys of the rows, and renews the keys of what was erased. */
 import type { IDBPDatabase } from 'idb';
-import { hex, random } from '../bytes';
+import { hex } from '../bytes';
+import type { Cancel, Environment } from '../environment';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
@@ -32,10 +33,11 @@ export class Transactions {
   /** Transactions start in the order of the calls, even if one has to read the keys first. */
   private queue: Promise<unknown> = Promise.resolve();
   private readonly running = new Set<Promise<unknown>>();
-  private renewal: ReturnType<typeof setTimeout> | undefined;
+  private cancelRenewal: Cancel | undefined;
 
   /** @param isReadOnly makes every write fail, also those that renew keys or clean up after lost ones */
   constructor(
+    private readonly env: Environment,
     private readonly db: IDBPDatabase<Schema>,
     private readonly isReadOnly = false,
   ) {}
@@ -46,7 +48,7 @@ export class Transactions {
   }
 
   close(): void {
-    clearTimeout(this.renewal);
+    this.cancelRenewal?.();
   }
 
   /** Runs `work` again if another tab has renewed the keys. */
@@ -87,7 +89,7 @@ export class Transactions {
     return this.enqueue(async keys => {
       await this.replaceKeys(keys, async ({ tx, cipher }) => {
         await (lock ? tx.objectStore('lock').put(lock, LOCK) : tx.objectStore('lock').delete(LOCK));
-        return { cipher: await resealAll(tx, cipher, new RowCipher(vault)), stale: [] };
+        return { cipher: await resealAll(tx, cipher, new RowCipher(this.env.random, vault)), stale: [] };
       });
       this.vault = vault;
     });
@@ -100,11 +102,11 @@ export class Transactions {
   }
 
   private renewSoon(): void {
-    this.renewal ??= setTimeout(() => {
-      this.renewal = undefined;
+    this.cancelRenewal ??= this.env.after(RENEW_AFTER_MS, () => {
+      this.cancelRenewal = undefined;
       // After a failure the slots stay stale, until the next erasure or the next start.
       this.renewKeys().catch(() => undefined);
-    }, RENEW_AFTER_MS);
+    });
   }
 
   private enqueue<T>(step: (keys: Keys) => Promise<T>): Promise<T> {
@@ -134,11 +136,14 @@ export class Transactions {
       const bytes = file && (await bytesOf(file));
       if (state && bytes) {
         if (state.stale.length > 0) this.renewSoon();
-        return { cipher: new RowCipher(this.vault, this.vault.openBytes(bytes)), version: state.version };
+        return {
+          cipher: new RowCipher(this.env.random, this.vault, this.vault.openBytes(bytes)),
+          version: state.version,
+        };
       }
       if (state && read < KEY_READS) continue;
       return this.replaceKeys(
-        { cipher: new RowCipher(this.vault), version: state?.version },
+        { cipher: new RowCipher(this.env.random, this.vault), version: state?.version },
         async ({ tx, cipher }) => {
           await (state ? dropUnreadableRows(tx) : resealAll(tx, cipher, cipher));
           return { cipher, stale: [] };
@@ -152,7 +157,7 @@ export class Transactions {
     old: Keys,
     work: (write: Write) => Promise<{ cipher: RowCipher; stale: readonly number[] }>,
   ): Promise<Keys> {
-    const version = hex(random(16));
+    const version = hex(this.env.random(16));
     const attempt = (asFile: boolean) =>
       this.transact(
         old,

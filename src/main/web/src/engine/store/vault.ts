@@ -1,7 +1,8 @@
 /** Encrypts what is stored on this device, once there is a passphrase. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { blake3 } from '@noble/hashes/blake3.js';
-import { concat, fromUtf8, hex, random, utf8 } from '../bytes';
+import { concat, fromUtf8, hex, utf8 } from '../bytes';
+import type { Random } from '../environment';
 
 /** How documents are stored: as plaintext, or encrypted with a key that is never stored unencrypted. */
 export interface Vault {
@@ -37,9 +38,9 @@ export interface Lock {
   readonly box: Uint8Array;
 }
 
-export const newVaultKey = (): Uint8Array => random(32);
+export const newVaultKey = (random: Random): Uint8Array => random(32);
 
-export function encrypt(key: Uint8Array, bytes: Uint8Array): Uint8Array {
+export function encrypt(key: Uint8Array, bytes: Uint8Array, random: Random): Uint8Array {
   const nonce = random(NONCE_BYTES);
   return concat(nonce, chacha20poly1305(key, nonce).encrypt(bytes));
 }
@@ -47,11 +48,13 @@ export function encrypt(key: Uint8Array, bytes: Uint8Array): Uint8Array {
 export const decrypt = (key: Uint8Array, stored: Uint8Array): Uint8Array =>
   chacha20poly1305(key, stored.subarray(0, NONCE_BYTES)).decrypt(stored.subarray(NONCE_BYTES));
 
-export function lockedVault(key: Uint8Array): Vault {
-  const sealBytes = (bytes: Uint8Array): Uint8Array => encrypt(key, bytes);
+export const generationOf = (key: Uint8Array): string => hex(blake3(concat(utf8('generation'), key))).slice(0, 32);
+
+export function lockedVault(key: Uint8Array, random: Random): Vault {
+  const sealBytes = (bytes: Uint8Array): Uint8Array => encrypt(key, bytes, random);
   const openBytes = (stored: Uint8Array): Uint8Array => decrypt(key, stored);
   return {
-    generation: hex(blake3(concat(utf8('generation'), key))).slice(0, 32),
+    generation: generationOf(key),
     seal: value => sealBytes(utf8(JSON.stringify(value))),
     open: stored => JSON.parse(fromUtf8(openBytes(stored as Uint8Array))),
     sealBytes,

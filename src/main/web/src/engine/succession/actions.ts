@@ -67,7 +67,7 @@ export class LostDeviceActions implements LostDevice {
       ...state.heads,
       ...[lastLeave(state, opsOf(), before.address)?.op_id ?? []].flat().filter(id => state.complete.has(id)),
     ];
-    return explained(async () => {
+    return explained(session.env, async () => {
       // An admin of the network may have outranked this key meanwhile.
       await verifyRoster(this.user);
       await new GroupWriter(session, groups).change(chat, changesOf, namesOf);

@@ -1,5 +1,5 @@
 /** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
-import type { Address, Conversation } from '../../model';
+import type { Address, Conversation, Time } from '../../model';
 import type { Added } from '../../succession';
 import type { Grant, GroupState } from '../group';
 import { timeOf } from '../records';
@@ -10,11 +10,11 @@ const RECENT_MS = 30 * 86_400_000;
 const MAX_LISTED = 256;
 
 /** The recent grants of some keys, of those who got these, and so on. */
-function grantsThrough(state: GroupState, keys: readonly Address[], self: Address): Grant[] {
+function grantsThrough(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
   const byGiver = new Map<Address, Grant[]>();
   for (const grant of state.grants) {
     const isOwn = grant.user === self || keys.includes(grant.user);
-    if (!isOwn && Date.now() - timeOf(String(grant.from)) < RECENT_MS) append(byGiver, grant.addedBy, grant);
+    if (!isOwn && now - timeOf(String(grant.from)) < RECENT_MS) append(byGiver, grant.addedBy, grant);
   }
   // The loop also visits what it adds.
   const givers = new Set(keys);
@@ -31,7 +31,7 @@ export async function addedByFormerKeys(user: User, chats: readonly Conversation
   const found = [];
   for (const chat of [undefined, ...chats]) {
     const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
-    const grants = state ? grantsThrough(state, successors.former.peek(), session.self) : [];
+    const grants = state ? grantsThrough(state, successors.former.peek(), session.self, session.env.now()) : [];
     for (const { user: address, role, from, until } of grants)
       if (until === undefined && role !== 'invitation')
         found.push({ address, role, chat, since: timeOf(String(from)) });

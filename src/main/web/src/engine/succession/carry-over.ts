@@ -13,7 +13,7 @@ import type { Account, Chat, DocumentType, Documents, LockOutPlan } from '../sto
 import type { Store } from '../store/store';
 
 /** Stores the new key, once the node has let it in. The device then starts its user again. */
-export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
+export async function useNewKey({ env, tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
   const key = await signingKey(unhex(entropy));
   await tables.account.change('me', (old): Account | undefined => {
     if (old?.lockOut?.entropy !== entropy) return old;
@@ -26,7 +26,7 @@ export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan
       wallet: false,
       madeHere: true,
       // The old secrets still open what the groups have written so far.
-      secrets: [...old.secrets.map(line => ({ replaced: Date.now(), ...line })), firstLine(unhex(entropy))],
+      secrets: [...old.secrets.map(line => ({ replaced: env.now(), ...line })), firstLine(unhex(entropy))],
       identityTs: 0,
       name: old.name ?? nameOf(identity),
       picture: old.picture ?? (picture && base64(picture)),

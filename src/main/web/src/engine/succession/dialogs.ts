@@ -28,7 +28,10 @@ export async function continueDialogs({ session, successors }: User): Promise<vo
   const edits = new Map<ChatId, Edit<'chat'>>();
   // Of several earlier dialogs, the newest one decides.
   for (const [old, { id, peer }] of successors.continuations.peek())
-    edits.set(id, known => known ?? continuing(newChat(id, { kind: 'dm', peer }), chat.at(old).peek()!));
+    edits.set(
+      id,
+      known => known ?? continuing(newChat(id, { kind: 'dm', peer }, session.env.now()), chat.at(old).peek()!),
+    );
   await chat.changeAll(edits);
 }
 
@@ -37,7 +40,7 @@ export async function acceptSuccessor({ session, people }: User, old: Address, n
   const { chat } = session.store.tables;
   const id = dialogId(session.self, next);
   const before = chat.at(dialogId(session.self, old)).peek();
-  await chat.change(id, (known = newChat(id, { kind: 'dm', peer: next })) => ({
+  await chat.change(id, (known = newChat(id, { kind: 'dm', peer: next }, session.env.now())) => ({
     ...(before ? continuing(known, before) : known),
     accepted: true,
     unlisted: false,

@@ -4,6 +4,7 @@
  */
 import { type Address, type ChatId, Refusal } from '../../model';
 import { hex, unhex } from '../bytes';
+import { type Environment, sleep } from '../environment';
 import { GroupWriter } from '../group-writer';
 import { MAX_HEADS, roleOf } from '../group';
 import { newEntropy, signingKey } from '../keys/words';
@@ -46,14 +47,14 @@ const planOf = async ({ session }: User) => (await session.store.db.get('account
 async function plan({ session }: User, byLink: boolean): Promise<LockOutPlan> {
   const account = await session.store.tables.account.change('me', old => {
     if (old?.address !== session.self) return old;
-    return { ...old, lockOut: { entropy: hex(newEntropy()), groups: {}, ...old.lockOut, byLink } };
+    return { ...old, lockOut: { entropy: hex(newEntropy(session.env.random)), groups: {}, ...old.lockOut, byLink } };
   });
   if (!account?.lockOut) throw new Refusal({ code: 'refused', detail: 'the account has changed' });
   return account.lockOut;
 }
 
 export function lockOut(user: User): Promise<void> {
-  return explained(async () => {
+  return explained(user.session.env, async () => {
     const known = await planOf(user);
     if (!known || known.byLink) {
       await requireAllowed(user);
@@ -72,7 +73,7 @@ async function requireAllowed(user: User): Promise<void> {
   if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
   const path = `/groups/${roster.id}/members?limit=1&after=${addressBefore(self)}`;
   const [own] = (await api.get<{ members: WireColleague[] }>(path)).members;
-  const isRecent = own?.role === 'member' && own.inviter && Date.now() - own.since_ts < DAY;
+  const isRecent = own?.role === 'member' && own.inviter && user.session.env.now() - own.since_ts < DAY;
   if (isRecent && (await namedBy(user, own.inviter!)).includes(self)) throw new Refusal({ code: 'replaced_today' });
 }
 
@@ -97,13 +98,13 @@ function carryOut(user: User): Promise<void> {
     try {
       await fetchDialogs(user);
       await handOverAll(user, next.address);
-      await persistently(() => leaveRoster(user, next));
+      await persistently(user.session.env, () => leaveRoster(user, next));
     } catch (e) {
       // The leave may have been stored although its answer was lost.
       if (!isRefused(e) && !(e instanceof ApiError && e.code === 'not_member')) throw e;
     }
     try {
-      await persistently(() => api.signedBy(next).post('/network/successors', { predecessor: self }));
+      await persistently(user.session.env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
     } catch (e) {
       if (!isRefused(e)) throw e;
       // Somebody else was first. The new key is kept for an admin's link.
@@ -115,13 +116,13 @@ function carryOut(user: User): Promise<void> {
 }
 
 /** Many requests in a row can reach the node's rate limit. */
-async function persistently(work: () => Promise<unknown>): Promise<void> {
+async function persistently(env: Environment, work: () => Promise<unknown>): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return void (await work());
     } catch (e) {
       if (!(e instanceof ApiError && isTemporary(e)) || attempt === ATTEMPTS) throw e;
-      await new Promise(resolve => setTimeout(resolve, e.retryAfterMs));
+      await sleep(env, e.retryAfterMs);
     }
   }
 }
@@ -129,7 +130,7 @@ async function persistently(work: () => Promise<unknown>): Promise<void> {
 /** Nodes serve a dialog only to its two keys. The latest pages of all dialogs come first. */
 async function fetchDialogs({ session, history }: User): Promise<void> {
   const { chat } = session.store.tables;
-  const until = Date.now() + FETCH_MS;
+  const until = session.env.now() + FETCH_MS;
   const isIncomplete = (id: ChatId): boolean => history.completeFrom(chat.at(id).peek()!) !== null;
   let left = chat.ids
     .peek()
@@ -139,7 +140,7 @@ async function fetchDialogs({ session, history }: User): Promise<void> {
     .map(({ id }) => id);
   while ((left = left.filter(isIncomplete)).length > 0) {
     for (const id of left) {
-      if (Date.now() > until) return;
+      if (session.env.now() > until) return;
       await history.fetchEarlier(id).catch(() => (left = left.filter(one => one !== id)));
     }
   }
@@ -167,10 +168,10 @@ async function handOverAll(user: User, next: Address): Promise<void> {
     .filter(({ role }) => role === 'admin')
     .sort((a, b) => compareHlc(a.joined ?? '0', b.joined ?? '0'));
   const ids = new Set([...led.map(({ id }) => id), ...(await groupsOf(user)).reverse()]);
-  const until = performance.now() + GROUPS_MS;
+  const until = user.session.env.monotonic() + GROUPS_MS;
   for (const [done, id] of [...ids].entries()) {
-    if (done >= MIN_GROUPS && performance.now() > until) return;
-    await persistently(() => handOver(user, id, next));
+    if (done >= MIN_GROUPS && user.session.env.monotonic() > until) return;
+    await persistently(user.session.env, () => handOver(user, id, next));
   }
 }
 
@@ -226,7 +227,7 @@ export async function planByLink(user: User): Promise<LockOutPlan> {
     const ops = (await group.read(id))?.ops ?? [];
     const state = groups.resolve(ops);
     const leave = state && lastLeave(state, ops, session.self);
-    if (leave && Date.now() - leave.ts < HANDOVER_MS && !stored.groups[id]) left[id] = 'waiting';
+    if (leave && session.env.now() - leave.ts < HANDOVER_MS && !stored.groups[id]) left[id] = 'waiting';
   }
   await note(session, left);
   return stored;

@@ -43,7 +43,7 @@ export async function undoLost(user: User, key: Address, since: Time): Promise<v
   const changes = await verifyRoster(user);
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
     const { ops } = await groups.fetchRoster(id);
-    const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since);
+    const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());
     if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { undo: true });
   }
 }

@@ -1,6 +1,7 @@
 /** Notices who is out of the private network. The node's word is only the reason to look at the signed ops. */
 import { computed, effect } from '@preact/signals';
 import type { Address } from '../../model';
+import { type Cancel, within } from '../environment';
 import type { User } from '../user';
 
 /** No event tells of changes in the roster. */
@@ -25,7 +26,7 @@ export class RosterWatch {
     this.queued ??= this.running.then(async () => {
       this.queued = undefined;
       await (await import('./roster')).verifyRoster(this.user);
-      this.verified = Date.now();
+      this.verified = this.user.session.env.now();
     });
     this.running = this.queued.catch(() => undefined);
     return this.queued;
@@ -37,22 +38,19 @@ export class RosterWatch {
     await this.user.network.departures.check(people, maxAge);
     const gone = people.flatMap(one => this.known(one) ?? []).filter(one => one.outside || one.out);
     const isNews = gone.some(({ outside, out }) => Boolean(outside) !== Boolean(out));
-    if (isNews || (gone.length > 0 && Math.abs(Date.now() - this.verified) >= maxAge)) await this.verify();
+    if (isNews || (gone.length > 0 && Math.abs(this.user.session.env.now() - this.verified) >= maxAge))
+      await this.verify();
   }
 
   /** The people who may get a key. If the ops cannot be checked, whoever the node calls gone gets none. */
   async withoutOut(people: readonly Address[]): Promise<Address[]> {
     if (!this.user.network.roster) return [...people];
     await this.user.network.departures.check(people);
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const isChecked = await Promise.race([
-      this.check(people).then(
-        () => true,
-        () => false,
-      ),
-      new Promise<false>(resolve => (timer = setTimeout(resolve, PATIENCE_MS, false))),
-    ]);
-    clearTimeout(timer);
+    const checking = this.check(people).then(
+      () => true,
+      () => false,
+    );
+    const isChecked = await within(this.user.session.env, PATIENCE_MS, checking);
     return people.filter(one => !this.known(one)?.out && (isChecked || !this.known(one)?.outside));
   }
 
@@ -62,7 +60,7 @@ export class RosterWatch {
     const { chat, network, person } = session.store.tables;
     const isDue = computed(() => status.value.state === 'live' && network.get('current')?.roster !== undefined);
     const size = computed(() => [chat.ids.value.length, person.ids.value.length, contacts.fellows.value.size].join());
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let cancelTimer: Cancel | undefined;
     let fellows: ReadonlySet<Address> = new Set();
     const checkAll = (): void => {
       // Whoever has just left the user's groups may be about to name a successor.
@@ -75,13 +73,13 @@ export class RosterWatch {
           0,
         ),
       );
-      timer = setTimeout(checkAll, CHECK_ALL_MS);
+      cancelTimer = session.env.after(CHECK_ALL_MS, checkAll);
     };
     return effect(() => {
       if (!isDue.value || !size.value) return undefined;
       // Many chats in a row share one check.
-      timer = setTimeout(checkAll, 1_000);
-      return () => clearTimeout(timer);
+      cancelTimer = session.env.after(1_000, checkAll);
+      return () => cancelTimer?.();
     });
   }
 }

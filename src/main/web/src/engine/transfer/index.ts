@@ -21,7 +21,7 @@ export function runTransfer(user: User, id: string, end: AbortSignal): void {
   let idle = 0;
   const stop = whileDue(user.session, isDue, async signal => {
     if (await side.step(signal)) idle = 0;
-    else await backOff(Math.min(idle++, DOUBLINGS), signal);
+    else await backOff(user.session.env, Math.min(idle++, DOUBLINGS), signal);
     return true;
   });
   end.addEventListener('abort', stop);

@@ -1,6 +1,6 @@
 /** The messages that the two devices of a transfer exchange in the user's own dialog. Only they can read them. */
 import type { Time, TransferOutcome } from '../../model';
-import { base64, concat, fromUtf8, random, unbase64, unhex, utf8 } from '../bytes';
+import { base64, concat, fromUtf8, unbase64, unhex, utf8 } from '../bytes';
 import { derive } from '../e2ee/keys';
 import { cipher } from '../e2ee/sealed';
 import { LINKING } from '../keys/link';
@@ -41,8 +41,10 @@ export class Notes {
 
   async send(note: Omit<Note, 'time'>): Promise<void> {
     const { api, self } = this.session;
-    const [chat, salt] = [ownDialog(self), random(SALT_BYTES)];
-    const box = this.cipherOf(this.transfer.role, salt).encrypt(utf8(JSON.stringify({ ...note, time: Date.now() })));
+    const [chat, salt] = [ownDialog(self), this.session.env.random(SALT_BYTES)];
+    const box = this.cipherOf(this.transfer.role, salt).encrypt(
+      utf8(JSON.stringify({ ...note, time: this.session.env.now() })),
+    );
     const message = { msg_type: LINKING, text: '', control: concat(PREFIX, salt, box) };
     const body = { ...message, control: base64(message.control) };
     const content = messageContent({ ...message, ...chat, chat_id: chat.id });

@@ -2,7 +2,7 @@
 import { SLICE_BYTES } from '../../file-format';
 import type { Address } from '../../model';
 import { MAX_RECORD_BYTES } from '../archive/records';
-import { concat, hex, random, unhex } from '../bytes';
+import { concat, hex, unhex } from '../bytes';
 import { severalAtOnce } from '../files/connections';
 import { filePath } from '../files/file-api';
 import { idInList, idOfBytes, indexesOf, openPiece, pieceLength, recordSize, sealPiece } from '../files/pieces';
@@ -40,7 +40,7 @@ const cut = (bytes: Uint8Array, size: number): Uint8Array[] =>
 /** Encrypts a part with new keys, as files of at most `largest` bytes. */
 export const sealFiles = (user: User, part: Uint8Array, largest: number): SealedFile[] =>
   cut(part, largest).map(bytes => {
-    const key = hex(random(32));
+    const key = hex(user.session.env.random(32));
     const pieces = cut(bytes, SLICE_BYTES).map((slice, index) => sealPiece(key, contextOf(user), index, slice));
     const list = concat(...pieces.map(idOfBytes));
     return { file: { id: hex(idOfBytes(list)), key, size: bytes.length }, list, pieces };

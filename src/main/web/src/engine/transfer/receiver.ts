@@ -51,7 +51,7 @@ export class Receiver extends Side {
     const { store, self, background } = this.user.session;
     const records: ArchiveRecord[] = [];
     for await (const record of decodeRecords(content)) records.push(record);
-    const progress = { count: this.state.count + 1, share: part.share, active: Date.now() };
+    const progress = { count: this.state.count + 1, share: part.share, active: this.user.session.env.now() };
     const written: Written[] = [];
     await this.user.map();
     const merged = await store.db.write(async write => {

@@ -42,7 +42,11 @@ export class Sender extends Side {
     const stored = Math.max(0, ...notes.map(note => note.count - (count - parts.length)));
     if (stored > 0 && parts.length > 0) {
       await withdraw(this.user, fileIds(parts.slice(0, stored)));
-      await this.change({ parts: parts.slice(stored), storedShare: parts[stored - 1]?.share, active: Date.now() });
+      await this.change({
+        parts: parts.slice(stored),
+        storedShare: parts[stored - 1]?.share,
+        active: this.user.session.env.now(),
+      });
       return true;
     }
     return share < 1 && parts.length < this.window && this.sendPart(signal);
@@ -75,7 +79,7 @@ export class Sender extends Side {
     const { count, parts = [], bytes: before = 0 } = this.state;
     const [next, bytes] = [this.queue[taken.length], before + content.length];
     const share = next ? Math.min(0.99, bytes / this.estimate) : 1;
-    const progress = { count: count + 1, share, bytes, cursor: next?.cursor, active: Date.now() };
+    const progress = { count: count + 1, share, bytes, cursor: next?.cursor, active: this.user.session.env.now() };
     await this.change({ ...progress, parts: [...parts, { files, share }], uploading: undefined });
     this.queue.splice(0, taken.length);
     return true;

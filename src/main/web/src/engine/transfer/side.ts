@@ -39,7 +39,7 @@ export abstract class Side {
   }
 
   /** The first outcome stays: the user may have stopped the transfer meanwhile. */
-  protected async end(said: TransferOutcome, active = Date.now()): Promise<true> {
+  protected async end(said: TransferOutcome, active = this.user.session.env.now()): Promise<true> {
     const outcome = OUTCOMES.includes(said) ? said : 'damaged';
     await this.tables.transfer.change(this.id, old => (old && !old.outcome ? { ...old, outcome, active } : old));
     return true;
@@ -49,7 +49,7 @@ export abstract class Side {
   async step(signal: AbortSignal): Promise<boolean> {
     if (this.state.outcome) return this.cleanUp();
     if (await this.advance(signal)) return true;
-    return Date.now() - this.state.active > PATIENCE_MS && this.end('expired');
+    return this.user.session.env.now() - this.state.active > PATIENCE_MS && this.end('expired');
   }
 
   private async cleanUp(): Promise<true> {

@@ -307,7 +307,7 @@ export class ChatView implements Chat {
     const others = people.filter(({ address, blocked }) => address !== this.parts.session.self && !blocked);
     const person = others.find(({ address }) => address === preferred) ?? others[0];
     const asked = person && this.chats.get(this.id)!.asked?.[person.address];
-    return person && { person, asked: asked !== undefined && Date.now() - asked < ASKED_FOR_MS };
+    return person && { person, asked: asked !== undefined && this.parts.session.env.now() - asked < ASKED_FOR_MS };
   }
 
   private showOutgoing(outgoing: Outgoing): Message {
@@ -424,7 +424,7 @@ export class ChatView implements Chat {
 
   async send({ text, replyTo, files, plain = false, ...markup }: Draft): Promise<MessageId> {
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
-    const outgoing = newOutgoing(this.id, {
+    const outgoing = newOutgoing(this.parts.session.env, this.id, {
       text,
       markup: markupOf(markup),
       replyTo: replied ? replied.id : replyTo,
@@ -432,7 +432,10 @@ export class ChatView implements Chat {
       timer: this.conversation.peek().timer,
     });
     await this.parts.files.send(outgoing, files);
-    await this.chats.change(this.id, old => old && { ...backInList(old), accepted: true, plain: old.plain || plain });
+    await this.chats.change(
+      this.id,
+      old => old && { ...backInList(old, this.parts.session.env.now()), accepted: true, plain: old.plain || plain },
+    );
     return outgoing.id;
   }
 

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { Time } from '../../model';
+import type { Cancel, Environment } from '../environment';
 
 /** Timers stand still while a device sleeps, so a long wait is made of short ones. */
 const LONGEST_WAIT_MS = 60_000;
@@ -8,25 +9,28 @@ const LONGEST_WAIT_MS = 60_000;
 export class Clock {
   private readonly ticks = signal(0);
   private next: Time = Infinity;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private cancelTimer: Cancel | undefined;
 
-  constructor(private readonly end: AbortSignal) {
-    end.addEventListener('abort', () => clearTimeout(this.timer));
+  constructor(
+    private readonly env: Environment,
+    private readonly end: AbortSignal,
+  ) {
+    end.addEventListener('abort', () => this.cancelTimer?.());
   }
 
   isBefore(time: Time): boolean {
-    const now = Date.now();
+    const now = this.env.now();
     if (time <= now) return false;
     if (time === Infinity || this.end.aborted) return true;
     this.ticks.value;
     const next = Math.min(time, now + LONGEST_WAIT_MS);
     if (next < this.next) {
       this.next = next;
-      clearTimeout(this.timer);
-      this.timer = setTimeout(() => {
+      this.cancelTimer?.();
+      this.cancelTimer = this.env.after(next - now, () => {
         this.next = Infinity;
         this.ticks.value++;
-      }, next - now);
+      });
     }
     return true;
   }

@@ -66,18 +66,25 @@ export class Contents {
   }
 
   private pending(id: MessageId, unsent: readonly Outgoing[]): Posted[] {
-    return unsent.map((one, place) => postedToBe({ ...one, targets: [id] }, this.session.self, place));
+    return unsent.map((one, place) =>
+      postedToBe({ ...one, targets: [id] }, this.session.self, this.session.env.now(), place),
+    );
   }
 
   view(chat: ChatId, message: Stored, unsent = this.unsent(message)): MessageView {
     const pending = this.pending(message.id, unsent.filter(isUnderWay));
-    return viewOf(message, this.messages.facts(chat), Date.now(), pending);
+    return viewOf(message, this.messages.facts(chat), this.session.env.now(), pending);
   }
 
   viewOfOutgoing(outgoing: Outgoing): MessageView {
     const changes = this.pending(outgoing.id, this.unsent(outgoing));
     const facts = this.messages.facts(outgoing.chat);
-    return messageView(postedToBe(outgoing, this.session.self), changes, facts, Date.now());
+    return messageView(
+      postedToBe(outgoing, this.session.self, this.session.env.now()),
+      changes,
+      facts,
+      this.session.env.now(),
+    );
   }
 
   /** Converts a message, without the fields that depend on its conversation. */
@@ -100,7 +107,7 @@ export class Contents {
     const { editedAt, reactions, disappearsAt } = view;
     return {
       content: contentOf(fields, view, this.reader, quoteOf),
-      ...(editedAt !== undefined && { edited: isUnsigned(editedAt) ? Date.now() : editedAt }),
+      ...(editedAt !== undefined && { edited: isUnsigned(editedAt) ? this.session.env.now() : editedAt }),
       ...(reactions.counts.length > 0 && { reactions: reactions.counts }),
       ...(disappearsAt !== undefined && !isUnsigned(disappearsAt) && { disappears: disappearsAt }),
     };
@@ -115,7 +122,7 @@ export class Contents {
     const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));
-    const view = messageView(posted, pending, this.messages.facts(chat), Date.now());
+    const view = messageView(posted, pending, this.messages.facts(chat), this.session.env.now());
     if (!mentioned || view.state !== 'shown' || view.editedAt !== undefined) return contentOf(last, view, this.reader);
     // These mentions were checked when the preview was stored.
     let end = 0;

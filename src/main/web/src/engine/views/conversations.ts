@@ -145,7 +145,7 @@ export class Conversations {
       unread: earlier.reduce((sum, one) => sum + one.unread, unread),
       unreadCapped,
       mentioned: this.isMentioned(chat),
-      timer: this.timerToSend(id).value ?? timerOf(chat),
+      timer: this.timerToSend(id).value ?? timerOf(chat, this.session.env.now()),
       encryption: this.encryptionOf(chat),
       pinned: chat.pinned !== undefined,
       archived: chat.archived === true,
@@ -207,7 +207,7 @@ export class Conversations {
     }
     if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
     // At the start it may not be erased yet.
-    if (last.disappears !== undefined && last.disappears <= Date.now()) return this.joiningOf(chat);
+    if (last.disappears !== undefined && last.disappears <= this.session.env.now()) return this.joiningOf(chat);
     if (!chat.peer && this.people.at(last.author).value.blocked) return this.joiningOf(chat);
     if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
     const own = isOwn(this.session, last.author);

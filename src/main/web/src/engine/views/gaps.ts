@@ -4,6 +4,7 @@ import type { ChatId, MessageId } from '../../model';
 import { IN_TRANSIT_MS } from '../chat-state';
 import { type Previous, TEXT } from '../content';
 import { gapBefore } from '../conversation/gaps';
+import { sleep } from '../environment';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
 import { viewOf } from '../messages/stored';
@@ -69,7 +70,7 @@ export class Gaps {
       while (this.isDue && !this.isClosed) {
         this.isDue = false;
         const messages = this.shown.peek();
-        await new Promise(resolve => setTimeout(resolve, GRACE_MS));
+        await sleep(this.parts.session.env, GRACE_MS);
         if (!this.isClosed) await this.check(messages);
       }
     } finally {
@@ -83,7 +84,7 @@ export class Gaps {
     const known = new Set(messages.map(({ id }) => id));
     const found = new Map<MessageId, MessageId>();
     for (const message of messages.filter(({ type }) => type === TEXT)) {
-      const view = viewOf(message, facts, Date.now());
+      const view = viewOf(message, facts, this.parts.session.env.now());
       const gapWith = (changes: Message['changes'] = []): Previous | undefined =>
         gapBefore(
           message,
@@ -91,7 +92,7 @@ export class Gaps {
           id => known.has(id),
           () => changes,
           facts,
-          Date.now(),
+          this.parts.session.env.now(),
         );
       const gap = gapWith();
       if (!gap || !this.isExpected(gap) || (await this.has(gap))) continue;

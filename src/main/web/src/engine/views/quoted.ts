@@ -12,7 +12,7 @@ const MAX_PAGES = 10;
 
 /** Goes back page by page, so that the edits and deletes of the message are here before it is shown. */
 export async function fetchQuoted(
-  { store: { db, tables } }: Session,
+  { store: { env, db, tables } }: Session,
   history: History,
   chat: ChatId,
   id: MessageId,
@@ -23,7 +23,7 @@ export async function fetchQuoted(
   let reached: Time | undefined;
   for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(); pages++) {
     progress(reached);
-    const added = await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(e))));
+    const added = await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(env, e))));
     const found = await db.message(tables.chat.numberOf(chat)!, id);
     if (found) return found;
     for (const { hlc } of added) reached = Math.min(reached ?? Infinity, timeOf(hlc));

@@ -46,7 +46,7 @@ export function useIsExpired({ chat, message, index }: FileProps): boolean {
   const days = useParley().files.days.value;
   const state = chat.file(message.id, index).state.value;
   if (state.state === 'failed') return state.reason === 'gone';
-  return state.state === 'absent' && !state.stored && hasExpired(message.time, days);
+  return state.state === 'absent' && !state.stored && hasExpired(message.time, Date.now(), days);
 }
 
 /** The part of a file that has arrived, from 0 to 1; undefined unless it is on its way. */

@@ -1,5 +1,6 @@
 /** Turns pushes into notifications, in the service worker. Every push shows something, or Safari ends the subscription. */
 import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
+import { type Environment, timeoutSignal } from '../../engine/environment';
 import { NewsReader, type WireNews } from '../../engine/push/news';
 import { preferred, setLanguage, t } from '../shared/texts';
 import { wordingOf } from './wording';
@@ -25,6 +26,7 @@ export class PushHandler {
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(
+    private readonly env: Environment,
     private readonly registration: Pick<ServiceWorkerRegistration, 'showNotification' | 'getNotifications'>,
     private readonly base: URL,
     private readonly isPageVisible: () => Promise<boolean>,
@@ -34,13 +36,13 @@ export class PushHandler {
   }
 
   /** Pushes are handled one at a time, so that an older message never replaces a newer one. */
-  handle(end = AbortSignal.timeout(PATIENCE_MS)): Promise<void> {
+  handle(end = timeoutSignal(this.env, PATIENCE_MS)): Promise<void> {
     const late = new Promise(resolve => end.addEventListener('abort', resolve));
     const handled = this.queue.then(async () => {
       const language = await this.recall(LANGUAGE_KEY);
       await setLanguage(preferred(language ? [language] : navigator.languages));
       const outcome = { hasShown: false, hasRung: false, isComplete: false };
-      const work = NewsReader.use(this.database, this.base, end, reader => this.showNews(reader, outcome));
+      const work = NewsReader.use(this.env, this.database, this.base, end, reader => this.showNews(reader, outcome));
       await Promise.race([work.catch(() => undefined), late]);
       if (!outcome.hasShown || !outcome.isComplete) await this.showGeneral(outcome);
     });

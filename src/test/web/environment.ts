@@ -1,0 +1,74 @@
+/** Clocks, timers and randomness for the engine in tests. */
+import { randomBytes } from '@noble/hashes/utils.js';
+import type { Cancel, Environment, Random } from 'engine/environment';
+
+/** Longer timers, such as the timeouts of finished requests, do not keep the process alive. */
+const SHORT_MS = 5_000;
+
+export const random: Random = randomBytes;
+
+/** Time passes as it does for the nodes. */
+export class TestEnvironment implements Environment {
+  /** How far the wall clock is ahead. */
+  aheadMs = 0;
+  readonly random = random;
+  private readonly intervals = new Set<{ ms: number; run: () => void }>();
+
+  constructor(private readonly clock = Date.now) {}
+
+  now = (): number => this.clock() + this.aheadMs;
+
+  monotonic = (): number => performance.now();
+
+  after = (ms: number, run: () => void): Cancel => {
+    const timer = setTimeout(run, ms);
+    if (ms > SHORT_MS) timer.unref();
+    return () => clearTimeout(timer);
+  };
+
+  every = (ms: number, run: () => void): Cancel => {
+    const interval = { ms, run };
+    const timer = setInterval(run, ms).unref();
+    this.intervals.add(interval);
+    return () => {
+      clearInterval(timer);
+      this.intervals.delete(interval);
+    };
+  };
+
+  /** Runs now what is repeated every `ms` or more often. */
+  runIntervals(ms: number): void {
+    for (const interval of [...this.intervals].filter(one => one.ms <= ms)) interval.run();
+  }
+}
+
+/** The clocks start at 0. They and the timers of `after` move only with `advance`. */
+export class ManualEnvironment extends TestEnvironment {
+  private time = 0;
+  private readonly timers = new Set<{ due: number; run: () => void }>();
+
+  override now = (): number => this.time + this.aheadMs;
+
+  override monotonic = (): number => this.time;
+
+  override after = (ms: number, run: () => void): Cancel => {
+    const timer = { due: this.time + ms, run };
+    this.timers.add(timer);
+    return () => this.timers.delete(timer);
+  };
+
+  advance(ms: number): void {
+    const end = this.time + ms;
+    for (;;) {
+      const [next] = [...this.timers].sort((a, b) => a.due - b.due);
+      if (!next || next.due > end) break;
+      this.timers.delete(next);
+      this.time = next.due;
+      next.run();
+    }
+    this.time = end;
+  }
+}
+
+/** For the parts that a test builds itself. The clocks of all browsers follow this one. */
+export const env = new TestEnvironment();
