@@ -34,6 +34,9 @@ export function bundleLazyModules(directory) {
   const bundleOf = module => BUNDLES.findIndex(([, pattern]) => pattern.test(module));
   const nameOf = module => `part${modules.indexOf(module)}`;
 
+  // A bundle that cannot be fetched fails with an error that the page expects.
+  const handlerImport = `import { notLoaded as bundleNotLoaded } from ${JSON.stringify(join(directory, 'engine/errors'))};`;
+
   /** A bundle imports all that comes before it. So each of them is one file, whatever parts of it the later ones use. */
   const contentsOf = bundle =>
     [
@@ -51,13 +54,14 @@ export function bundleLazyModules(directory) {
         contents: contentsOf(BUNDLES.findIndex(([name]) => name === path)),
         resolveDir: directory,
       }));
-      build.onLoad({ filter: /\.tsx?$/, namespace: 'file' }, ({ path }) => ({
-        contents: readFileSync(path, 'utf8').replace(DYNAMIC, (_, target) => {
+      build.onLoad({ filter: /\.tsx?$/, namespace: 'file' }, ({ path }) => {
+        const source = readFileSync(path, 'utf8');
+        const changed = source.replace(DYNAMIC, (_, target) => {
           const module = moduleOf(path, target);
-          return `import('bundle:${BUNDLES[bundleOf(module)][0]}').then(all => all.${nameOf(module)})`;
-        }),
-        loader: extname(path).slice(1),
-      }));
+          return `import('bundle:${BUNDLES[bundleOf(module)][0]}').then(all => all.${nameOf(module)}, bundleNotLoaded)`;
+        });
+        return { contents: changed === source ? source : changed + handlerImport, loader: extname(path).slice(1) };
+      });
     },
   };
 }

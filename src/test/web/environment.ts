@@ -1,4 +1,5 @@
 /** Clocks, timers and randomness for the engine in tests. */
+import { inspect } from 'node:util';
 import { randomBytes } from '@noble/hashes/utils.js';
 import type { Cancel, Environment, Random } from 'engine/environment';
 
@@ -35,6 +36,21 @@ export class TestEnvironment implements Environment {
       this.intervals.delete(interval);
     };
   };
+
+  /** Throws outside of any promise, so that the test file fails at once and no `catch` can hide the error. */
+  report = (error: unknown): void => {
+    process.nextTick(() => {
+      throw new Error(`Unexpected error: ${inspect(error)}`);
+    });
+  };
+
+  /** Collects the reports of an error that the test provokes. Any other error still fails. */
+  expectReports(provoked: Error): readonly unknown[] {
+    const { report } = this;
+    const reports: unknown[] = [];
+    this.report = error => (error === provoked ? void reports.push(error) : report(error));
+    return reports;
+  }
 
   /** Runs now what is repeated every `ms` or more often. */
   runIntervals(ms: number): void {

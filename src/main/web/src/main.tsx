@@ -1,5 +1,13 @@
 import { openParley } from './engine';
-import { browserEnvironment } from './engine/browser/environment';
-import { show } from './ui/app';
+import { show, showFailure } from './ui/app';
+import { pageEnvironment, reportUnexpected, watchErrors } from './ui/shared/errors';
 
-show(await openParley(browserEnvironment), document.getElementById('parley')!);
+const root = document.getElementById('parley')!;
+
+watchErrors();
+try {
+  show(await openParley(pageEnvironment), root);
+} catch (error) {
+  reportUnexpected(error);
+  showFailure(root);
+}

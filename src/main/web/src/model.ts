@@ -26,7 +26,7 @@ export interface Parley {
    * `welcome`: there is no account yet. `locked`: `account.unlock` needs the passphrase. `removed`: all data was
    * deleted.
    */
-  readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed'>;
+  readonly phase: ReadonlySignal<'loading' | 'welcome' | 'locked' | 'ready' | 'removed' | 'failed'>;
   readonly me: ReadonlySignal<Me | undefined>;
   readonly connection: ReadonlySignal<Connection>;
   /** Who may use the node. It is known in every phase, once the node has answered. */
@@ -89,8 +89,16 @@ export interface Parley {
   onArrival(listener: (arrival: Arrival) => void): () => void;
   /** Calls `listener` for messages that were edited, deleted or have disappeared, so that their notifications can go. */
   onOutdated(listener: (chat: ChatId, messages: readonly MessageId[]) => void): () => void;
-  /** Text of a bug report, without contents, names and keys. */
-  report(): string;
+  /** The engine's state for a bug report. */
+  diagnostics(): Diagnostics;
+}
+
+/** Only codes and numbers: no texts, names, keys or addresses. */
+export interface Diagnostics extends Pick<Connection, 'state' | 'catchingUp' | 'origin'> {
+  /** The node's version, once it has answered. */
+  readonly version?: string;
+  readonly phase: Parley['phase']['value'];
+  readonly problems: readonly Problem['code'][];
 }
 
 /** `local`: everybody on the node's machine. `private`: the people of its network. `open`: everybody. */
@@ -108,6 +116,8 @@ export class Refusal extends Error {
 }
 
 export type Problem =
+  /** A defect of the page. It has been reported. */
+  | { readonly code: 'unexpected' }
   /** The device's clock is off by `ms`; positive if it is slow. */
   | { readonly code: 'clock'; readonly ms: number }
   /** The node is busy. The engine retries by itself at `until`. */

@@ -2,8 +2,9 @@
  * The service worker: it caches the page and its files for offline use, shows pushes, and passes a player's requests and
  * other apps' shares on to the page. It never intercepts or caches API requests.
  */
-import { filesCache } from './base-url';
+import { errorsChannel, filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
+import { tolerate } from './engine/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
@@ -50,6 +51,20 @@ const PAGE = BASE.href;
 const URLS = FILES.map(file => PAGE + file);
 const TIMEOUT_MS = 2_000;
 
+const errors = new BroadcastChannel(errorsChannel(BASE));
+const env = browserEnvironment(summary => errors.postMessage(summary));
+/** The browser hides the failure of a promise that an event waits for. */
+const report = tolerate(env);
+
+addEventListener('error', event => {
+  event.preventDefault();
+  report(event.error);
+});
+addEventListener('unhandledrejection', event => {
+  event.preventDefault();
+  report(event.reason);
+});
+
 const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
 
 const isCached = ({ method, mode, url }: Request): boolean =>
@@ -91,11 +106,14 @@ scope.addEventListener('install', event => event.waitUntil(install()));
 // Deletes the files of earlier versions: no page that needs them is open any more.
 scope.addEventListener('activate', event =>
   event.waitUntil(
-    caches.open(CACHE).then(async cache => {
-      for (const request of await cache.keys()) {
-        if (![PAGE, ...URLS].includes(request.url)) await cache.delete(request);
-      }
-    }),
+    caches
+      .open(CACHE)
+      .then(async cache => {
+        for (const request of await cache.keys()) {
+          if (![PAGE, ...URLS].includes(request.url)) await cache.delete(request);
+        }
+      })
+      .catch(report),
   ),
 );
 
@@ -106,7 +124,12 @@ scope.addEventListener('fetch', event => {
 scope.addEventListener('fetch', event => {
   const { request, clientId } = event;
   if (isMediaUrl(request.url, BASE))
-    event.respondWith(scope.clients.get(clientId).then(page => answerRange(request, page)));
+    event.respondWith(
+      scope.clients
+        .get(clientId)
+        .then(page => answerRange(request, page))
+        .catch(tolerate(env, Response.error())),
+    );
 });
 
 scope.addEventListener('message', event => {
@@ -148,12 +171,12 @@ async function show(chat: string): Promise<void> {
 }
 
 const isVisible = async (): Promise<boolean> => (await openPages()).some(page => page.visibilityState === 'visible');
-const pushes = new PushHandler(browserEnvironment, scope.registration, BASE, isVisible);
+const pushes = new PushHandler(env, scope.registration, BASE, isVisible);
 
 scope.addEventListener('notificationclick', event => {
   event.notification.close();
   const { tag } = event.notification;
-  event.waitUntil(show(tag === pushes.generalTag ? '' : tag));
+  event.waitUntil(show(tag === pushes.generalTag ? '' : tag).catch(report));
 });
 
-scope.addEventListener('push', event => event.waitUntil(pushes.handle()));
+scope.addEventListener('push', event => event.waitUntil(pushes.handle().catch(report)));

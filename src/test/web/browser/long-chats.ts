@@ -1,5 +1,4 @@
 /** Fills this browser with two long dialogs through the engine's own storage code, and then starts the real page. */
-import { browserEnvironment as env } from 'engine/browser/environment';
 import { Tabs } from 'engine/browser/tabs';
 import { base64, hex } from 'engine/bytes';
 import { newChat } from 'engine/chats';
@@ -12,6 +11,7 @@ import type { Session } from 'engine/session';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
 import { Store, type WriteNotice } from 'engine/store/store';
+import { pageEnvironment as env } from 'ui/shared/errors';
 
 function message(author: string, ts: number, content: Content): Message {
   const { type, text, control } = encodeContent(content);

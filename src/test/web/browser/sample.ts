@@ -633,7 +633,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       outdatedListeners.add(listener);
       return () => outdatedListeners.delete(listener);
     },
-    report: () => 'Parley 0.1.0',
+    diagnostics: () => ({ phase: 'ready', state: 'live', catchingUp: false, origin: 'this_machine', problems: [] }),
     describe: change,
     arrive: (author, id, words, more) => {
       const next = message(author, Date.now(), words, more);

@@ -1,11 +1,19 @@
 import { bytesToHex, concatBytes, hexToBytes, utf8ToBytes } from '@noble/hashes/utils.js';
+import { ExpectedError } from './errors';
 
 export { bytesToHex as hex, concatBytes as concat, utf8ToBytes as utf8 };
 
 /** The error for malformed data. */
-export class Malformed extends Error {}
+export class Malformed extends ExpectedError {}
 
-export const unhex = (text: string): Uint8Array => hexToBytes(text.startsWith('0x') ? text.slice(2) : text);
+export function unhex(text: string): Uint8Array {
+  const digits = text.startsWith('0x') ? text.slice(2) : text;
+  try {
+    return hexToBytes(digits);
+  } catch {
+    throw new Malformed('not hex');
+  }
+}
 
 /** An unsigned integer, big-endian. */
 export function uint(value: number | bigint | string, length: number): Uint8Array {
@@ -30,7 +38,12 @@ export function base64(bytes: Uint8Array): string {
 }
 
 export function unbase64(text: string): Uint8Array {
-  const chars = atob(text);
+  let chars: string;
+  try {
+    chars = atob(text);
+  } catch {
+    throw new Malformed('not Base64');
+  }
   const bytes = new Uint8Array(chars.length);
   for (let at = 0; at < chars.length; at++) bytes[at] = chars.charCodeAt(at);
   return bytes;
@@ -43,6 +56,14 @@ export function fromUtf8(bytes: Uint8Array): string {
     return strict.decode(bytes);
   } catch {
     throw new Malformed('not UTF-8');
+  }
+}
+
+export function fromJson(text: string): ReturnType<typeof JSON.parse> {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new Malformed('not JSON');
   }
 }
 

@@ -5,6 +5,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, Deletion } from '../model';
 import { deleteAll, IN_TRANSIT_MS, isDeleted } from './chat-state';
+import { tolerate } from './errors';
 import type { Messages } from './messages/messages';
 import { compareHlc, hlcAt, timeOf } from './records';
 import type { Session } from './session';
@@ -92,10 +93,7 @@ export class Deletions {
     const unsent = outgoing.ids.peek().filter(one => outgoing.at(one).peek()!.chat === id);
     const prepared = Promise.all([
       this.presentMessages(id),
-      this.latest
-        .get(id)
-        ?.commit()
-        .catch(() => undefined),
+      this.latest.get(id)?.commit().catch(tolerate(this.session.env)),
     ]);
     let decide: (erase: boolean) => void;
     const decision = new Promise<boolean>(resolve => (decide = resolve));

@@ -5,6 +5,7 @@ import type { Arrival } from '../model';
 import { Refusal } from '../model';
 import { removeWorker } from './browser/offline';
 import { type Environment, within } from './environment';
+import { reportIfUnexpected, tolerate } from './errors';
 import { Siblings } from './node/siblings';
 import { Database } from './store/database';
 import { Store, type WriteNotice } from './store/store';
@@ -12,7 +13,7 @@ import { generationOf, type Lock, lockedVault, newVaultKey, openVault } from './
 import { Tabs } from './browser/tabs';
 import type { User } from './user';
 
-export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed';
+export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed' | 'failed';
 
 // Loaded lazily: only users with a passphrase need it.
 const passphrases = () => import('./store/passphrase');
@@ -50,7 +51,11 @@ export class Device {
     });
     effect(() => {
       // Another tab may have created the account. In this tab, whoever creates it waits for `start` and gets its errors.
-      if (store.tables.account.get('me')) this.start().catch(() => undefined);
+      if (store.tables.account.get('me'))
+        this.start().catch(e => {
+          reportIfUnexpected(env, e);
+          if (this.phase.peek() === 'loading') this.phase.value = 'failed';
+        });
     });
   }
 
@@ -142,7 +147,7 @@ export class Device {
   private async endPush(): Promise<void> {
     const api = this.user.peek()?.session.api;
     const id = this.store.tables.account.at('me').peek()?.push;
-    if (api && id) await import('./node/push').then(push => push.end(api, id)).catch(() => undefined);
+    if (api && id) await import('./node/push').then(push => push.end(api, id)).catch(tolerate(this.env));
   }
 
   private gone(): void {

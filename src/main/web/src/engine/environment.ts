@@ -15,6 +15,8 @@ export interface Environment {
   readonly after: (ms: number, run: () => void) => Cancel;
   readonly every: (ms: number, run: () => void) => Cancel;
   readonly random: Random;
+  /** Takes an error that is a defect. `errors.ts` says which ones are. */
+  readonly report: (error: unknown) => void;
 }
 
 /** An abort ends the wait early. */

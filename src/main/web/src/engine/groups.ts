@@ -1,5 +1,6 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../model';
+import { tolerate } from './errors';
 import { type GroupState, MAX_HEADS, type Op } from './group';
 import { keepValid, pacer } from './pace';
 import { MAX_OPS, resolve, withoutFlood } from './rules/resolve';
@@ -34,7 +35,9 @@ export class Groups {
     if (!known) return this.resolve((await this.fetch(chat)).ops);
     // Events may have been missed since an earlier era. Without an answer, the known ops are the best that this device
     // has.
-    return this.resolve((known.era === this.era ? known : await this.fetch(chat).catch(() => known)).ops);
+    return this.resolve(
+      (known.era === this.era ? known : await this.fetch(chat).catch(tolerate(this.session.env, known))).ops,
+    );
   }
 
   /** Asks the node for the present state. Fails if the node does not answer, or withholds ops that it names. */

@@ -70,7 +70,8 @@ export function nameOf(identity: Identity | undefined): string {
   try {
     const name = fromUtf8(value);
     return isName(name) ? name : '';
-  } catch {
+  } catch (e) {
+    if (!(e instanceof Malformed)) throw e;
     return '';
   }
 }

@@ -39,6 +39,12 @@ export async function openParley(
   // Loaded on first use, so that the first screen does not wait for it.
   const groups = async () => new (await import('./actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
+  const problems = computed(() => [
+    ...status.value.problems,
+    ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
+    ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
+    ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
+  ]);
 
   return {
     phase: device.phase,
@@ -73,12 +79,7 @@ export async function openParley(
       missing: computed(() => user()?.progress.missing),
       dismissMissing: () => user()?.progress.dismissMissing(),
     },
-    problems: computed(() => [
-      ...status.value.problems,
-      ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
-      ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
-      ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
-    ]),
+    problems,
     update: installWorker(
       env,
       computed(() => status.value.state === 'live'),
@@ -125,7 +126,10 @@ export async function openParley(
     },
     onOutdated: listener =>
       device.store.onMessages(({ chat, outdated }) => outdated.length > 0 && listener(chat, outdated)),
-    report: () =>
-      JSON.stringify({ phase: device.phase.peek(), connection: status.peek(), origin: originOf(base) }, undefined, 2),
+    diagnostics() {
+      const { version, state, catchingUp } = status.peek();
+      const codes = problems.peek().map(({ code }) => code);
+      return { version, phase: device.phase.peek(), state, catchingUp, origin: originOf(base), problems: codes };
+    },
   };
 }

@@ -2,6 +2,7 @@
 import type { MessageId, Problem, Time } from '../model';
 import { Refusal } from '../model';
 import type { Environment } from './environment';
+import { isExpected, isStorageFull, NotLoaded } from './errors';
 import { ApiError, Unreachable } from './node/api';
 import { base64, unbase64 } from './bytes';
 import { Cache } from './cache';
@@ -14,7 +15,6 @@ import { contentToSend, filesToSend, needsUpload, timerOf } from './messages/out
 import { messageContent, messageId, pathOf } from './records';
 import type { Sealer } from './e2ee/sealer';
 import type { Session } from './session';
-import { isStorageFull } from './store/room';
 import type { Edit } from './store/database';
 import type { Chat, Outgoing, Signed } from './store/documents';
 
@@ -269,12 +269,16 @@ export const isTemporary = (e: unknown): boolean =>
 const DISK_FULL = 'the disk is nearly full';
 
 /**
- * Converts an error to a problem that the page can show.
+ * Converts an error to a problem that the page can show. An unexpected error is reported too.
  * @param quota the user's quota in bytes, for errors of messages
  */
 export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
+  if (!isExpected(e)) {
+    env.report(e);
+    return { code: 'unexpected' };
+  }
   if (e instanceof Refusal) return e.problem;
-  if (e instanceof Unreachable) return { code: 'offline' };
+  if (e instanceof Unreachable || e instanceof NotLoaded) return { code: 'offline' };
   if (isStorageFull(e)) return { code: 'storage_full' };
   if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
   switch (e.code) {

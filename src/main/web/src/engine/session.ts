@@ -17,8 +17,6 @@ export interface Session {
   readonly env: Environment;
   readonly store: Store;
   readonly api: Api;
-  /**
-   * Runs work in the background. A storage failure is shown to the user; requests that the node refused are retried.
-   */
+  /** Takes work that nobody waits for. A storage failure is shown to the user, and an unexpected error is reported. */
   readonly background: (work: Promise<unknown>) => void;
 }

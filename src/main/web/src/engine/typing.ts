@@ -3,6 +3,7 @@ import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Time } from '../model';
 import { Cache } from './cache';
 import type { Cancel } from './environment';
+import { tolerate } from './errors';
 import type { People } from './people';
 import { pathOf, signalContent } from './records';
 import type { Session } from './session';
@@ -66,7 +67,7 @@ export class Typing {
     api
       .prepare('POST', `${pathOf(chat)}/signal`, {}, 'signal', signalContent(id, chat.peer))
       .then(write => api.write(write))
-      .catch(() => undefined);
+      .catch(tolerate(this.session.env));
   }
 
   /** Takes a signal from the node, and tells the other tabs. Throws if it is forged. */

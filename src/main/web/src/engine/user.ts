@@ -1,6 +1,7 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
+import { isStorageFull, reportIfUnexpected, tolerate } from './errors';
 import { Api } from './node/api';
 import type { Siblings } from './node/siblings';
 import { unbase64, unhex } from './bytes';
@@ -37,7 +38,7 @@ import type { Session } from './session';
 import { keySigner } from './signing';
 import { CONNECTING, type Status } from './node/status';
 import type { Account, Chat } from './store/documents';
-import { isStorageFull, Room } from './store/room';
+import { Room } from './store/room';
 import type { Store } from './store/store';
 import { Successors } from './succession/successors';
 import { RosterWatch } from './succession/watch';
@@ -183,7 +184,8 @@ export class User {
     background(user.deletions.finish());
     background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
     user.followNode();
-    background(user.run());
+    background(user.askPersistence());
+    user.run().catch(e => user.syncDied(e));
     background(user.shared());
     return user;
   }
@@ -221,7 +223,14 @@ export class User {
     this.end.signal.addEventListener('abort', () => stops.forEach(stop => stop()));
   }
 
+  /** Only a reload starts the sync again. This tab stays the leader, so the other tabs are told too. */
+  private syncDied(e: unknown): void {
+    this.failed(e);
+    if (!this.end.signal.aborted) this.tell({ ...CONNECTING, state: 'offline', problems: [{ code: 'unexpected' }] });
+  }
+
   private failed(e: unknown): void {
+    reportIfUnexpected(this.session.env, e);
     if (isStorageFull(e)) this.room.ranOut();
     else if (e instanceof DOMException && !this.end.signal.aborted) this.stores.value = false;
   }
@@ -271,10 +280,13 @@ export class User {
     this.session.store.tabs.broadcast({ status });
   }
 
+  private async askPersistence(): Promise<void> {
+    const storage = globalThis.navigator?.storage;
+    if (storage) this.persists.value = (await storage.persisted?.().catch(tolerate(this.session.env))) ?? false;
+  }
+
   /** Waits until this tab is the leader, then syncs with the node. */
   private async run(): Promise<void> {
-    const storage = globalThis.navigator?.storage;
-    if (storage) this.persists.value = (await storage.persisted?.()) ?? false;
     const { tabs, tables } = this.session.store;
     tabs.subscribe(({ status, ask, check, connect }) => {
       if (connect && this.leads) this.reconnect();

@@ -1,16 +1,19 @@
 import { computed, effect } from '@preact/signals';
-import { type JSX, render } from 'preact';
+import { type ComponentChildren, type JSX, render } from 'preact';
+import { useErrorBoundary } from 'preact/hooks';
 import type { Parley } from '../model';
 import { FlagShapes } from './components/flag';
 import { PresentedLayers } from './components/modal';
 import { Toaster } from './components/toast';
 import { fetchShare } from './incoming/incoming';
 import { ParleyContext } from './shared/context';
+import { pageEnvironment } from './shared/errors';
 import { lazy } from './shared/lazy';
 import { replace, route } from './shared/route';
 import { preferred, setLanguage } from './shared/texts';
 import { followKeyboard } from './shared/viewport';
 import { followTheme } from './theme';
+import { Failed } from './welcome/failed';
 import { WelcomeFrame } from './welcome/frame';
 import { LoggedOut } from './welcome/logged-out';
 import { Welcome } from './welcome/welcome';
@@ -51,6 +54,8 @@ function App({ parley }: { parley: Parley }): JSX.Element | null {
           <LoggedOut />
         </WelcomeFrame>
       );
+    case 'failed':
+      return <Failed />;
     case 'ready':
       return <MainLayout />;
   }
@@ -74,6 +79,31 @@ function openLink(parley: Parley): void {
   else replace({ at: 'list' });
 }
 
+function ErrorBoundary({ children }: { children: ComponentChildren }): JSX.Element {
+  const [error] = useErrorBoundary(thrown => pageEnvironment.report(thrown));
+  return error ? (
+    <>
+      <Failed />
+      <Toaster />
+    </>
+  ) : (
+    <>{children}</>
+  );
+}
+
+/** Says that the page could not start. */
+export function showFailure(root: HTMLElement): void {
+  void setLanguage(preferred(navigator.languages));
+  render(
+    <>
+      <Failed />
+      <Toaster />
+      <FlagShapes />
+    </>,
+    root,
+  );
+}
+
 /** Shows the page for this engine, in its user's language and colours. */
 export function show(parley: Parley, root: HTMLElement): void {
   effect(() => {
@@ -86,9 +116,11 @@ export function show(parley: Parley, root: HTMLElement): void {
   addEventListener('hashchange', () => openLink(parley));
   render(
     <ParleyContext.Provider value={parley}>
-      <App parley={parley} />
-      <Toaster />
-      <PresentedLayers />
+      <ErrorBoundary>
+        <App parley={parley} />
+        <Toaster />
+        <PresentedLayers />
+      </ErrorBoundary>
       <FlagShapes />
     </ParleyContext.Provider>,
     root,

@@ -3,6 +3,7 @@ import admin from './admin.mjs';
 import changes from './changes.mjs';
 import chat from './chat.mjs';
 import details from './details.mjs';
+import failure from './failure.mjs';
 import files from './files.mjs';
 import finding from './finding.mjs';
 import links from './links.mjs';
@@ -33,6 +34,7 @@ const AREAS = {
   admin,
   media,
   lost,
+  failure,
 };
 
 /** Each area lists its screens as `[name, query of the sample, steps]`. The steps work on phones and on desktops. */

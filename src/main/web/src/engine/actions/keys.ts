@@ -3,6 +3,7 @@ import { Refusal } from '../../model';
 import { Merge } from '../archive/merge';
 import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
+import { tolerate } from '../errors';
 import { keyOf, NO_IDENTITY } from '../identity';
 import { follow, isSameLine, presentKey } from '../e2ee/keyring';
 import { readCopy } from '../keys/copy';
@@ -44,8 +45,8 @@ export class KeyActions {
     await this.account.create({ wallet: true }, await askWallet());
     const { identity, me, people, session } = this.device.user.peek()!;
     // A returning user already has a name.
-    await people.ask(session.self, 0).catch(() => undefined);
-    if (!me.peek().name) await identity.rename(clean(name)).catch(() => undefined);
+    await people.ask(session.self, 0).catch(tolerate(session.env));
+    if (!me.peek().name) await identity.rename(clean(name)).catch(tolerate(session.env));
   }
 
   async readCopy(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {

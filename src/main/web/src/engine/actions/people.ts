@@ -1,4 +1,5 @@
 import type { Address, ChatId, Conversation, People, Person } from '../../model';
+import { tolerate } from '../errors';
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
@@ -40,7 +41,7 @@ export class PeopleActions implements People {
       this.base.href,
       keySigner(newPrivateKey(this.present.session.env.random)),
     );
-    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(() => undefined);
+    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(tolerate(api.env));
     if (identity) checkIdentity(identity, api.env.now());
     const isRequested = identity?.address === address;
     const name = isRequested ? nameOf(identityOf(identity)) : '';
@@ -59,7 +60,7 @@ export class PeopleActions implements People {
     await this.change(id);
     const chat = session.store.tables.chat.at(id).peek();
     await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'), true);
-    await chats.sendReadReceipts().catch(() => undefined);
+    await chats.sendReadReceipts().catch(tolerate(session.env));
   }
 
   private change(id: ChatId): Promise<unknown> {

@@ -3,6 +3,7 @@ import { type Address, type Copy, Refusal } from '../../model';
 import { Malformed, unhex } from '../bytes';
 import type { Device } from '../device';
 import { decodeEntries } from '../devices/entries';
+import { isStorageFull } from '../errors';
 import { dialogId } from '../records';
 import { wasOwn } from '../session';
 import { addressOf } from '../signing';
@@ -27,7 +28,7 @@ export function saveArchive(user: User, passphrase: string, progress: Progress):
 
 function explain(e: unknown): never {
   if (e instanceof Malformed) throw new Refusal({ code: 'archive_damaged' });
-  throw (e as Error | undefined)?.name === 'QuotaExceededError' ? new Refusal({ code: 'archive_no_space' }) : e;
+  throw isStorageFull(e) ? new Refusal({ code: 'archive_no_space' }) : e;
 }
 
 /** Reads all records, and checks their order. Returns the account. */

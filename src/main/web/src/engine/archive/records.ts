@@ -1,7 +1,7 @@
 /** The records of an archive, and of the history that a new device gets. Everything here is pure. */
 import type { Address, ChatId, DraftMention, MessageId, Period, Time } from '../../model';
 import { MAX_PERIODS } from '../backfill/coverage';
-import { concat, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../bytes';
+import { concat, fromJson, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../bytes';
 import { TEXT } from '../content';
 import { LATEST } from '../e2ee/key-messages';
 import type { Op } from '../group';
@@ -153,13 +153,7 @@ function addressesIn(value: unknown, limit: number): Address[] {
   return addresses;
 }
 
-function parse(body: Uint8Array): Unchecked {
-  try {
-    return JSON.parse(fromUtf8(body)) ?? {};
-  } catch {
-    throw new Malformed('not JSON');
-  }
-}
+const parse = (body: Uint8Array): Unchecked => fromJson(fromUtf8(body)) ?? {};
 
 function decodeRecord(kind: number, body: Uint8Array): ArchiveRecord {
   const type = TYPES[kind - 1];

@@ -2,6 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import { type ChatId, Refusal, type Time } from '../../model';
 import { dueForForgetting } from '../e2ee/keyring';
+import { reportIfUnexpected } from '../errors';
 import { whileDue } from '../files/chore';
 import { ApiError } from '../node/api';
 import type { User } from '../user';
@@ -98,6 +99,7 @@ export class Backfill {
         if (wires.length === 0 && !isLast) failed.add(id);
       } catch (e) {
         if (e instanceof DOMException) throw e; // The device's storage has failed.
+        reportIfUnexpected(this.user.session.env, e);
         if (isOutOfReach(e)) await this.giveUp(id);
         else failed.add(id);
         if (e instanceof ApiError && e.code === 'rate_limited') break;

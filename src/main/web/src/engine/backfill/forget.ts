@@ -1,6 +1,7 @@
 /** Forgets old secrets, after securing what they open. The accepted chats must be fetched already. */
 import type { ChatId, Time } from '../../model';
 import { dueForForgetting, forgetOld, OUTDATED_KEY_MS } from '../e2ee/keyring';
+import { reportIfUnexpected } from '../errors';
 import { isTemporary } from '../outbox';
 import { hlcAt } from '../records';
 import type { User } from '../user';
@@ -65,7 +66,9 @@ async function fetchRequests(user: User, ids: readonly ChatId[], until: string, 
             bytes ? PAGE : FIRST_PAGE,
           )
           // A stranger can make a group that never resolves.
-          .catch(e => (isTemporary(e) || e instanceof DOMException ? Promise.reject(e) : undefined)));
+          .catch(e =>
+            isTemporary(e) || e instanceof DOMException ? Promise.reject(e) : reportIfUnexpected(user.session.env, e),
+          ));
       if (!page) {
         used.delete(id);
         continue;

@@ -44,9 +44,8 @@ export function installWorker(
       env.after(10_000, () => location.reload());
     };
   };
-  container
-    ?.register(workerAddress())
-    .then(registration => {
+  container?.register(workerAddress()).then(
+    registration => {
       offer(registration.waiting, registration);
       // Checks for an update after each reconnect: the node may have been upgraded.
       effect(() => {
@@ -56,9 +55,10 @@ export function installWorker(
         const worker = registration.installing;
         worker?.addEventListener('statechange', () => offer(worker, registration));
       });
-    })
+    },
     // The page works without the worker, but not offline.
-    .catch(() => undefined);
+    () => undefined,
+  );
   return update;
 }
 

@@ -3,6 +3,7 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { OwnDevice } from '../../model';
 import { hex, Malformed } from '../bytes';
 import { type Environment, within } from '../environment';
+import { tolerate } from '../errors';
 import { clean } from '../names';
 import type { Session } from '../session';
 import type { StoredEntry, ThisDevice } from '../store/documents';
@@ -110,7 +111,7 @@ export class DeviceList {
     await within(
       this.session.env,
       LEAVE_MS,
-      Promise.allSettled(messages.map(entries => sendEntries(this.session, entries))),
+      Promise.all(messages.map(entries => sendEntries(this.session, entries).catch(tolerate(this.session.env)))),
     );
   }
 }

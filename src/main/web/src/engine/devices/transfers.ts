@@ -25,7 +25,9 @@ export function watchTransfers(user: User, end: AbortSignal): () => void {
     if (user.status.value.state !== 'live') return;
     for (const id of user.session.store.tables.transfer.ids.value.filter(id => !started.has(id))) {
       started.add(id);
-      import('../transfer').then(({ runTransfer }) => runTransfer(user, id, end)).catch(() => started.delete(id));
+      const starting = import('../transfer').then(({ runTransfer }) => runTransfer(user, id, end));
+      starting.catch(() => started.delete(id));
+      user.session.background(starting);
     }
   });
 }

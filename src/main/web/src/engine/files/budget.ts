@@ -2,8 +2,8 @@
 import { computed } from '@preact/signals';
 import { hasExpired } from '../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../model';
+import { isStorageFull } from '../errors';
 import type { HeldFile } from '../store/schema';
-import { isStorageFull } from '../store/room';
 import type { Store } from '../store/store';
 import type { HeldFiles } from './held-files';
 import { deleteOldFiles, oldFileBytes } from './old-files';

@@ -3,11 +3,11 @@ import type { ReadonlySignal } from '@preact/signals';
 import { Refusal } from '../../model';
 import { equal, Malformed, unhex } from '../bytes';
 import { Cache } from '../cache';
+import { ExpectedError, isStorageFull } from '../errors';
 import { ApiError, Unreachable } from '../node/api';
 import type { Status } from '../node/status';
 import { isRetryable } from '../outbox';
 import type { Session } from '../session';
-import { isStorageFull } from '../store/room';
 import { LIST } from '../store/held';
 import type { Budget } from './budget';
 import { type FileApi, filePath, hasCode } from './file-api';
@@ -21,7 +21,7 @@ const CACHED_SLICES = 16;
 const CACHED_LISTS = 16;
 
 /** Why a slice cannot be had. `arriving`: the node will probably get it. `busy`: it asks for a pause. */
-export class Unavailable extends Error {
+export class Unavailable extends ExpectedError {
   constructor(
     readonly reason: 'gone' | 'damaged' | 'offline' | 'no_space' | 'arriving' | 'busy',
     readonly retryMs = 0,

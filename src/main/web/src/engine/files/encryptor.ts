@@ -4,11 +4,11 @@ import { type NewFile, type Problem, Refusal } from '../../model';
 import { hex, utf8 } from '../bytes';
 import { encodeContent, type Text } from '../content';
 import { MAX_CONTENT } from '../e2ee/sealed';
+import { isStorageFull, reportIfUnexpected, tolerate } from '../errors';
 import { contentToSend, filesToSend, isEncrypted } from '../messages/outgoing';
 import { pacer } from '../pace';
 import type { Session } from '../session';
 import type { Outgoing } from '../store/documents';
-import { isStorageFull } from '../store/room';
 import { LIST } from '../store/held';
 import type { Budget } from './budget';
 import type { HeldFiles } from './held-files';
@@ -91,6 +91,7 @@ export class Encryptor {
         this.running.delete(id);
         this.forgetDiscarded();
       });
+      this.session.background(work.catch(tolerate(this.session.env)));
       this.running.set(id, work.catch(failed));
     });
   }
@@ -127,6 +128,7 @@ export class Encryptor {
       this.blobs.delete(id);
     } catch (e) {
       if (e instanceof Discarded) return;
+      reportIfUnexpected(this.session.env, e);
       await this.held.deleteUnsent(id);
       await this.fail(id, { code: isStorageFull(e) ? 'file_no_space' : 'file_unreadable' });
     }
@@ -143,8 +145,13 @@ export class Encryptor {
     const list = new Uint8Array(ID_BYTES * pieceCount(size));
     const pause = pacer(this.session.env);
     for (const index of indexesOf(size)) {
-      const slice = new Uint8Array(await blob.slice(index * SLICE_BYTES, (index + 1) * SLICE_BYTES).arrayBuffer());
-      if (slice.length !== sliceLength(size, index)) throw new Error('the file has changed');
+      const part = blob.slice(index * SLICE_BYTES, (index + 1) * SLICE_BYTES);
+      // The user may have changed or deleted the file.
+      const slice = await part.arrayBuffer().then(
+        buffer => new Uint8Array(buffer),
+        () => undefined,
+      );
+      if (slice?.length !== sliceLength(size, index)) throw new Refusal({ code: 'file_unreadable' });
       const piece = sealPiece(key, context, index, slice);
       list.set(idOfBytes(piece), ID_BYTES * index);
       await append(index, piece);

@@ -49,8 +49,7 @@ export class FileApi {
       return { list: !has_list, piece: index => missing.some(([from, to]) => from <= index && index < to) };
     } catch (e) {
       if (hasCode(e, 'no_file')) return undefined;
-      // The connection broke within the answer.
-      throw e instanceof TypeError ? new Unreachable('no whole answer', { cause: e }) : e;
+      throw e;
     }
   }
 

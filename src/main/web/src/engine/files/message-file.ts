@@ -4,6 +4,7 @@ import { formatOf, SLICE_BYTES } from '../../file-format';
 import { type ChatFile, type FileState, type Format, Refusal } from '../../model';
 import { concat } from '../bytes';
 import type { Environment } from '../environment';
+import { reportIfUnexpected, tolerate } from '../errors';
 import type { Status } from '../node/status';
 import type { Budget } from './budget';
 import { backOff, severalAtOnce, SMALL_FILE_BYTES } from './connections';
@@ -44,7 +45,8 @@ async function formatOfWhole(blob: Blob): Promise<Format> {
   return formatOf(blob.size > MAX_PICTURE_BYTES ? new Uint8Array() : await bytesOf(blob));
 }
 
-function reasonOf(e: unknown): 'gone' | 'damaged' | 'offline' | 'no_space' {
+function reasonOf(env: Environment, e: unknown): 'gone' | 'damaged' | 'offline' | 'no_space' {
+  reportIfUnexpected(env, e);
   // Anything else is an error of the browser's storage.
   if (!(e instanceof Unavailable)) return 'no_space';
   return e.reason === 'arriving' || e.reason === 'busy' ? 'offline' : e.reason;
@@ -52,8 +54,8 @@ function reasonOf(e: unknown): 'gone' | 'damaged' | 'offline' | 'no_space' {
 
 export const isInterrupted = (state: FileState): boolean => state.state === 'failed' && state.reason === 'offline';
 
-function refuse(e: unknown): never {
-  const reason = reasonOf(e);
+function refuse(env: Environment, e: unknown): never {
+  const reason = reasonOf(env, e);
   throw new Refusal({ code: reason === 'offline' ? reason : `file_${reason}` });
 }
 
@@ -88,7 +90,7 @@ export class MessageFile implements ChatFile {
 
   /** Looks whether all of the file is on the device, if it is not loaded. */
   async refresh(): Promise<void> {
-    const found = await this.locate().catch(() => undefined);
+    const found = await this.locate().catch(tolerate(this.parts.env));
     const held = found instanceof Blob ? undefined : found && (await this.parts.held.find(found));
     const stored = found instanceof Blob || (held !== undefined && held.bytes === held.size);
     const state = this.state.peek();
@@ -113,12 +115,12 @@ export class MessageFile implements ChatFile {
         const format = await formatOfWhole(blob);
         finish({ state: 'here', file: blob.slice(0, blob.size, format.type), format });
       })
-      .catch(e => finish({ state: 'failed', reason: reasonOf(e) }));
+      .catch(e => finish({ state: 'failed', reason: reasonOf(this.parts.env, e) }));
   }
 
   cancel(): void {
     this.stop({ state: 'absent', stored: false });
-    this.refresh().catch(() => undefined);
+    this.refresh().catch(tolerate(this.parts.env));
   }
 
   /** Ends a download, and drops the bytes in memory. */
@@ -131,7 +133,7 @@ export class MessageFile implements ChatFile {
   /** All of the file, without a change of its state. Rejects with a `Refusal`. */
   async blob(): Promise<Blob> {
     const state = this.state.peek();
-    return state.state === 'here' ? state.file : this.whole(this.parts.end).catch(refuse);
+    return state.state === 'here' ? state.file : this.whole(this.parts.end).catch(e => refuse(this.parts.env, e));
   }
 
   async format(): Promise<Format> {
@@ -140,7 +142,7 @@ export class MessageFile implements ChatFile {
   }
 
   read(from: number, to: number): Promise<Uint8Array> {
-    return this.range(Math.max(0, from), to).catch(refuse);
+    return this.range(Math.max(0, from), to).catch(e => refuse(this.parts.env, e));
   }
 
   private async range(from: number, to: number): Promise<Uint8Array> {
@@ -178,7 +180,7 @@ export class MessageFile implements ChatFile {
         done += sliceLength(size, index);
         show?.({ state: 'loading', done, of: size });
       });
-      await held.touch(source).catch(() => undefined);
+      await held.touch(source).catch(tolerate(this.parts.env));
     });
     return new Blob(parts);
   }

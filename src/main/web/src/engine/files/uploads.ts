@@ -5,6 +5,7 @@ import { unhex } from '../bytes';
 import { isHeld } from '../chat-state';
 import { TEXT } from '../content';
 import type { Sealer } from '../e2ee/sealer';
+import { reportIfUnexpected } from '../errors';
 import { bytesToSend, isEncrypted, needsUpload } from '../messages/outgoing';
 import { ApiError, Unreachable } from '../node/api';
 import { isTemporary, problemOf } from '../outbox';
@@ -92,7 +93,7 @@ export class Uploads {
         await this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0));
         return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
       } catch (e) {
-        if (signal.aborted) return;
+        if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);
         const problem = this.problemOf(e);
         const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : isTemporary(e);
         if (!mayPass || problem.code === 'node_full')

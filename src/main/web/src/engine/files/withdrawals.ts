@@ -1,5 +1,6 @@
 /** Tells the node which of the user's files to delete. They wait on the device until it has answered. */
 import { computed, type ReadonlySignal } from '@preact/signals';
+import { reportIfUnexpected } from '../errors';
 import { ApiError } from '../node/api';
 import { isRetryable } from '../outbox';
 import type { Session } from '../session';
@@ -17,6 +18,7 @@ export function sendWithdrawals(session: Session, api: FileApi, isLive: Readonly
       try {
         await api.record(table.at(id).peek()!, id, 0);
       } catch (e) {
+        reportIfUnexpected(session.env, e);
         // After any other refusal, asking again would not help.
         if (!(e instanceof ApiError) || isRetryable(e) || hasCode(e, 'disk_low')) return false;
       }

@@ -9,6 +9,7 @@ import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
 import { type Environment, sleep } from '../environment';
+import { tolerate } from '../errors';
 import { Api, ApiError } from '../node/api';
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../bytes';
 import { agree, derive, isUsable } from '../e2ee/keys';
@@ -209,7 +210,7 @@ export class Offer implements DeviceOffer {
     if (!this.isOpen) return;
     this.state.value = { step: 'ended', problem: { code } };
     // If this message is lost, the new device waits until the code has expired.
-    for (const address of this.callers) this.rendezvous.send(address, DECLINED).catch(() => undefined);
+    for (const address of this.callers) this.rendezvous.send(address, DECLINED).catch(tolerate(this.env));
   }
 
   async confirm(): Promise<void> {

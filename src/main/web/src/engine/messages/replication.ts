@@ -1,5 +1,6 @@
 /** Asks whether a second node has a message of the user. */
 import type { Copies, MessageId } from '../../model';
+import { tolerate } from '../errors';
 import { ApiError } from '../node/api';
 import { pathOf, timeOf } from '../records';
 import type { Session } from '../session';
@@ -19,7 +20,7 @@ export async function copiesOf({ api }: Session, chat: Chat, id: MessageId, hlc:
   if (!found)
     return api.get(`/records/${id}`).then(
       () => 'unknown',
-      e => (e instanceof ApiError && e.code === 'not_found' ? 'missing' : 'unknown'),
+      e => (e instanceof ApiError && e.code === 'not_found' ? 'missing' : tolerate(api.env, 'unknown')(e)),
     );
   const { msg_type, text, control, ts, origin: node, sig, sig_version } = found;
   const body = JSON.stringify({ msg_type, text, control: control || undefined });

@@ -15,6 +15,7 @@ import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../bytes';
 import { filesOf } from '../content';
 import { isSealed } from '../e2ee/sealed';
+import { reportIfUnexpected, tolerate } from '../errors';
 import { roleOf } from '../group';
 import { clean } from '../names';
 import { ApiError } from '../node/api';
@@ -102,7 +103,7 @@ export class AdminActions implements Admin {
   private write<T>(work: () => Promise<T>): Promise<T> {
     return explained(this.session.env, work).finally(() => {
       Directory.of(this.user).forget();
-      return this.user.network.refresh().catch(() => undefined);
+      return this.user.network.refresh().catch(tolerate(this.session.env));
     });
   }
 
@@ -122,7 +123,7 @@ export class AdminActions implements Admin {
         .filter(({ address }) => isAddress(address))
         .sort((a, b) => b.bytes - a.bytes)
         .slice(0, MAX_OUTSIDERS);
-      await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(() => undefined);
+      await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
       return {
         nodes: nodes.map(node => nodeOf(node, nodes, former)),
         stored: former.total,
@@ -166,7 +167,7 @@ export class AdminActions implements Admin {
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
       const { letIn, links } = await this.findLeftovers(personOrNode);
-      await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(() => undefined);
+      await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
       return {
         letIn: letIn.map(address => this.user.people.at(address).peek()),
         links: await new LinkActions(this.user).showAll(links),
@@ -252,7 +253,7 @@ export class AdminActions implements Admin {
   /** A node keeps the key of the link that it came by, and could sign in another node with it. */
   private async revokeLinksOf(node: Address, confirmed?: boolean): Promise<void> {
     // A node that has made the list unreadable must still be removable.
-    const links = await invitationsOf(this.session, this.roster.id).catch(() => []);
+    const links = await invitationsOf(this.session, this.roster.id).catch(tolerate(this.session.env, []));
     for (const { address } of links.filter(one => one.for_nodes && one.joined.includes(node)))
       await endLink(this.session, this.roster, address, confirmed);
   }
@@ -266,9 +267,12 @@ export class AdminActions implements Admin {
     for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
       // An op of the user would accept a request.
       if (group.role !== 'admin' || !(group.accepted || conversations.listOf(group.id).peek() === 'accepted')) continue;
-      const state = await groups.state(group.id).catch(() => undefined);
+      const state = await groups.state(group.id).catch(tolerate(this.session.env));
       for (const person of people.filter(one => state && roleOf(state, one)))
-        await actions.remove(group.id, person).catch(() => failed.add(group));
+        await actions.remove(group.id, person).catch(e => {
+          reportIfUnexpected(this.session.env, e);
+          failed.add(group);
+        });
     }
     return [...failed].map(({ title }) => title);
   }
@@ -286,7 +290,7 @@ export class AdminActions implements Admin {
       require(wire.msg_id === message && !isSealed(wire.text, controlOf(wire)), 'a readable message');
       return { type: wire.msg_type, control: wire.control ?? '', author: wire.author };
     };
-    const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(() => undefined));
+    const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(tolerate(this.session.env)));
     return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : filePurgeId(found.author, id))) : [];
   }
 

@@ -1,4 +1,5 @@
 /** Revokes the links that are no longer live: until an admin has done so, a dishonest node could still honour them. */
+import { reportIfUnexpected } from '../errors';
 import { isTemporary } from '../outbox';
 import type { Session } from '../session';
 import { endLink, invitationsOf, type Place } from './invitations';
@@ -17,6 +18,7 @@ export async function revokeEndedLinks(
   // One link or chat that fails does not hold up the others.
   const skip = (e: unknown): [] => {
     if (isTemporary(e)) throw e;
+    reportIfUnexpected(session.env, e);
     return [];
   };
   for (const place of places) {

@@ -4,6 +4,7 @@ import { type Address, type ChatId, type MessageId, Refusal } from '../../model'
 import type { Colleague, ColleagueQuery, Colleagues } from '../../network';
 import { PeopleActions } from '../actions/people';
 import { hex } from '../bytes';
+import { reportIfUnexpected } from '../errors';
 import type { User } from '../user';
 import { isAddress } from '../wire';
 import { Directory, type Listing } from './directory';
@@ -41,7 +42,9 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const isAdmin = this.user.network.roster?.role === 'admin';
       // People can be found without the sizes.
       const stored = isAdmin
-        ? await this.storage(listing).catch(e => (order === 'stored' ? Promise.reject(e) : undefined))
+        ? await this.storage(listing).catch(e =>
+            order === 'stored' ? Promise.reject(e) : reportIfUnexpected(this.user.session.env, e),
+          )
         : undefined;
       const nameOf = ({ address }: WireColleague): string => listing.names.get(address)?.folded ?? '';
       const bytesOf = ({ address }: WireColleague): number => stored?.get(address) ?? 0;

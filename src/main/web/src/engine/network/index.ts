@@ -21,13 +21,11 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
   /** Once there is a user, the connection to the node stores the answer. */
   async function askAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
-    try {
-      const response = await fetch(new URL('node', device.base), { cache: 'no-store', credentials: 'omit' });
-      if (!response.ok) throw new Error(`a status of ${response.status}`);
-      answered.value = (await response.json()).access;
-    } catch {
-      device.env.after(ASK_AGAIN_MS, askAccess);
-    }
+    const info = await fetch(new URL('node', device.base), { cache: 'no-store', credentials: 'omit' })
+      .then(response => (response.ok ? response.json() : undefined))
+      .catch(() => undefined);
+    if (info) answered.value = info.access;
+    else device.env.after(ASK_AGAIN_MS, () => void askAccess());
   }
   void askAccess();
 

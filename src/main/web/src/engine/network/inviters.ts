@@ -1,6 +1,7 @@
 /** Who has let whom into the network. It is the node's word: the ops are neither verified nor resolved. */
 import type { Address } from '../../model';
 import { hex } from '../bytes';
+import { reportIfUnexpected } from '../errors';
 import { readTerms, Term } from '../terms';
 import type { User } from '../user';
 import type { WireOp } from '../wire';
@@ -39,8 +40,9 @@ async function pastAdds(user: User): Promise<readonly Add[]> {
       history.cursor = cursor;
       if (!next) break;
     }
-  } catch {
+  } catch (e) {
     // A removal must work in a roster whose ops cannot be read.
+    reportIfUnexpected(user.session.env, e);
   }
   return history.adds;
 }

@@ -5,6 +5,7 @@ import type { AccountActions } from '../actions/account';
 import { PeopleActions } from '../actions/people';
 import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
+import { tolerate } from '../errors';
 import { nameOf } from '../identity';
 import { newEntropy, signingKey } from '../keys/words';
 import { isMisleading } from '../names';
@@ -178,7 +179,7 @@ export class Joiner {
     // A page that has just been opened has not heard of a removal yet.
     return network.refresh().then(
       () => known,
-      e => (isUnknown(e) ? undefined : known),
+      e => (isUnknown(e) ? undefined : tolerate(this.device.env, known)(e)),
     );
   }
 

@@ -2,6 +2,7 @@
 import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import type { Link, LinkOptions, Links } from '../../network';
 import { uint, unhex } from '../bytes';
+import { tolerate } from '../errors';
 import { ApiError } from '../node/api';
 import { sendOps } from '../op-sender';
 import type { Roster } from '../store/documents';
@@ -119,7 +120,7 @@ export class LinkActions implements Links {
         if (roster && (asksNode || roster.role === 'admin')) await this.addToRoster(roster, plan);
       } catch (e) {
         // Otherwise the group would list a link that lets no new people in.
-        await endLink(this.session, group, plan.link.address).catch(() => undefined);
+        await endLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
         throw e;
       }
       return this.made(plan);
@@ -166,7 +167,7 @@ export class LinkActions implements Links {
       .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
       .sort((a, b) => b.created - a.created);
     const named = new Set([...all.map(({ maker }) => maker), ...all.flatMap(({ joined }) => joined)]);
-    await this.user.people.askAll([...named].slice(0, MAX_NAMES)).catch(() => undefined);
+    await this.user.people.askAll([...named].slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
     return all.map(one => this.show(one));
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Address } from '../../model';
 import type { Cancel } from '../environment';
+import { tolerate } from '../errors';
 import { keyOf } from '../identity';
 import { identityOf, type People } from '../people';
 import type { Session } from '../session';
@@ -41,7 +42,7 @@ export class Newcomers {
 
   private async ask(): Promise<void> {
     this.cancelTimer = undefined;
-    await this.people.askAll([...this.awaited], 0).catch(() => undefined);
+    await this.people.askAll([...this.awaited], 0).catch(tolerate(this.session.env));
     const { person } = this.session.store.tables;
     for (const one of this.awaited) if (keyOf(identityOf(person.at(one).peek()))) this.awaited.delete(one);
     if (this.cancelTimer !== undefined) return;

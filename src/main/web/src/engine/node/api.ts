@@ -1,7 +1,8 @@
 /** Signed requests to the node in use. */
 import { type Access, Refusal } from '../../model';
-import { utf8 } from '../bytes';
+import { fromJson, utf8 } from '../bytes';
 import { type Environment, timeoutSignal } from '../environment';
+import { ExpectedError } from '../errors';
 import { type RecordKind, type Signable, signingString } from '../records';
 import type { Signature, Signer } from '../signing';
 import { Siblings } from './siblings';
@@ -47,7 +48,7 @@ interface Peer {
 }
 
 /** The node refused a request. */
-export class ApiError extends Error {
+export class ApiError extends ExpectedError {
   constructor(
     readonly status: number,
     readonly code: string,
@@ -72,7 +73,7 @@ export interface OpResult {
 }
 
 /** No node answered. */
-export class Unreachable extends Error {}
+export class Unreachable extends ExpectedError {}
 
 /** A signed write. It is idempotent: if it is sent again, the node stores it only once. */
 export interface SignedWrite extends Signature {
@@ -312,15 +313,13 @@ function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
 const firstOf = (own: AbortSignal, shared: AbortSignal): AbortSignal => AbortSignal.any?.([own, shared]) ?? own;
 
 /** The connection can break after the status has arrived. */
-const jsonOf = <T>(response: Response): Promise<T> =>
-  response
-    .json()
-    .catch(cause => Promise.reject(cause instanceof SyntaxError ? cause : new Unreachable('broken off', { cause })));
+export const jsonOf = <T>(response: Response): Promise<T> =>
+  response.text().then(fromJson, cause => Promise.reject(new Unreachable('broken off', { cause })));
 
 async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   const problem = await response.json().catch(() => ({}));
   // An error without a code comes from a proxy.
-  if (typeof problem.code !== 'string')
+  if (typeof problem?.code !== 'string')
     return new ([502, 503, 504].includes(response.status) ? BadGateway : Unreachable)(`a status of ${response.status}`);
   const seconds = Number(response.headers.get('retry-after')) || 1;
   const requestId = response.headers.get('x-request-id') ?? undefined;

@@ -6,6 +6,7 @@ import { withMissed } from '../backfill/backlog';
 import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from '../chat-state';
 import { type Chats, newChat, withReadings } from '../chats';
 import { TEXT } from '../content';
+import { reportIfUnexpected, tolerate } from '../errors';
 import { ApiError } from './api';
 import { isSealed } from '../e2ee/sealed';
 import type { History } from '../history';
@@ -96,6 +97,7 @@ export class ChatList {
     let failure: unknown;
     const skip = (e: unknown): undefined => {
       if (e instanceof DOMException) throw e; // The device's storage has failed.
+      reportIfUnexpected(this.session.env, e);
       if (isTemporary(e)) failure = e;
     };
     for await (const page of this.pages()) {
@@ -291,7 +293,7 @@ export class ChatList {
     const opened = this.opener.preview(context, message);
     if (opened.closed !== 'waiting') return opened;
     // The key is in an earlier message.
-    await this.opener.keyOf(context, controlOf(last)).catch(() => undefined);
+    await this.opener.keyOf(context, controlOf(last)).catch(tolerate(this.session.env));
     return this.opener.preview(context, message);
   }
 }

@@ -1,5 +1,6 @@
 /** Reconnects with exponential backoff. */
 import { type Environment, withJitter } from '../environment';
+import { reportIfUnexpected } from '../errors';
 
 const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 30_000;
@@ -34,7 +35,8 @@ export class Connection {
       try {
         await this.once(end);
       } catch (e) {
-        if (!end.aborted && this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
+        if (end.aborted) reportIfUnexpected(this.env, e);
+        else if (this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
       }
       pause = this.env.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
       if (!this.hurried) await this.wait(withJitter(pause, this.env.random), end);

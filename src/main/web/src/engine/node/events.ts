@@ -1,4 +1,5 @@
 /** Reads a stream of server-sent events, as {@link fetch} gives it. */
+import { Malformed } from '../bytes';
 import { Unreachable } from './api';
 
 export interface ServerEvent {
@@ -33,7 +34,7 @@ export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () =>
       heard();
       const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);
       rest = lines.pop()!;
-      if (rest.length + data.length > MAX_EVENT_CHARS) throw new Error('an event without end');
+      if (rest.length + data.length > MAX_EVENT_CHARS) throw new Malformed('an event without end');
       for (const line of lines) {
         if (line === '') {
           if (changed || data.length > 0) yield { id, type: type || 'message', data: data.slice(0, -1) };

@@ -4,6 +4,7 @@ import { computed, effect } from '@preact/signals';
 import type { Time } from '../../model';
 import { hex, utf8 } from '../bytes';
 import { type Cancel, timeoutSignal, within } from '../environment';
+import { reportIfUnexpected, tolerate } from '../errors';
 import type { NetworkState, WireNode } from '../network/state';
 import type { Session } from '../session';
 import type { Away, KnownNode, NodeList } from '../store/documents';
@@ -99,7 +100,7 @@ export class Failover {
 
   private check(): Promise<void> {
     this.checking ??= this.choose()
-      .catch(() => false)
+      .catch(tolerate(this.session.env, false))
       .then(hasNode => {
         this.checking = undefined;
         this.cancelWatch?.();
@@ -130,7 +131,11 @@ export class Failover {
     const chosen = await Promise.any([
       present.then(() => away),
       ...candidates.map(node => this.probe(node, true).then(() => node)),
-    ]);
+    ]).catch(({ errors }: AggregateError) => {
+      errors.forEach(e => reportIfUnexpected(this.session.env, e));
+      return null;
+    });
+    if (chosen === null) return false;
     this.isSuspect = false;
     if (chosen !== away) await this.use(chosen, away);
     return true;
@@ -166,7 +171,7 @@ export class Failover {
   /** Returns to the page's own node if that works and has caught up. */
   private async tryHome(): Promise<void> {
     this.triedHome = this.session.env.now();
-    const info = await this.probe(undefined, true).catch(() => undefined);
+    const info = await this.probe(undefined, true).catch(tolerate(this.session.env));
     const away = this.list?.away;
     if (!away) return;
     if (info && !info.network.catching_up) return this.use(undefined, away);
@@ -185,7 +190,7 @@ export class Failover {
 
   /** Lists are stored one at a time. After a failure the next answer of the node brings another attempt. */
   private learn(work: () => Promise<void>): void {
-    this.learning = this.learning.then(work).catch(() => undefined);
+    this.learning = this.learning.then(work).catch(tolerate(this.session.env));
   }
 
   /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */

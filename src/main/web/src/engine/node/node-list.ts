@@ -3,6 +3,7 @@ import { secp256k1 } from '@noble/curves/secp256k1.js';
 import type { Address, ChatId } from '../../model';
 import { originOf } from '../browser/location';
 import { hex, uint, unbase64 } from '../bytes';
+import { tolerate } from '../errors';
 import type { Op } from '../group';
 import { keepValid, pacer } from '../pace';
 import { MAX_OPS, resolve, withoutFlood } from '../rules/resolve';
@@ -114,7 +115,7 @@ export async function verifiedNodes(
   const identities = await session.api
     .post<{ identities: WireIdentity[] }>('/identities', { addresses: asked })
     .then(answer => answer.identities.slice(0, MAX_IDENTITIES))
-    .catch(() => undefined);
+    .catch(tolerate(session.env));
   const signed = await keepValid(
     identities ?? [],
     identity => {

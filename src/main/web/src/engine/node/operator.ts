@@ -1,8 +1,10 @@
 /** The node's state and controls, for its operators. */
 import { type Signal, signal } from '@preact/signals';
-import { type Address, type Problem, Refusal } from '../../model';
+import { type Address, Refusal } from '../../model';
 import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
-import { Api, ApiError, Unreachable } from './api';
+import { reportIfUnexpected } from '../errors';
+import { problemOf } from '../outbox';
+import { Api, ApiError, jsonOf } from './api';
 
 const LARGEST_AUTHORS = 10;
 
@@ -23,6 +25,7 @@ export class NodeOperator implements Operator {
       } else if (e instanceof Refusal && e.problem.code === 'clock') {
         this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };
       } else {
+        reportIfUnexpected(this.api.env, e);
         this.view.value = { silentSince: this.api.env.now(), ...this.view.peek() };
       }
     }
@@ -33,7 +36,7 @@ export class NodeOperator implements Operator {
   }
 
   compare(peer_id: string): Promise<Comparison> {
-    return this.ask('POST', '/operator/comparison', { peer_id }).then(response => response.json());
+    return this.ask('POST', '/operator/comparison', { peer_id }).then(response => jsonOf(response));
   }
 
   addBootstrap(address: string): Promise<void> {
@@ -94,14 +97,9 @@ export class NodeOperator implements Operator {
     try {
       return await this.api.request(method, path, body && JSON.stringify(body));
     } catch (e) {
-      throw new Refusal(problemOf(e));
+      throw new Refusal(
+        e instanceof ApiError ? { code: 'refused', reason: e.code, detail: e.detail } : problemOf(this.api.env, e),
+      );
     }
   }
-}
-
-function problemOf(e: unknown): Problem {
-  if (e instanceof Refusal) return e.problem;
-  if (e instanceof Unreachable) return { code: 'offline' };
-  if (!(e instanceof ApiError)) return { code: 'refused', detail: String(e) };
-  return { code: 'refused', reason: e.code, detail: e.detail };
 }

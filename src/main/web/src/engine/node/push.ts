@@ -2,6 +2,7 @@
 import type { Problem } from '../../model';
 import { Refusal } from '../../model';
 import type { Environment } from '../environment';
+import { tolerate } from '../errors';
 import { type Api, ApiError } from './api';
 import { ownRegistration } from '../browser/offline';
 import { equal, unbase64 } from '../bytes';
@@ -42,12 +43,12 @@ async function subscribe({ api, store, self }: Session): Promise<string> {
     api.env.now(),
   );
   // Without the list the node sends more pushes, which the service worker keeps silent.
-  if (mutes) await api.request('PUT', '/push', mutes).catch(() => undefined);
+  if (mutes) await api.request('PUT', '/push', mutes).catch(tolerate(store.env));
   return id;
 }
 
 const remove = (api: Api, id: string): Promise<unknown> =>
-  api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(() => undefined);
+  api.request('DELETE', `/push/${encodeURIComponent(id)}`, '', { keepalive: true }).catch(tolerate(api.env));
 
 function renewed(account: Account | undefined, id: string): Account | undefined {
   if (!account?.push || account.push === id) return account;

@@ -5,6 +5,8 @@ import type { NodeInfo } from './api';
 export interface Status {
   readonly state: 'connecting' | 'live' | 'offline';
   readonly catchingUp: boolean;
+  /** The numbers of the node's version. */
+  readonly version?: string;
   readonly messageDays?: number;
   readonly fileDays?: number;
   /** In bytes; 0 for no limit. */

@@ -1,8 +1,9 @@
 /** Keeps this device up to date with the node in use. Only one tab does it. */
 import type { ChatId, Problem } from '../../model';
 import { type Cancel, type Environment, sleep, withJitter } from '../environment';
+import { isStorageFull, reportIfUnexpected, tolerate } from '../errors';
 import { ApiError, type NodeInfo, Unreachable } from './api';
-import { hex } from '../bytes';
+import { fromJson, hex } from '../bytes';
 import type { ChatList } from './chat-list';
 import { isBeforeJoining, isShown } from '../chat-state';
 import type { Chats } from '../chats';
@@ -23,7 +24,6 @@ import { laterHlc } from '../records';
 import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from '../store/documents';
-import { isStorageFull } from '../store/room';
 import type { Typing } from '../typing';
 import type { WireIdentity, WireMember, WireMessage } from '../wire';
 
@@ -94,12 +94,13 @@ export class Sync {
     this.end = end;
     const stopChecking = this.env.every(CHECK_NODE_MS, () => {
       // The event stream decides whether the node is reachable.
-      if (this.status.state === 'live') this.checkNode().catch(() => undefined);
+      if (this.status.state === 'live') this.checkNode().catch(tolerate(this.env));
     });
     const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
       stopWatching();
       stopChecking();
+      this.cancelKeyCheck?.();
       this.cancelListing?.();
     });
     await this.connection.run(end);
@@ -112,7 +113,7 @@ export class Sync {
 
   /** Leaves the connection to the node that was in use. */
   private switched(): void {
-    this.report(undefined, 'node_removed', 'node_unavailable', 'node_full', 'busy');
+    this.setProblem(undefined, 'node_removed', 'node_unavailable', 'node_full', 'busy');
     this.change({ state: 'connecting', catchingUp: false });
     this.connection.renew();
     this.connection.retry();
@@ -120,14 +121,14 @@ export class Sync {
 
   /** Called when the user has joined by a link. */
   admitted(): void {
-    this.report(undefined, 'not_invited');
+    this.setProblem(undefined, 'not_invited');
     this.change({});
     this.connection.retry();
   }
 
   private lost(e: unknown): boolean {
     this.parts.failover.failed(e);
-    if (!(e instanceof Unreachable)) this.report(problemOf(this.env, e));
+    if (!(e instanceof Unreachable)) this.setProblem(problemOf(this.env, e));
     this.change({ state: 'offline', catchingUp: false });
     return e instanceof ApiError && e.code === 'not_invited';
   }
@@ -138,7 +139,7 @@ export class Sync {
   }
 
   /** Adds a problem, after removing the `solved` ones. */
-  private report(problem: Problem | undefined, ...solved: Problem['code'][]): void {
+  private setProblem(problem: Problem | undefined, ...solved: Problem['code'][]): void {
     solved.forEach(code => this.problems.delete(code));
     if (problem?.code === 'storage_full') return this.parts.ranOutOfRoom();
     if (problem?.code === 'not_invited') problem = { ...problem, removed: this.wasMember };
@@ -160,7 +161,7 @@ export class Sync {
       signal,
       headers: { Accept: 'text/event-stream' },
     });
-    this.report(undefined, 'not_invited', 'node_removed', 'refused');
+    this.setProblem(undefined, 'not_invited', 'node_removed', 'refused', 'unexpected');
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
       await this.take(event, peer);
@@ -187,7 +188,7 @@ export class Sync {
     if (type === 'resync') return this.beginEra(peer);
     let chat: ChatId | undefined;
     try {
-      const record = JSON.parse(data);
+      const record = fromJson(data);
       if (type === 'signal') return this.parts.typing.take(record);
       chat = record.chat_id;
       if (type === 'message') await this.takeMessage(record);
@@ -198,6 +199,7 @@ export class Sync {
     } catch (e) {
       // The cursor stays before the event, so it comes again when there is room.
       if (isStorageFull(e)) throw e;
+      reportIfUnexpected(this.env, e);
       // Invalid events of a hostile node must not end the stream.
       if (!isTemporary(e)) return;
       // A temporary failure ends it, so that the next stream repeats the event.
@@ -214,11 +216,11 @@ export class Sync {
   private async takeMessage(wire: WireMessage): Promise<void> {
     const { session, people, chats, history } = this.parts;
     const { chat_id: id, kind, author, peer } = wire;
-    if (author !== session.self) await people.ask(author, FRESH_MS).catch(() => undefined);
+    if (author !== session.self) await people.ask(author, FRESH_MS).catch(tolerate(this.env));
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
     if (chat.peer === author && !chat.accepted)
-      await this.parts.network.findColleagues([author]).catch(() => undefined);
+      await this.parts.network.findColleagues([author]).catch(tolerate(this.env));
     const taken = await history.take(id, [wire]);
     if (wire.msg_type !== TEXT && taken.length === 0) await history.fetchPreviewed(id);
     const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
@@ -255,7 +257,7 @@ export class Sync {
     // The list says who has added the user.
     if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
     if (op.target === session.self && chat?.addedBy && !chat.accepted)
-      await network.findColleagues([chat.addedBy]).catch(() => undefined);
+      await network.findColleagues([chat.addedBy]).catch(tolerate(this.env));
     // A new reader of a channel can read its earlier messages.
     if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel')
       await (await this.parts.list()).fetchLast(chat);
@@ -294,7 +296,7 @@ export class Sync {
       await work();
       return true;
     } catch (e) {
-      if (!(e instanceof Unreachable)) this.report(problemOf(this.env, e));
+      if (!(e instanceof Unreachable)) this.setProblem(problemOf(this.env, e));
       return false;
     }
   }
@@ -315,11 +317,11 @@ export class Sync {
       await this.node.change('current', old =>
         old?.era === era ? { ...old, listed: true, missedAfter: undefined } : old,
       );
-      this.report(undefined, ...this.listProblem.splice(0));
+      this.setProblem(undefined, ...this.listProblem.splice(0));
       this.listPauseMs = FIRST_LIST_PAUSE_MS;
     } catch (e) {
       const problem = e instanceof Unreachable ? undefined : problemOf(this.env, e);
-      this.report(problem, ...this.listProblem);
+      this.setProblem(problem, ...this.listProblem);
       this.listProblem = problem ? [problem.code] : [];
       this.listPauseMs = Math.min(
         LONGEST_LIST_PAUSE_MS,
@@ -344,14 +346,14 @@ export class Sync {
   async checkKeys(): Promise<void> {
     this.cancelKeyCheck?.();
     try {
-      this.report(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
+      this.setProblem(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
       this.keyRefusals.clear();
       if (this.parts.identity.isPostponed) this.checkKeysIn(CHECK_AGAIN_MS);
     } catch (e) {
       if (!(e instanceof ApiError && isRetryable(e))) throw e;
       // Tries again: while the key is not published, others can write to the user only in plain text.
       const problem = problemOf(this.env, e);
-      this.report(problem);
+      this.setProblem(problem);
       this.keyRefusals.add(problem.code);
       this.checkKeysIn(e.retryAfterMs);
     }
@@ -370,10 +372,12 @@ export class Sync {
     await this.parts.failover.answered(unsigned);
     this.peer = unsigned.peer_id;
     // A private node tells only its members about its peers.
-    const info = unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(() => unsigned) : unsigned;
+    const info =
+      unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(tolerate(this.env, unsigned)) : unsigned;
     const messageDays = Number.isInteger(info.message_days) ? info.message_days : undefined;
     const largestFile = Number.isInteger(info.largest_file) ? info.largest_file : undefined;
     this.change({
+      version: /^\d+\.\d+\.\d+/.exec(info.version)?.[0],
       catchingUp: info.network.catching_up,
       messageDays,
       fileDays: Number.isInteger(info.file_days) ? info.file_days : undefined,
@@ -390,19 +394,22 @@ export class Sync {
     this.sendAgain = true;
     if (this.sending) return;
     this.sending = true;
-    while (this.sendAgain) {
-      this.sendAgain = false;
-      const outcome = await this.parts.outbox.send();
-      this.report(undefined, 'busy', 'node_unavailable', 'node_full', 'clock');
-      if (outcome === 'unreachable') this.connection.renew();
-      if (typeof outcome === 'object') {
-        this.report(outcome.problem);
-        this.change({});
-        await sleep(this.env, outcome.retryMs);
-        this.sendAgain = true;
+    try {
+      while (this.sendAgain && !this.end?.aborted) {
+        this.sendAgain = false;
+        const outcome = await this.parts.outbox.send();
+        this.setProblem(undefined, 'busy', 'node_unavailable', 'node_full', 'clock');
+        if (outcome === 'unreachable') this.connection.renew();
+        if (typeof outcome === 'object') {
+          this.setProblem(outcome.problem);
+          this.change({});
+          await sleep(this.env, outcome.retryMs, this.end);
+          this.sendAgain = true;
+        }
       }
+    } finally {
+      this.sending = false;
     }
-    this.sending = false;
     this.change({});
   }
 }

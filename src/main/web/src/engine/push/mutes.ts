@@ -3,6 +3,7 @@ import type { Address, Time } from '../../model';
 import { type Entry, Kind } from '../devices/entries';
 import { addressIn, chatIn } from '../devices/fields';
 import type { Cancel } from '../environment';
+import { reportIfUnexpected } from '../errors';
 import { Api, ApiError } from '../node/api';
 import { othersIn } from '../node/failover';
 import type { Session } from '../session';
@@ -78,7 +79,8 @@ export class MuteTeller {
         await tellMutes(node, body);
         this.told.set(url, body);
       }
-    } catch {
+    } catch (e) {
+      reportIfUnexpected(this.session.env, e);
       this.cancelRetry?.();
       if (!this.end.aborted) this.cancelRetry = this.session.env.after(RETRY_MS, () => this.tellAll());
     } finally {

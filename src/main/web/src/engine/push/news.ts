@@ -7,6 +7,7 @@ import { newChat, withMembership } from '../chats';
 import { follow } from '../e2ee/keyring';
 import { Opener } from '../e2ee/opener';
 import type { Environment } from '../environment';
+import { tolerate } from '../errors';
 import { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { postedOf, viewOf } from '../messages/stored';
@@ -78,7 +79,7 @@ export class NewsReader {
         () => store.tables.nodes.get('current')?.away,
         end,
       );
-      const background = (task: Promise<unknown>): void => void task.catch(() => undefined);
+      const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
       return await work(new NewsReader({ self: account.address, env, store, api, background }));
     } finally {
       store.db.close();

@@ -1,6 +1,7 @@
 /** The page's database as the service worker sees it. Changed documents stay in memory: nothing is ever written. */
 import { openDB } from 'idb';
 import type { Environment } from '../environment';
+import { ExpectedError } from '../errors';
 import { Database, type Edit, type Found } from '../store/database';
 import type { DocumentType } from '../store/documents';
 import { type Schema, VERSION } from '../store/schema';
@@ -15,11 +16,12 @@ export class OverlayDatabase extends Database {
         tx.done.catch(() => undefined);
         tx.abort();
       },
-      blocking: () => db.close(),
+      blocking: () => overlay.close(),
     });
-    if (db.version === VERSION) return new OverlayDatabase(env, db, true);
+    const overlay: OverlayDatabase = new OverlayDatabase(env, db, true);
+    if (db.version === VERSION) return overlay;
     db.close();
-    throw new Error('the database has another version');
+    throw new ExpectedError('the database has another version');
   }
 
   override async get<T extends DocumentType>(type: T, id: string): Promise<Found<T> | undefined> {

@@ -49,13 +49,14 @@ export class Database {
     const db = await openDB<Schema>(name, VERSION, {
       upgrade,
       blocking(_, newVersion) {
-        db.close();
+        database.close();
         // With a version, a newer page in another tab upgrades the database.
         if (newVersion === null) closed();
         else globalThis.location?.reload();
       },
     });
-    return new Database(env, db);
+    const database = new Database(env, db);
+    return database;
   }
 
   close(): void {

@@ -1,6 +1,7 @@
 /** Knows whether the browser's storage is full, and finds out when it has room again. */
 import { signal } from '@preact/signals';
 import type { Cancel } from '../environment';
+import { tolerate } from '../errors';
 import type { Store } from './store';
 
 const PROBE_EVERY_MS = 5_000;
@@ -8,8 +9,6 @@ const PROBE_EVERY_MS = 5_000;
 const PROBE_BYTES = 512 * 1024;
 /** No file has this number. */
 const PROBE: [number, number] = [-1, 0];
-
-export const isStorageFull = (e: unknown): boolean => (e as Error | undefined)?.name === 'QuotaExceededError';
 
 export class Room {
   readonly isFull = signal(false);
@@ -33,7 +32,7 @@ export class Room {
   private watch(): void {
     if (this.isFull.peek() || this.end.aborted) return;
     this.isFull.value = true;
-    this.cancelTimer = this.store.env.every(PROBE_EVERY_MS, () => this.probe().catch(() => undefined));
+    this.cancelTimer = this.store.env.every(PROBE_EVERY_MS, () => void this.probe().catch(tolerate(this.store.env)));
   }
 
   private async probe(): Promise<void> {

@@ -2,13 +2,14 @@
 import type { IDBPDatabase } from 'idb';
 import { hex } from '../bytes';
 import type { Cancel, Environment } from '../environment';
+import { ExpectedError, tolerate } from '../errors';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
 import { type Lock, OPEN_GENERATION, openVault, type Vault } from './vault';
 
 /** Another tab has changed or removed the encryption of the database. */
-class VaultChanged extends Error {}
+class VaultChanged extends ExpectedError {}
 
 /** Another tab has renewed the keys. Nothing was written. */
 class KeysChanged extends Error {}
@@ -33,6 +34,7 @@ export class Transactions {
   /** Transactions start in the order of the calls, even if one has to read the keys first. */
   private queue: Promise<unknown> = Promise.resolve();
   private readonly running = new Set<Promise<unknown>>();
+  private isClosed = false;
   private cancelRenewal: Cancel | undefined;
 
   /** @param isReadOnly makes every write fail, also those that renew keys or clean up after lost ones */
@@ -48,6 +50,7 @@ export class Transactions {
   }
 
   close(): void {
+    this.isClosed = true;
     this.cancelRenewal?.();
   }
 
@@ -76,7 +79,13 @@ export class Transactions {
 
   private track<T>(work: Promise<T>): Promise<T> {
     this.running.add(work);
-    return work.finally(() => this.running.delete(work));
+    return work
+      .catch(e => {
+        // Work may still be running when the engine ends.
+        const isLate = this.isClosed && e instanceof DOMException && e.name === 'InvalidStateError';
+        throw isLate ? new DOMException('the database is closed', 'AbortError') : e;
+      })
+      .finally(() => this.running.delete(work));
   }
 
   /** Resolves when the reads and writes that are running now have ended. */
@@ -98,14 +107,14 @@ export class Transactions {
   /** Gives new keys to all slots in which something was erased. */
   async renewKeys(): Promise<void> {
     const hasStale = async () => (await this.db.get('keyState', CURRENT))?.stale.length;
-    while (await this.read(hasStale)) await this.enqueue(keys => this.replaceKeys(keys, renewSomeSlots));
+    while (await this.read(hasStale)) await this.track(this.enqueue(keys => this.replaceKeys(keys, renewSomeSlots)));
   }
 
   private renewSoon(): void {
     this.cancelRenewal ??= this.env.after(RENEW_AFTER_MS, () => {
       this.cancelRenewal = undefined;
       // After a failure the slots stay stale, until the next erasure or the next start.
-      this.renewKeys().catch(() => undefined);
+      this.renewKeys().catch(tolerate(this.env));
     });
   }
 
@@ -190,7 +199,7 @@ export class Transactions {
     work: (write: Write) => Promise<T>,
     options?: IDBTransactionOptions,
   ): Promise<T> {
-    if (this.isReadOnly) throw new Error('the database is read-only');
+    if (this.isReadOnly) throw new ExpectedError('the database is read-only');
     const tx = this.db.transaction(STORES, 'readwrite', options);
     try {
       const [lock, state] = await Promise.all([

@@ -1,6 +1,7 @@
 /** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
 import type { Address, Conversation, Time } from '../../model';
 import type { Added } from '../../succession';
+import { tolerate } from '../errors';
 import type { Grant, GroupState } from '../group';
 import { timeOf } from '../records';
 import { append } from '../rules/graph';
@@ -27,7 +28,7 @@ export async function addedByFormerKeys(user: User, chats: readonly Conversation
   const roster = network.roster?.id;
   if (!roster) return [];
   // Without a connection, the ops on this device are the best that it has.
-  await groups.fetchRoster(roster).catch(() => undefined);
+  await groups.fetchRoster(roster).catch(tolerate(session.env));
   const found = [];
   for (const chat of [undefined, ...chats]) {
     const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
@@ -37,6 +38,6 @@ export async function addedByFormerKeys(user: User, chats: readonly Conversation
         found.push({ address, role, chat, since: timeOf(String(from)) });
   }
   const listed = found.sort((a, b) => b.since - a.since).slice(0, MAX_LISTED);
-  await people.askAll(listed.map(({ address }) => address)).catch(() => undefined);
+  await people.askAll(listed.map(({ address }) => address)).catch(tolerate(session.env));
   return listed.map(({ address, ...rest }) => ({ person: people.at(address).peek(), ...rest }));
 }

@@ -5,6 +5,7 @@
 import { type Address, type ChatId, Refusal } from '../../model';
 import { hex, unhex } from '../bytes';
 import { type Environment, sleep } from '../environment';
+import { reportIfUnexpected } from '../errors';
 import { GroupWriter } from '../group-writer';
 import { MAX_HEADS, roleOf } from '../group';
 import { newEntropy, signingKey } from '../keys/words';
@@ -141,7 +142,10 @@ async function fetchDialogs({ session, history }: User): Promise<void> {
   while ((left = left.filter(isIncomplete)).length > 0) {
     for (const id of left) {
       if (session.env.now() > until) return;
-      await history.fetchEarlier(id).catch(() => (left = left.filter(one => one !== id)));
+      await history.fetchEarlier(id).catch(e => {
+        reportIfUnexpected(session.env, e);
+        left = left.filter(one => one !== id);
+      });
     }
   }
 }
@@ -188,6 +192,7 @@ async function handOver({ session, groups, chats }: User, id: ChatId, next: Addr
   } catch (e) {
     // One group must not keep the thief in the network. Its admins can still put the new key in.
     if (e instanceof DOMException || mayPass(e) || isRefused(e)) throw e;
+    reportIfUnexpected(session.env, e);
   }
 }
 

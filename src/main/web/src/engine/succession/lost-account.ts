@@ -1,6 +1,7 @@
 /** What an admin looks at before replacing a lost account, and how a thief's work is undone. */
 import type { Address, Time } from '../../model';
 import type { LostAccount } from '../../succession';
+import { tolerate } from '../errors';
 import { Directory } from '../network/directory';
 import { invitationsOf } from '../network/invitations';
 import { findLetIn } from '../network/inviters';
@@ -26,7 +27,7 @@ export async function describeLost(user: User, key: Address): Promise<LostAccoun
     .filter(({ address }) => reached.has(address) && !keys.includes(address))
     .sort((a, b) => b.since_ts - a.since_ts);
   const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
-  await user.people.askAll(named.slice(0, MAX_NAMES)).catch(() => undefined);
+  await user.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(user.session.env));
   const person = (address: Address) => user.people.at(address).peek();
   return {
     earlier: [...earlier].map(old => ({ person: person(old), until: changes.successionOf(old)?.time ?? 0 })),

@@ -2,6 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import type { Address } from '../../model';
 import { type Cancel, within } from '../environment';
+import { tolerate } from '../errors';
 import type { User } from '../user';
 
 /** No event tells of changes in the roster. */
@@ -46,10 +47,7 @@ export class RosterWatch {
   async withoutOut(people: readonly Address[]): Promise<Address[]> {
     if (!this.user.network.roster) return [...people];
     await this.user.network.departures.check(people);
-    const checking = this.check(people).then(
-      () => true,
-      () => false,
-    );
+    const checking = this.check(people).then(() => true, tolerate(this.user.session.env, false));
     const isChecked = await within(this.user.session.env, PATIENCE_MS, checking);
     return people.filter(one => !this.known(one)?.out && (isChecked || !this.known(one)?.outside));
   }

@@ -29,6 +29,7 @@ import { DELETE, MAX_TEXT, TEXT } from '../content';
 import { actionsOn } from '../conversation/actions';
 import { NO_REACTIONS } from '../conversation/reactions';
 import type { EarlierKeys } from '../e2ee/earlier-keys';
+import { tolerate } from '../errors';
 import type { Files } from '../files/files';
 import { attachmentOf } from '../files/item';
 import type { History } from '../history';
@@ -140,7 +141,9 @@ export class ChatView implements Chat {
   readonly refused = computed(() => this.chats.get(this.id)!.refused);
 
   dismissRefused(): void {
-    void this.parts.session.store.tables.chat.change(this.id, old => old && { ...old, refused: undefined });
+    this.parts.session.background(
+      this.parts.session.store.tables.chat.change(this.id, old => old && { ...old, refused: undefined }),
+    );
   }
 
   readonly typing = computed(() =>
@@ -564,7 +567,7 @@ export class ChatView implements Chat {
     const message = this.window.messages.peek().find(one => idOf(one) === id);
     if (message?.author !== session.self) return 'unknown';
     const chat = this.chats.at(this.id).peek()!;
-    const copies = await copiesOf(session, chat, message.id, message.hlc).catch((): Copies => 'unknown');
+    const copies = await copiesOf(session, chat, message.id, message.hlc).catch(tolerate(session.env, 'unknown'));
     if (copies === 'replicated') this.replicated.value = new Set(this.replicated.peek()).add(message.id);
     return copies;
   }

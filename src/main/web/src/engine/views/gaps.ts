@@ -5,6 +5,7 @@ import { IN_TRANSIT_MS } from '../chat-state';
 import { type Previous, TEXT } from '../content';
 import { gapBefore } from '../conversation/gaps';
 import { sleep } from '../environment';
+import { reportIfUnexpected } from '../errors';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
 import { viewOf } from '../messages/stored';
@@ -122,7 +123,8 @@ export class Gaps {
     if (this.requested.has(gap.id) || this.requested.size >= MAX_REQUESTS) return true;
     try {
       await this.parts.history.fetchOne(this.chat, gap);
-    } catch {
+    } catch (e) {
+      reportIfUnexpected(this.parts.session.env, e);
       return false;
     }
     this.requested.add(gap.id);

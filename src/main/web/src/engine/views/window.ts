@@ -2,6 +2,7 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { placeOf } from '../backfill/backlog';
+import { reportIfUnexpected } from '../errors';
 import type { History } from '../history';
 import type { Session } from '../session';
 import { orderAfter, LAST, orderOf } from '../store/database';
@@ -121,7 +122,8 @@ export class Window {
       if (from !== undefined && placeOf(from) < (order ?? this.first)) return false;
       try {
         await this.history.fetchEarlier(this.chat);
-      } catch {
+      } catch (e) {
+        reportIfUnexpected(this.session.env, e);
         return true; // Offline: only the stored messages are available.
       }
     }

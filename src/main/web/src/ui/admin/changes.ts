@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { showToast } from '../components/toast';
-import { problemOf } from '../shared/action';
 import { describeProblem } from '../shared/descriptions';
+import { problemOf } from '../shared/errors';
 import { type Loaded, useLoad } from '../shared/use-load';
 
 const POLL_MS = 10_000;

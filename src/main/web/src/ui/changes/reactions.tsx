@@ -8,8 +8,8 @@ import type { Anchor, QuickChoice } from '../components/menu';
 import { present } from '../components/modal';
 import { showToast } from '../components/toast';
 import { pickEmoji } from '../emoji/pick-emoji';
-import { problemOf } from '../shared/action';
 import { describeProblem, someNames } from '../shared/descriptions';
+import { problemOf, reportUnexpected } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 
@@ -77,7 +77,10 @@ export function Reactions({ context, message, isTabbable, children }: Props): JS
     if (pointerType !== 'mouse') return;
     chat.reactors(message.id).then(
       all => (currentTarget.title = someNames(all.filter(one => one.emoji === emoji).map(({ person }) => person))),
-      () => currentTarget.removeAttribute('title'),
+      error => {
+        reportUnexpected(error);
+        currentTarget.removeAttribute('title');
+      },
     );
   };
   return (

@@ -7,6 +7,7 @@ import { Sheet } from '../components/sheet';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
 import { describeDelivery, describeProblem } from '../shared/descriptions';
+import { copyDiagnostics, diagnosticsOf } from '../shared/errors';
 import { Name } from '../shared/person';
 import { t } from '../shared/texts';
 import { DELIVERY_ICONS } from '../shared/ticks';
@@ -71,11 +72,14 @@ function DeliveryRows({ delivery, isMissing }: { delivery: Delivery; isMissing: 
         detail={problem ? describeProblem(problem) : readAt && exact(readAt)}
       />
       {servers > 0 && <Row icon="disk" label={isMissing ? t('info.missing') : t('info.stored', { count: servers })} />}
+      {problem?.code === 'unexpected' && (
+        <Row icon="copy" label={t('diagnostics')} onClick={() => copyDiagnostics(parley)} />
+      )}
       {problem?.code === 'refused' && (
         <Row
           icon="copy"
           label={t('info.report')}
-          onClick={() => void copyText([problem.detail, problem.requestId, parley.report()].join('\n'))}
+          onClick={() => void copyText([problem.detail, problem.requestId, diagnosticsOf(parley)].join('\n'))}
         />
       )}
     </>

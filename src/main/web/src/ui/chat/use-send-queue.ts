@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Chat, MessageId, NewFile, Problem } from '../../model';
-import { problemOf } from '../shared/action';
+import { problemOf } from '../shared/errors';
 import { toDraft, type Written } from '../text/written';
 
 /** What did not get into the outbox, in the order in which it was written. */

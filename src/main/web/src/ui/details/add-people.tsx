@@ -6,6 +6,7 @@ import { Sheet } from '../components/sheet';
 import { showToast } from '../components/toast';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
+import { reportUnexpected } from '../shared/errors';
 import { PeoplePicker } from '../shared/people-picker';
 import { t } from '../shared/texts';
 import { canShareHistory } from './missed-messages';
@@ -28,7 +29,7 @@ export function AddPeople({ chat, onClose }: { chat: Chat; onClose: () => void }
     await groups.add(chat.id, chosen);
     if (canShareHistory(chat.conversation.peek())) {
       // If counting fails, the next sheet tries again and shows the error. The people were added in any case.
-      const offer = await chat.offerKeys().catch(() => undefined);
+      const offer = await chat.offerKeys().catch(reportUnexpected);
       if (offer?.messages !== 0) return setAdded({ addresses: chosen, offer });
     }
     onClose();

@@ -4,9 +4,10 @@ import type { Chat, Person, Problem, Undo } from '../../model';
 import { Confirm } from '../components/confirm';
 import { Field } from '../components/field';
 import { Card, Row } from '../components/row';
-import { ErrorMessage, problemOf } from '../shared/action';
+import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
+import { problemOf, reportUnexpected } from '../shared/errors';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { todayValue } from '../shared/time';
@@ -40,7 +41,7 @@ export function RevertAdmin({ chat, person, onClose }: Props): JSX.Element {
     let isLatest = true;
     groups.undo(chat.id, person.address, since).then(
       undo => isLatest && setPreview({ day, undo }),
-      error => isLatest && setPreview({ day, problem: problemOf(error) }),
+      error => (isLatest ? setPreview({ day, problem: problemOf(error) }) : reportUnexpected(error)),
     );
     return () => void (isLatest = false);
   }, [day]);

@@ -1,6 +1,7 @@
 /** The emoji that the picker offers. They are fetched from the node when it is first opened. */
 /// <reference path="./modules.d.ts" />
 import listUrl from 'emoji-list';
+import { NotLoaded, notLoaded } from '../../engine/errors';
 import { fold } from '../../fold';
 import type { Language } from '../shared/texts';
 import { createDrawingTest } from './drawable';
@@ -21,9 +22,9 @@ let loaded: readonly Emoji[] | undefined;
 /** Leaves out what this system cannot draw. After a failure, the next call tries again. */
 export async function loadEmoji(): Promise<readonly Emoji[]> {
   if (loaded) return loaded;
-  const response = await fetch(new URL(listUrl, import.meta.url));
-  if (!response.ok) throw new Error(`the list of emoji has the status ${response.status}`);
-  const all = (await response.json()) as Emoji[];
+  const response = await fetch(new URL(listUrl, import.meta.url)).catch(notLoaded);
+  if (!response.ok) throw new NotLoaded(`the list of emoji has the status ${response.status}`);
+  const all = (await response.json().catch(notLoaded)) as Emoji[];
   const canDraw = createDrawingTest();
   // Some emoji got their skin tones years after they were added.
   return (loaded = all

@@ -6,6 +6,7 @@ import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { showToast } from '../components/toast';
 import { useParley } from '../shared/context';
+import { reportUnexpected } from '../shared/errors';
 import { t } from '../shared/texts';
 import { bytes } from '../shared/units';
 import { canRetry, describeFailure, type FileProps, pictureOf } from './file-state';
@@ -114,7 +115,10 @@ let isOpening = false;
 async function openViewer(parley: Parley, { chat, message, index, file }: FileProps): Promise<void> {
   if (isOpening) return;
   isOpening = true;
-  const loaded = await import('./viewer').catch(() => showToast(t('load.failed')));
+  const loaded = await import('./viewer').catch(error => {
+    reportUnexpected(error);
+    showToast(t('load.failed'));
+  });
   isOpening = false;
   if (!loaded || parley.opened.peek() !== chat) return;
   const first = { message, index, file };

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import type { FileState, Message } from '../../model';
 import { Button } from '../components/button';
 import { Icon } from '../components/icon';
+import { reportUnexpected } from '../shared/errors';
 import { t } from '../shared/texts';
 import { plainText } from '../text/plain-text';
 import { isVisual } from './describe-files';
@@ -31,7 +32,7 @@ export function Placeholder({ preview }: { preview: string }): JSX.Element | nul
     import('./thumb-hash').then(
       ({ previewUrl }) => setUrl(previewUrl(preview)),
       // The tile stays grey.
-      () => undefined,
+      reportUnexpected,
     );
   }, [preview]);
   return url ? <span class="placeholder" style={{ backgroundImage: `url(${url})` }} /> : null;

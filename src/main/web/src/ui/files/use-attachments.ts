@@ -2,8 +2,8 @@ import { useComputed } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { kindOf } from '../../file-format';
 import type { Chat, Problem } from '../../model';
-import { problemOf } from '../shared/action';
 import { useParley } from '../shared/context';
+import { problemOf } from '../shared/errors';
 import { type Item, itemsOf } from './file-state';
 
 export type Section = Parameters<Chat['attachments']>[0];

@@ -3,6 +3,7 @@ import type { ChatId } from '../../model';
 import type { Link, LinkOptions } from '../../network';
 import { type Action, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
+import { reportUnexpected } from '../shared/errors';
 import { DAY, isListed, isShareable } from './describe';
 
 /** No event says that somebody has used a link of the network. */
@@ -65,11 +66,7 @@ export function useLink(source: LinkSource): State {
     if (existing) setShownId(existing.id);
     else await create(wanted);
     // If this fails, the link stays in the list, where it can be turned off.
-    if (replaced)
-      await links.revoke(replaced).then(
-        () => drop(replaced),
-        () => undefined,
-      );
+    if (replaced) await links.revoke(replaced).then(() => drop(replaced), reportUnexpected);
   };
   useEffect(() => void run(load), []);
   // A newcomer publishes a name only after the join.
@@ -81,7 +78,7 @@ export function useLink(source: LinkSource): State {
     const poll = async (): Promise<void> => {
       if (document.hidden || isAsking) return;
       isAsking = true;
-      const listed = await list().catch(() => undefined);
+      const listed = await list().catch(reportUnexpected);
       isAsking = false;
       if (wanted && listed) setAll(listed);
     };

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { problemOf } from '../shared/action';
+import { Refusal } from '../../model';
 
 /**
  * For an action that the engine refuses with `many_joins` until the user confirms it. The refusal is shown like any
@@ -11,7 +11,7 @@ export function useManyJoins(): { confirmed: boolean; attempt: (action: Promise<
     try {
       await action;
     } catch (error) {
-      if (problemOf(error).code === 'many_joins') setConfirmed(true);
+      if (error instanceof Refusal && error.problem.code === 'many_joins') setConfirmed(true);
       throw error;
     }
   };

@@ -1,6 +1,6 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { Problem } from '../../model';
+import type { Parley, Problem } from '../../model';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Strip } from '../components/strip';
@@ -10,6 +10,7 @@ import { isOutside } from '../network/membership';
 import { NetworkStrips } from '../network/strips';
 import { useParley } from '../shared/context';
 import { describeProblem } from '../shared/descriptions';
+import { copyDiagnostics } from '../shared/errors';
 import { lazy } from '../shared/lazy';
 import { putOffReminder } from '../shared/recovery-words';
 import { go } from '../shared/route';
@@ -71,7 +72,7 @@ export function Notices(): JSX.Element {
   return (
     <>
       {parley.problems.value.map(problem => (
-        <Strip key={problem.code} urgent actions={remedy(problem)}>
+        <Strip key={problem.code} urgent actions={remedy(problem, parley)}>
           {describeProblem(problem)}
         </Strip>
       ))}
@@ -101,7 +102,18 @@ export function Notices(): JSX.Element {
   );
 }
 
-function remedy({ code }: Problem): JSX.Element | undefined {
+function remedy({ code }: Problem, parley: Parley): JSX.Element | undefined {
+  if (code === 'unexpected')
+    return (
+      <>
+        <Button look="link" onClick={() => copyDiagnostics(parley)}>
+          {t('diagnostics')}
+        </Button>
+        <Button look="link" onClick={() => location.reload()}>
+          {t('failed.reload')}
+        </Button>
+      </>
+    );
   if (code === 'not_invited')
     return (
       <Button look="link" onClick={showPasteSheet}>

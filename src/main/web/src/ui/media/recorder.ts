@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import type { NewFile } from '../../model';
+import { reportUnexpected } from '../shared/errors';
 import { BARS, writeLevels } from './levels';
 
 /** Current browsers all play Opus in WebM. Safari before 18.4 records only MP4, which they all play too. */
@@ -48,6 +49,7 @@ export class Recorder {
       // The user may have left while the browser asked.
       if (!this.stopped.signal.aborted) this.record(stream, type);
     } catch (error) {
+      if (!(error instanceof DOMException)) reportUnexpected(error);
       this.fail(FAILURES[(error as Error).name] ?? 'busy');
     }
   }

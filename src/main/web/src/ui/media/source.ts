@@ -2,6 +2,7 @@
 import { SLICE_BYTES } from '../../file-format';
 import { type ChatFile, type FileState, type Problem, Refusal } from '../../model';
 import type { Failed } from '../files/file-state';
+import { reportUnexpected } from '../shared/errors';
 import { hasWorker, Stream } from './stream';
 
 /** `unplayable`: the file is no sound or video, or none that this browser plays. */
@@ -45,6 +46,7 @@ export async function fileSource(file: ChatFile, size: number, signal: AbortSign
     };
     return { url: stream.url, recover };
   } catch (error) {
+    reportUnexpected(error);
     return failureOf(error);
   }
 }

@@ -3,6 +3,7 @@ import { pageBase } from '../../base-url';
 import { SLICE_BYTES } from '../../file-format';
 import { newMediaUrl, type RangeAnswer, type RangeQuestion } from '../../media-range';
 import type { ChatFile } from '../../model';
+import { reportUnexpected } from '../shared/errors';
 
 /** The first answer after a jump has one piece, so that playing starts at once. Further ones grow to this many. */
 const MOST_SLICES = 4;
@@ -57,6 +58,7 @@ export class Stream {
       this.error = undefined;
       return { type, size, bytes: bytes as Uint8Array<ArrayBuffer> };
     } catch (error) {
+      reportUnexpected(error);
       this.error = error;
       return null;
     }

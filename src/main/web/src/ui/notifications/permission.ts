@@ -1,4 +1,6 @@
+import { tolerate } from '../../engine/errors';
 import { type Parley, Refusal } from '../../model';
+import { pageEnvironment } from '../shared/errors';
 
 /** Browsers offer notifications only over HTTPS and on this machine. */
 export const canNotify = (): boolean => 'Notification' in window && isSecureContext;
@@ -14,8 +16,5 @@ export async function turnOnNotifications(parley: Parley): Promise<boolean> {
   if ((await Notification.requestPermission()) !== 'granted') throw new Refusal({ code: 'push_forbidden' });
   parley.change({ notify: true });
   if (!canPush()) return false;
-  return parley.setPush(true).then(
-    () => true,
-    () => false,
-  );
+  return parley.setPush(true).then(() => true, tolerate(pageEnvironment, false));
 }

@@ -1,6 +1,7 @@
 /** Turns pushes into notifications, in the service worker. Every push shows something, or Safari ends the subscription. */
 import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
 import { type Environment, timeoutSignal } from '../../engine/environment';
+import { reportIfUnexpected, tolerate } from '../../engine/errors';
 import { NewsReader, type WireNews } from '../../engine/push/news';
 import { preferred, setLanguage, t } from '../shared/texts';
 import { wordingOf } from './wording';
@@ -43,7 +44,7 @@ export class PushHandler {
       await setLanguage(preferred(language ? [language] : navigator.languages));
       const outcome = { hasShown: false, hasRung: false, isComplete: false };
       const work = NewsReader.use(this.env, this.database, this.base, end, reader => this.showNews(reader, outcome));
-      await Promise.race([work.catch(() => undefined), late]);
+      await Promise.race([work.catch(tolerate(this.env)), late]);
       if (!outcome.hasShown || !outcome.isComplete) await this.showGeneral(outcome);
     });
     this.queue = handled.catch(() => undefined);
@@ -64,12 +65,15 @@ export class PushHandler {
 
     let failures = 0;
     for (const one of list.filter(isNew))
-      await this.showOne(reader, one, shownFor(one), true, outcome).catch(() => failures++);
+      await this.showOne(reader, one, shownFor(one), true, outcome).catch(e => {
+        reportIfUnexpected(this.env, e);
+        failures++;
+      });
     outcome.isComplete = list.length > 0 && failures === 0;
     for (const one of list.filter(one => !isNew(one))) {
       // If nothing is new, the push is about the first of the list.
       if (shownFor(one) || (one === list[0] && !outcome.hasShown))
-        await this.showOne(reader, one, shownFor(one), false, outcome).catch(() => undefined);
+        await this.showOne(reader, one, shownFor(one), false, outcome).catch(tolerate(this.env));
     }
   }
 

@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { LANGUAGE_KEY, pageBase, pushCache } from '../../base-url';
 import type { ChatId, Parley } from '../../model';
 import { useParley } from '../shared/context';
+import { reportUnexpected } from '../shared/errors';
 import { go, route } from '../shared/route';
 import { language } from '../shared/texts';
 import { closeAllNotifications, closeNotification } from './notify';
@@ -29,7 +30,7 @@ function leaveLanguage(code: string): void {
 
 function closeWhenVisible(): () => void {
   const close = (): void => {
-    if (document.visibilityState === 'visible') closeAllNotifications().catch(() => undefined);
+    if (document.visibilityState === 'visible') closeAllNotifications().catch(reportUnexpected);
   };
   close();
   document.addEventListener('visibilitychange', close);
@@ -40,7 +41,7 @@ function closeWhenRead({ conversations }: Parley): () => void {
   let before = new Set<ChatId>();
   return conversations.subscribe(all => {
     const unread = new Set(all.filter(chat => chat.unread > 0).map(({ id }) => id));
-    for (const id of before) if (!unread.has(id)) closeNotification(id).catch(() => undefined);
+    for (const id of before) if (!unread.has(id)) closeNotification(id).catch(reportUnexpected);
     before = unread;
   });
 }

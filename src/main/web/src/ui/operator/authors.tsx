@@ -9,6 +9,7 @@ import { Row } from '../components/row';
 import { showToast } from '../components/toast';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
+import { reportUnexpected } from '../shared/errors';
 import { usePerson } from '../shared/use-person';
 import { BoardCard, type NodeProps } from './board';
 import { bytes } from './figures';
@@ -26,10 +27,7 @@ export function LargestAuthors({ controls, state }: NodeProps): JSX.Element | nu
   // Each new state of the node loads the list again, also the one after a block.
   useEffect(() => {
     let wanted = true;
-    controls.authors().then(
-      found => wanted && setAuthors(found),
-      () => undefined,
-    );
+    controls.authors().then(found => wanted && setAuthors(found), reportUnexpected);
     return () => void (wanted = false);
   }, [state]);
   if (!authors) return null;

@@ -9,6 +9,7 @@ import { Strip } from '../components/strip';
 import { isReplaced } from '../network/membership';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
+import { copyDiagnostics } from '../shared/errors';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
 import { LockRows } from './lock';
@@ -32,11 +33,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
         >
           <Icon name="copy" label={t('words.copy')} />
         </Row>
-        <Row
-          label={t('advanced.report')}
-          detail={t('advanced.report.text')}
-          onClick={() => void copyText(parley.report())}
-        >
+        <Row label={t('diagnostics')} detail={t('diagnostics.text')} onClick={() => copyDiagnostics(parley)}>
           <Icon name="copy" />
         </Row>
       </Card>

@@ -1,19 +1,14 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { type Problem, Refusal } from '../../model';
+import { type Problem } from '../../model';
 import { describeProblem } from './descriptions';
+import { problemOf } from './errors';
 
 export interface Action {
   readonly busy: boolean;
   readonly problem: Problem | null;
   /** Returns true on success. After a failure, `problem` is set until the next run. */
   run(work: () => Promise<unknown>): Promise<boolean>;
-}
-
-export function problemOf(error: unknown): Problem {
-  if (error instanceof Refusal) return error.problem;
-  const isFull = error instanceof DOMException && error.name === 'QuotaExceededError';
-  return isFull ? { code: 'storage_full' } : { code: 'refused', detail: String(error) };
 }
 
 /** The state of an async action that may fail. Only one runs at a time. */

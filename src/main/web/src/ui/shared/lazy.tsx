@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Strip } from '../components/strip';
+import { reportUnexpected } from './errors';
 import { t } from './texts';
 
 /** A component whose script is loaded when it is shown for the first time. */
@@ -15,7 +16,10 @@ export function lazy<Props extends object>(
       if (loaded.peek()) return;
       load().then(
         component => (loaded.value = component),
-        () => setFailed(true),
+        error => {
+          reportUnexpected(error);
+          setFailed(true);
+        },
       );
     }, []);
     const Component = loaded.value;

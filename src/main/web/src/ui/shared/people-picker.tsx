@@ -8,6 +8,7 @@ import { Card, Row } from '../components/row';
 import { CheckRow } from '../components/switch';
 import { useColleagues } from '../network/use-colleagues';
 import { useParley } from './context';
+import { reportUnexpected } from './errors';
 import { filterPeople } from './filter-people';
 import { LinkField } from './link-field';
 import { Name, nameOf } from './person';
@@ -56,7 +57,7 @@ export function PeoplePicker({ chosen, onChange, without }: Props): JSX.Element 
     choose(address, true);
     show({ address, name: '' });
     // Without a connection the person stays nameless, and can still be chosen.
-    parley.people.lookUp(address).then(show, () => undefined);
+    parley.people.lookUp(address).then(show, reportUnexpected);
   };
   const openLinkField = (): void => {
     setShowsLinkField(true);

@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
+import { notLoaded } from '../../engine/errors';
 import en from '../../texts/en.json';
 
 type Plural = { one: string; other: string };
@@ -14,7 +15,8 @@ const LANGUAGES = {
   en: { name: 'English', load: () => Promise.resolve<Texts>(en) },
   de: {
     name: 'Deutsch',
-    load: async (): Promise<Texts> => (await import('../../texts/de.json', { with: { type: 'json' } })).default,
+    load: async (): Promise<Texts> =>
+      (await import('../../texts/de.json', { with: { type: 'json' } }).catch(notLoaded)).default,
   },
 };
 

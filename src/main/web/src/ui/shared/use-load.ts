@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Problem } from '../../model';
-import { problemOf } from './action';
+import { problemOf } from './errors';
 
 export interface Loaded<T> {
   /** The latest result. It stays while the next one loads, and after a failure. */
@@ -17,7 +17,10 @@ export function useLoad<T>(load: () => Promise<T>, inputs: readonly unknown[]): 
     let wanted = true;
     load().then(
       value => wanted && setState({ value, problem: null }),
-      error => wanted && setState(({ value }) => ({ value, problem: problemOf(error) })),
+      error => {
+        const problem = problemOf(error);
+        if (wanted) setState(({ value }) => ({ value, problem }));
+      },
     );
     return () => void (wanted = false);
   }, [...inputs, attempt]);

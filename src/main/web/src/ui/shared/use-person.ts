@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Address, Person } from '../../model';
 import { useParley } from './context';
+import { reportUnexpected } from './errors';
 
 const FIRST_DELAY_MS = 1_000;
 const LAST_DELAY_MS = 32_000;
@@ -19,7 +20,7 @@ export function usePerson(address: Address | undefined): Person | undefined {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const look = async (delay: number): Promise<void> => {
       const unknown: Person = { address, name: '' };
-      const found = await parley.people.lookUp(address).catch(() => unknown);
+      const found = (await parley.people.lookUp(address).catch(reportUnexpected)) ?? unknown;
       if (!wanted) return;
       setPerson(found);
       if (!found.name && delay <= LAST_DELAY_MS) timer = setTimeout(() => void look(2 * delay), delay);

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { Refusal } from '../../model';
 import { Button } from '../components/button';
 import { Sheet } from '../components/sheet';
-import { ErrorMessage, problemOf, useAction } from '../shared/action';
+import { ErrorMessage, useAction } from '../shared/action';
 import { useClickGuard } from '../shared/click-guard';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
@@ -15,7 +16,9 @@ export function FromWords({ onBack }: { onBack: () => void }): JSX.Element {
   const restore = (words: string): Promise<void> =>
     account
       .startWithWords(words)
-      .catch(e => (problemOf(e).code === 'words_no_account' ? setUnknown(words) : Promise.reject(e)));
+      .catch(e =>
+        e instanceof Refusal && e.problem.code === 'words_no_account' ? setUnknown(words) : Promise.reject(e),
+      );
   return (
     <Step icon="buoy" title={t('words')} text={t('signIn.words.text')} onBack={onBack}>
       <WordsForm action={t('signIn.restore')} onSubmit={restore} />

@@ -1,13 +1,14 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Field } from '../components/field';
+import { reportUnexpected } from '../shared/errors';
 import { t } from '../shared/texts';
 
 /** The name of a new account. While the user types it, the rest of the page is loaded. */
 export function useNewName(): [string, (name: string) => void] {
   const [name, setName] = useState('');
   // A failure is shown when the script is needed.
-  useEffect(() => void (name && import('../main-layout').catch(() => undefined)), [name === '']);
+  useEffect(() => void (name && import('../main-layout').catch(reportUnexpected)), [name === '']);
   return [name, setName];
 }
 

@@ -1,0 +1,62 @@
+/**
+ * The unexpected errors that "Copy diagnostics" lists. An error's message may quote a text, a name or a key, so it is
+ * never kept: only a standard type, and positions in the page's own scripts.
+ */
+import type { Time } from './model';
+
+const MAX_ERRORS = 20;
+const MAX_FRAMES = 12;
+
+const TYPES = [TypeError, RangeError, SyntaxError, ReferenceError, URIError, AggregateError, Error];
+
+/** A frame in a script that the build has named. The groups are the file, and the line with the column. */
+const FRAME = /^[^?#]*\/(worker\.js|[a-z]+-[A-Z2-7]{8}\.js)(?:[?#]\S*?)?(:\d+:\d+)\)?$/;
+
+export interface ErrorSummary {
+  readonly type: string;
+  /** Each is `file:line:column`. */
+  readonly frames: readonly string[];
+}
+
+interface Entry extends ErrorSummary {
+  /** When it happened last. */
+  readonly time: string;
+  readonly count: number;
+}
+
+export function summaryOf(error: unknown): ErrorSummary {
+  if (!(error instanceof Error)) return { type: typeof error, frames: [] };
+  const isOfBrowser = error instanceof DOMException && /^[A-Za-z]+Error$/.test(error.name);
+  const frames = stackWithoutMessage(error)
+    .split('\n')
+    .flatMap(line => FRAME.exec(line)?.slice(1).join('') ?? []);
+  return {
+    type: isOfBrowser ? error.name : TYPES.find(type => error instanceof type)!.name,
+    frames: frames.slice(0, MAX_FRAMES),
+  };
+}
+
+/** Chromium starts the stack with the message, whose lines may imitate frames. Empty if its end is not certain. */
+function stackWithoutMessage({ stack = '', message }: Error): string {
+  const prefix = /^.*?: /.exec(stack)?.[0];
+  if (!prefix) return stack;
+  const header = `${prefix}${message}\n`;
+  return stack.startsWith(header) ? stack.slice(header.length) : '';
+}
+
+/** Counts equal errors. When it is full, the error that has not happened for the longest time goes. */
+export class ErrorLog {
+  private readonly entries = new Map<string, Entry>();
+
+  add({ type, frames }: ErrorSummary, now: Time): void {
+    const key = [type, ...frames].join();
+    const count = 1 + (this.entries.get(key)?.count ?? 0);
+    this.entries.delete(key);
+    this.entries.set(key, { time: new Date(now).toISOString(), count, type, frames });
+    if (this.entries.size > MAX_ERRORS) this.entries.delete(this.entries.keys().next().value!);
+  }
+
+  list(): Entry[] {
+    return [...this.entries.values()];
+  }
+}

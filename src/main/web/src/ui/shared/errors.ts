@@ -1,0 +1,50 @@
+/** How the page reports the errors that it did not expect. */
+import { errorsChannel, pageBase } from '../../base-url';
+import { ErrorLog, type ErrorSummary, summaryOf } from '../../diagnostics';
+import { browserEnvironment } from '../../engine/browser/environment';
+import { isAbort, isExpected, isStorageFull, NotLoaded, reportIfUnexpected, tolerate } from '../../engine/errors';
+import { type Parley, type Problem, Refusal } from '../../model';
+import { showToast } from '../components/toast';
+import { copyText } from './clipboard';
+import { describeProblem } from './descriptions';
+
+const log = new ErrorLog();
+const keep = (summary: ErrorSummary): void => log.add(summary, Date.now());
+
+export const pageEnvironment = browserEnvironment(keep);
+
+/** A `catch` handler that reports the error unless it is expected. */
+export const reportUnexpected = tolerate(pageEnvironment);
+
+/** What to tell the user about an error. An unexpected one is reported too. */
+export function problemOf(error: unknown): Problem {
+  reportIfUnexpected(pageEnvironment, error);
+  if (error instanceof Refusal) return error.problem;
+  if (error instanceof NotLoaded) return { code: 'offline' };
+  if (isStorageFull(error)) return { code: 'storage_full' };
+  return isExpected(error) ? { code: 'refused', detail: String(error) } : { code: 'unexpected' };
+}
+
+/** Takes the errors that nothing has caught, and those of the service worker. */
+export function watchErrors(): void {
+  const take = (event: Event, error: unknown): void => {
+    event.preventDefault();
+    const problem = problemOf(error);
+    // Most of these come from a user's action. Those of a browser extension have no frame in the page's scripts.
+    if (isExpected(error) ? !isAbort(error) : summaryOf(error).frames.length > 0) showToast(describeProblem(problem));
+  };
+  // An event without an error is only a warning of the browser, for example about a ResizeObserver.
+  addEventListener('error', event => event.error && take(event, event.error));
+  addEventListener('unhandledrejection', event => take(event, event.reason));
+  new BroadcastChannel(errorsChannel(pageBase())).onmessage = ({ data }) => keep(data);
+}
+
+/** @param parley null if the engine has not started */
+export function diagnosticsOf(parley: Parley | null): string {
+  const script = document.querySelector<HTMLScriptElement>('script[src^="client/main"]');
+  const build = /main-(\w+)\.js$/.exec(script?.src ?? '')?.[1];
+  const all = { build, browser: navigator.userAgent, ...parley?.diagnostics(), errors: log.list() };
+  return JSON.stringify(all, undefined, 2);
+}
+
+export const copyDiagnostics = (parley: Parley | null): void => void copyText(diagnosticsOf(parley));

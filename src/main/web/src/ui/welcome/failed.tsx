@@ -1,0 +1,22 @@
+import type { JSX } from 'preact';
+import { useContext } from 'preact/hooks';
+import { Button } from '../components/button';
+import { ParleyContext } from '../shared/context';
+import { copyDiagnostics } from '../shared/errors';
+import { t } from '../shared/texts';
+import { Step, WelcomeFrame } from './frame';
+
+/** Replaces a page that could not start, or could not be drawn. It works without an engine. */
+export function Failed(): JSX.Element {
+  const parley = useContext(ParleyContext);
+  return (
+    <WelcomeFrame>
+      <Step icon="alert" title={t('failed.title')} text={t('failed.text')}>
+        <Button look="main" onClick={() => location.reload()}>
+          {t('failed.reload')}
+        </Button>
+        <Button onClick={() => copyDiagnostics(parley)}>{t('diagnostics')}</Button>
+      </Step>
+    </WelcomeFrame>
+  );
+}

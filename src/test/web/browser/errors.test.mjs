@@ -1,0 +1,117 @@
+// What the built page does with errors that it did not expect.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { Node } from '../nodes.mjs';
+import { launch } from './browser.mjs';
+import { connected, openAdvanced, openPage, press, start } from './user.mjs';
+
+const [{ url }, browser] = await Promise.all([new Node('local').start(), launch()]);
+after(() => browser.close());
+
+const PLANTED = /^Unexpected error: .*planted/;
+
+/** A page in which `plant` has run before the page's own script. */
+async function pageWith(context, plant, options = {}) {
+  const page = await openPage(browser, 'about:blank', { expectedErrors: PLANTED, ...options });
+  context.after(() => page.context().close());
+  await page.addInitScript(plant);
+  await page.goto(url);
+  return page;
+}
+
+async function diagnosticsOf(page) {
+  await press(page, /^Copy diagnostics/);
+  await page.getByText('Copied').waitFor();
+  const text = await page.evaluate(() => navigator.clipboard.readText());
+  assert.doesNotMatch(text, /planted|Ada|127\.0\.0\.1|0x/);
+  return JSON.parse(text);
+}
+
+test('a failed question about the storage is reported, and the page connects', async context => {
+  const page = await pageWith(context, () => {
+    navigator.storage.persisted = () => Promise.reject(new TypeError('planted for Ada'));
+  });
+  await Promise.all([page.waitForEvent('console', message => PLANTED.test(message.text())), start(page, 'Ada')]);
+  await connected(page);
+  await openAdvanced(page);
+
+  const { build, version, state, errors } = await diagnosticsOf(page);
+
+  assert.match(`${build} ${version} ${state}`, /^\w{8} \d+\.\d+\.\d+ live$/);
+  assert.deepEqual(
+    errors.map(({ type, count }) => [type, count]),
+    [['TypeError', 1]],
+  );
+  assert.match(errors[0].frames[0], /^\w+-\w{8}\.js:\d+:\d+$/);
+});
+
+test('a page whose sync has died says so', async context => {
+  const page = await pageWith(context, () => {
+    navigator.locks.request = () => Promise.reject(new TypeError('planted'));
+  });
+  await start(page, 'Ada');
+
+  await page.getByText('Something went wrong').waitFor();
+  assert.deepEqual((await diagnosticsOf(page)).problems, ['unexpected']);
+});
+
+test('a page that cannot start says so', async context => {
+  const page = await pageWith(context, () => {
+    indexedDB.open = () => {
+      throw new RangeError('planted');
+    };
+  });
+
+  await page.getByRole('heading', { name: 'Something went wrong' }).waitFor();
+  assert.equal((await diagnosticsOf(page)).errors[0].type, 'RangeError');
+});
+
+test('a screen that cannot be drawn is replaced by a notice, and a reload helps', async context => {
+  const page = await pageWith(context, () => undefined);
+  await start(page, 'Ada');
+  await page.evaluate(() => {
+    const create = document.createElementNS.bind(document);
+    document.createElementNS = (namespace, name) => {
+      if (name === 'code') throw new TypeError('planted');
+      return create(namespace, name);
+    };
+  });
+  await openAdvanced(page);
+
+  await page.getByRole('heading', { name: 'Something went wrong' }).waitFor();
+  assert.equal((await diagnosticsOf(page)).errors.length, 1);
+  await press(page, 'Reload');
+  await page.getByRole('button', { name: 'Settings' }).waitFor();
+});
+
+test('what nothing catches in the page or its service worker is in the diagnostics', async context => {
+  const page = await pageWith(context, () => undefined);
+  await page.evaluate(() => reportError(new TypeError('planted')));
+  await start(page, 'Ada');
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  await page
+    .context()
+    .serviceWorkers()[0]
+    .evaluate(() => reportError(new RangeError('planted')));
+  await page.evaluate(() => {
+    const rejection = { promise: Promise.resolve(), reason: new URIError('planted') };
+    dispatchEvent(new PromiseRejectionEvent('unhandledrejection', rejection));
+  });
+  await openAdvanced(page);
+
+  const { errors } = await diagnosticsOf(page);
+
+  assert.deepEqual(errors.map(({ type }) => type).sort(), ['RangeError', 'TypeError', 'URIError']);
+});
+
+test('a script that cannot be fetched is not reported', async context => {
+  const options = { serviceWorkers: 'block', expectedErrors: /^Failed to load resource/ };
+  const page = await pageWith(context, () => undefined, options);
+  await start(page, 'Ada');
+  await openAdvanced(page);
+  await page.route('**/operator-*.js', route => route.abort());
+
+  await page.evaluate(() => (location.hash = 'operator'));
+
+  await page.getByText('Couldn’t load this').waitFor();
+});

@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { afterEach, test, type TestContext } from 'node:test';
+import { Tabs } from 'engine/browser/tabs';
+import { fromJson, unbase64, unhex } from 'engine/bytes';
+import { Sealer } from 'engine/e2ee/sealer';
+import { isExpected } from 'engine/errors';
+import { Outbox } from 'engine/outbox';
+import { Refusal } from 'model';
+import { Unreachable } from 'engine/node/api';
+import { browser, closeAll, dialog, environmentOf, person, say, texts, until } from './people';
+
+afterEach(closeAll);
+
+const defect = new TypeError('a planted defect');
+
+function failOnce<T extends object>(context: TestContext, object: T, method: keyof T): void {
+  context.mock.method(object, method as never, () => Promise.reject(defect), { times: 1 });
+}
+
+test('errors are expected by their type, whatever they say', () => {
+  const full = new DOMException('', 'QuotaExceededError');
+  for (const e of [new Unreachable(), new Refusal({ code: 'offline' }), AbortSignal.abort().reason, full])
+    assert.ok(isExpected(e), String(e));
+  for (const e of [new TypeError('Failed to fetch'), new DOMException('', 'DataError'), 'AbortError', undefined])
+    assert.ok(!isExpected(e), String(e));
+});
+
+test('malformed input fails with an expected error', () => {
+  for (const parse of [unhex, unbase64, fromJson]) assert.throws(() => parse('?'), isExpected);
+});
+
+test('a sync that dies is reported and shown', async context => {
+  const ada = await browser();
+  const reports = environmentOf(ada).expectReports(defect);
+  failOnce(context, Tabs.prototype, 'lead');
+
+  await ada.account.start('Ada');
+
+  await until(() => ada.connection.value.state === 'offline', 'the end of the sync');
+  assert.deepEqual([reports.length, ada.diagnostics().problems], [1, ['unexpected']]);
+});
+
+test('a defect in sending is reported, and fails that message', async context => {
+  const [ada, ben] = [await person('Ada'), await person('Ben')];
+  const chat = await dialog(ada, ben);
+  const reports = environmentOf(ada).expectReports(defect);
+  failOnce(context, Sealer.prototype, 'seal');
+
+  await chat.send({ text: 'Hello' });
+
+  await until(() => chat.messages.value[0]?.delivery?.state === 'failed', 'the failure');
+  assert.deepEqual(chat.messages.value[0]!.delivery, { state: 'failed', problem: { code: 'unexpected' } });
+  assert.equal(reports.length, 1);
+});
+
+test('the outbox goes on after a run of it has failed', async context => {
+  const [ada, ben] = [await person('Ada'), await person('Ben')];
+  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
+  const reports = environmentOf(ada).expectReports(defect);
+  failOnce(context, Outbox.prototype, 'send');
+
+  await say(atAda, 'one', 'two');
+
+  await until(() => texts(atBen).join() === 'one,two', 'both messages');
+  assert.equal(reports.length, 1);
+});
