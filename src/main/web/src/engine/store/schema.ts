@@ -84,7 +84,6 @@ export interface Schema extends DBSchema {
   upgrades: { key: 'messages'; value: true };
 }
 
-export const VERSION = 5;
 export const CURRENT = 'current';
 export const SEALED_STORES = ['documents', 'messages', 'changes', 'files'] as const;
 export const STORES = [...SEALED_STORES, 'held', 'pieces', 'keyFile', 'keyState', 'lock', 'upgrades'] as const;
@@ -98,13 +97,14 @@ export interface Write {
   readonly stale: Set<number>;
 }
 
-export function upgrade(
-  db: IDBPDatabase<Schema>,
-  from: number,
-  _: unknown,
-  tx: IDBPTransaction<Schema, (typeof STORES)[number][], 'versionchange'>,
-): void {
-  if (from < 1) {
+type UpgradeTransaction = IDBPTransaction<Schema, (typeof STORES)[number][], 'versionchange'>;
+
+/** @param from the version before the whole upgrade; 0 for a new database */
+type Step = (db: IDBPDatabase<Schema>, tx: UpgradeTransaction, from: number) => void;
+
+/** Each step leads to the next version. To change the layout, add one at the end. */
+const STEPS: readonly Step[] = [
+  db => {
     const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
     documents.createIndex('type', 'type');
     documents.createIndex('tag', 'tag', { unique: true });
@@ -112,12 +112,13 @@ export function upgrade(
     messages.createIndex('tag', 'tag', { unique: true });
     messages.createIndex('closed', 'closed');
     db.createObjectStore('lock');
-  }
-  if (from < 2)
+  },
+  db => {
     db.createObjectStore('files', { keyPath: 'number', autoIncrement: true }).createIndex('tag', 'tag', {
       unique: true,
     });
-  if (from < 3) {
+  },
+  (db, tx, from) => {
     tx.objectStore('messages').createIndex('due', 'due');
     tx.objectStore('messages').createIndex('file', 'file');
     const changes = db.createObjectStore('changes', { keyPath: 'tag' });
@@ -125,16 +126,24 @@ export function upgrade(
     changes.createIndex('due', 'due');
     const upgrades = db.createObjectStore('upgrades');
     if (from > 0) void upgrades.put(true, 'messages');
-  }
-  if (from < 4) {
+  },
+  (db, tx) => {
     for (const name of SEALED_STORES) tx.objectStore(name).createIndex('slot', 'slot');
     db.createObjectStore('keyFile');
     db.createObjectStore('keyState');
-  }
-  const held = db.createObjectStore('held', { keyPath: 'number', autoIncrement: true });
-  held.createIndex('name', 'name', { unique: true });
-  held.createIndex('unsent', 'unsent');
-  db.createObjectStore('pieces');
+  },
+  db => {
+    const held = db.createObjectStore('held', { keyPath: 'number', autoIncrement: true });
+    held.createIndex('name', 'name', { unique: true });
+    held.createIndex('unsent', 'unsent');
+    db.createObjectStore('pieces');
+  },
+];
+
+export const VERSION = STEPS.length;
+
+export function upgrade(db: IDBPDatabase<Schema>, from: number, to: number | null, tx: UpgradeTransaction): void {
+  for (const step of STEPS.slice(from, to ?? VERSION)) step(db, tx, from);
 }
 
 /** Sorts messages as the node does. */
