@@ -7,7 +7,8 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import { env, random } from './environment';
 import { startProxy } from './proxy';
 import { announce, fill, sender } from './dialogs';
-import { browser, closeAll, environmentOf, nodes, person, texts, until } from './people';
+import { browser, closeAll, environmentOf, nodes, person, texts } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -3,8 +3,9 @@ import { after, test } from 'node:test';
 import { unbase64 } from 'engine/bytes';
 import { type Parley, Refusal } from 'model';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
-import { browser, closeAll, dialog, nodes, person, rowOf, say, storedIn, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, rowOf, say, storedIn, texts } from './people';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -40,8 +40,8 @@ import {
   restored,
   signingKeyOf,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -18,8 +18,8 @@ import {
   environmentOf,
   nodes,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -15,8 +15,8 @@ import {
   rowOf,
   say,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -21,9 +21,9 @@ import {
   say,
   storedIn,
   texts,
-  until,
 } from './people';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 after(closeAll);
 

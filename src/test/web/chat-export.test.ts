@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { addressOf, closeAll, dialog, nodes, person, say, texts, until } from './people';
+import { addressOf, closeAll, dialog, nodes, person, say, texts } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

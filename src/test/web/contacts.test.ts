@@ -15,8 +15,8 @@ import {
   restored,
   rowOf,
   say,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

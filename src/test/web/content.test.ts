@@ -16,8 +16,9 @@ import { isOneEmoji } from 'engine/conversation/emoji';
 import { NO_REACTIONS } from 'engine/conversation/reactions';
 import { MAX_CONTENT } from 'engine/e2ee/sealed';
 import { contentOf } from 'engine/views/contents';
-import { closeAll, dialog, nodes, person, texts, until } from './people';
+import { closeAll, dialog, nodes, person, texts } from './people';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -18,8 +18,8 @@ import {
   say,
   storedIn,
   texts,
-  until,
 } from './people';
+import { idle, until } from './wait';
 
 after(closeAll);
 
@@ -109,7 +109,7 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     });
   }
 
-  test('is completed at the next start if the page was closed', { timeout: 60_000 }, async context => {
+  test('is completed at the next start if the page was closed', async () => {
     const { ada, atAda, id } = await talk();
     ada.chats.delete(id);
     await until(() => texts(atAda).length === 0, 'the empty chat');
@@ -119,8 +119,8 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
     const again = await afterLongAbsence(ada);
 
     assert.equal(rowOf(again, id), undefined);
-    // No signal tells when the erasure has ended.
-    while (/old /.test(await storedIn(again))) context.signal.throwIfAborted();
+    await idle(again);
+    assert.doesNotMatch(await storedIn(again), /old /);
   });
 
   test('keeps the old messages away when the list is read again, and counts only the new ones', async () => {

@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { startProxy } from './proxy';
-import { browser, closeAll, closeTabs, dialog, environmentOf, nodes, person, texts, until } from './people';
+import { browser, closeAll, closeTabs, dialog, environmentOf, nodes, person, texts } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -21,10 +21,10 @@ import {
   previewIn,
   say,
   texts,
-  until,
   signingKeyOf,
   withImportedKey,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -7,7 +7,8 @@ import { isExpected } from 'engine/errors';
 import { Outbox } from 'engine/outbox';
 import { Refusal } from 'model';
 import { Unreachable } from 'engine/node/api';
-import { browser, closeAll, dialog, environmentOf, person, say, texts, until } from './people';
+import { browser, closeAll, dialog, environmentOf, person, say, texts } from './people';
+import { until } from './wait';
 
 afterEach(closeAll);
 

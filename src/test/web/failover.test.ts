@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
 import { after, before, describe, test, type TestContext } from 'node:test';
-import { setTimeout } from 'node:timers/promises';
 import { signal } from '@preact/signals';
 import { base64, concat, unhex, utf8 } from 'engine/bytes';
 import type { WireNetwork, WireNode } from 'engine/network/state';
@@ -26,11 +25,11 @@ import {
   openGroup,
   say,
   texts,
-  until,
 } from './people';
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
+import { until } from './wait';
 
 const SOME_PEER = '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr';
 const DAY = 86_400_000;
@@ -101,9 +100,11 @@ describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
     let key = '';
     await editDocuments(founder, 'account', account => (({ key } = account as { key: string }), account));
     const api = new Api(env, firstNode, keySigner(unhex(key)));
-    let described = await api.get<WireNetwork>('/network');
     // The second node may still be publishing its URL.
-    while (!described.nodes.every(({ url }) => url)) described = await api.get<WireNetwork>('/network');
+    const described = await until(async () => {
+      const answer = await api.get<WireNetwork>('/network');
+      return answer.nodes.every(({ url }) => url) && answer;
+    }, 'the URLs of both nodes');
     [first, second] = [described.nodes.find(one => one.this)!, described.nodes.find(one => !one.this)!];
     [network, secondUrl] = [described.id, `${second.url}/`];
     await connected((ada = await browser(firstNode, databaseOf(founder))));
@@ -222,7 +223,7 @@ describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
   /** A link that somebody else has made needs a moment to reach the second node. */
   async function knownAtSecond(code: string): Promise<void> {
     const visitor = await browser(secondUrl);
-    while (!(await visitor.joining.look(code).then(Boolean, () => false))) await setTimeout(100);
+    await until(() => visitor.joining.look(code).catch(() => false), 'the link at the second node');
     await closeTabs(visitor);
   }
 

@@ -12,6 +12,7 @@ import { formatOf } from '../../main/web/src/file-format';
 import { pictureIn } from '../../main/web/src/picture';
 import { pattern, SLICE } from './files';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 const examples = vectors('files');
 const { key } = examples;
@@ -110,11 +111,11 @@ test('large transfers leave a connection for pictures, of which the latest goes 
   const ask = (name: string) =>
     connections.use(name.startsWith('picture'), () => new Promise<void>(finish => started.set(name, finish)));
   const all = ['video 1', 'video 2', 'video 3', 'video 4', 'picture 1', 'picture 2', 'picture 3'].map(ask);
-  await new Promise(setImmediate);
+  await until(() => started.size >= 4, 'four requests');
   assert.deepEqual([...started.keys()], ['video 1', 'video 2', 'video 3', 'picture 1']);
 
   started.get('video 1')!();
   await all[0];
-  await new Promise(setImmediate);
+  await until(() => started.size >= 5, 'the next request');
   assert.deepEqual([...started.keys()].slice(4), ['picture 3']);
 });

@@ -43,8 +43,8 @@ import {
   say,
   storedIn,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -6,8 +6,9 @@ import { signal } from '@preact/signals';
 import { openDB } from 'idb';
 import type { HeldFile } from 'engine/store/schema';
 import type { Chat, ChatFile, FileState, Message, NewFile, Parley } from 'model';
-import { databaseOf, dialog, nodes, person, say, until } from './people';
+import { databaseOf, dialog, nodes, person, say } from './people';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 export const SLICE = 262_128;
 

@@ -7,8 +7,9 @@ import { readingOf } from 'engine/views/delivery';
 import type { WireMessage } from 'engine/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { env } from './environment';
-import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts, until } from './people';
+import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts } from './people';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 after(closeAll);
 

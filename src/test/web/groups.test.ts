@@ -15,10 +15,10 @@ import {
   person,
   restored,
   texts,
-  until,
   signingKeyOf,
   withImportedKey,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -11,7 +11,8 @@ import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { random } from './environment';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, restored, texts, until } from './people';
+import { browser, closeAll, dialog, nodes, person, restored, texts } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

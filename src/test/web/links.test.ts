@@ -15,9 +15,10 @@ import { MAX_OPS } from 'engine/rules/resolve';
 import { hlcAt } from 'engine/records';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
-import { addressOf, browser, closeAll, nodes, openGroup, person, rowOf, say, texts, until } from './people';
+import { addressOf, browser, closeAll, nodes, openGroup, person, rowOf, say, texts } from './people';
 import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -14,7 +14,8 @@ import type { Conversation } from 'model';
 import { env } from './environment';
 import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
-import { browser, closeAll, nodes, person, until } from './people';
+import { browser, closeAll, nodes, person } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

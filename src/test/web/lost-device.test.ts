@@ -1,7 +1,6 @@
 /** Lost devices, in a private network of their own at the link in PARLEY_SECOND_LINK. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { hex, unbase64 } from 'engine/bytes';
 import { parse } from 'engine/e2ee/sealed';
 import { sendOps } from 'engine/op-sender';
@@ -24,10 +23,10 @@ import {
   rowOf,
   say,
   texts,
-  until,
 } from './people';
 import { apiOf, codeOf, connected, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first'));
 
@@ -79,7 +78,7 @@ const changes = (chat: Chat): string[] =>
     content.type === 'member' ? content.change : content.type === 'new_account' ? content.type : [],
   );
 
-const sees = (chat: Chat, text: string): Promise<void> => until(() => texts(chat).includes(text), text);
+const sees = (chat: Chat, text: string) => until(() => texts(chat).includes(text), text);
 
 test('the stolen device is locked out, and the owner goes on in all chats', async () => {
   const dora = await colleague('Dora');
@@ -424,7 +423,7 @@ test('a backup from before the lock-out brings back its messages, and none of it
   await connected(phone);
   const read = () => phone.account.readCopy(backup, 'a passphrase');
   // The phone learns of the former key from the shared settings.
-  for (let tries = 0; (await read()).replaces && tries < 240; tries++) await sleep(250);
+  await until(async () => !(await read()).replaces, 'the former key');
 
   await (await read()).use();
 

@@ -20,10 +20,10 @@ import {
   rowOf,
   say,
   texts,
-  until,
 } from './people';
 import { apiOf, codeOf, connected, isOutside, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 const [{ firstLink, url: privateNode }] = await privateNetwork(new Node('first'));
 

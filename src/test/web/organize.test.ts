@@ -20,8 +20,8 @@ import {
   previewIn,
   rowOf,
   say,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

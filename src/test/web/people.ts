@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import { openParley } from 'engine/index';
 import { writeCopy } from 'engine/keys/copy';
@@ -14,6 +14,7 @@ import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 import { env, random, TestEnvironment } from './environment';
 import { Node } from './nodes.mjs';
+import { until } from './wait';
 
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
@@ -42,21 +43,6 @@ export async function person(name: string, node = first): Promise<Parley> {
   await parley.account.start(name);
   await until(() => parley.connection.value.state === 'live', `${name} is connected`);
   return parley;
-}
-
-/** Resolves as soon as signals say so. */
-export function until(condition: () => unknown, what: string, patienceMs = 60_000): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`never came: ${what}`)), patienceMs);
-    let done = false;
-    const stop = effect(() => {
-      if (done || !condition()) return;
-      done = true;
-      clearTimeout(timer);
-      resolve();
-      queueMicrotask(() => stop());
-    });
-  });
 }
 
 /** Opens the conversation with another one. */
@@ -144,11 +130,10 @@ export async function editDocuments(one: Parley, type: DocumentType, edit: (valu
 export async function afterLongAbsence(one: Parley): Promise<Parley> {
   await editDocuments(one, 'node', () => undefined);
   const tabs = new BroadcastChannel(databaseOf(one));
-  const listed = new Promise<void>(resolve => {
-    tabs.onmessage = ({ data }) => data.documents?.changed.get('current')?.value.listed && resolve();
-  });
+  let isListed = false;
+  tabs.onmessage = ({ data }) => (isListed ||= data.documents?.changed.get('current')?.value.listed);
   const again = await browser(first, databaseOf(one));
-  await listed;
+  await until(() => isListed, 'the list of chats');
   tabs.close();
   await until(() => !again.backfill.fetching.value, 'all messages');
   return again;

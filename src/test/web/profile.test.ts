@@ -17,8 +17,8 @@ import {
   rowOf,
   say,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

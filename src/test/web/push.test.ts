@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
 import { startProxy } from './proxy';
-import { browser, closeAll, nodes, person, until } from './people';
+import { browser, closeAll, nodes, person } from './people';
+import { until } from './wait';
 
 /** The push service of a browser, with one subscription at most. */
 class FakePushManager {
@@ -94,14 +95,6 @@ beforeEach(() => {
 after(closeAll);
 after(() => Reflect.deleteProperty(globalThis, 'navigator'));
 
-/** Waits for what the node learns a moment later. */
-async function eventually(condition: () => boolean): Promise<void> {
-  for (let tries = 0; !condition(); tries++) {
-    assert.ok(tries < 5_000, `never came: ${condition}`);
-    await new Promise(resolve => setTimeout(resolve, 10));
-  }
-}
-
 /**
  * The first tab of a new user. It connects before it subscribes, since it would otherwise renew the subscription then.
  */
@@ -126,7 +119,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
     await ada.setPush(false);
     assert.equal(ada.me.value!.push, undefined);
     assert.equal(push.subscription, null);
-    await eventually(() => pushes.subscriptions.size === 0);
+    await until(() => pushes.subscriptions.size === 0, 'the end of the subscription at the node');
     link.close();
   });
 
@@ -136,7 +129,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
     await ada.setPush(true);
     await ada.account.remove();
     assert.equal(push.subscription, null);
-    await eventually(() => pushes.subscriptions.size === 0);
+    await until(() => pushes.subscriptions.size === 0, 'the end of the subscription at the node');
     link.close();
   });
 
@@ -177,11 +170,15 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
     let tellKey = (): void => undefined;
     pushes.ready = new Promise(resolve => (tellKey = resolve));
     const next = await browser(link.url, name);
-    await eventually(() => pushes.requests.filter(request => request === 'GET /push').length === 2);
+    await until(
+      () => pushes.requests.filter(request => request === 'GET /push').length === 2,
+      'the second request for the key',
+    );
     await tab.setPush(false);
     tellKey();
-    await eventually(
+    await until(
       () => pushes.requests.includes('DELETE /push/2') && pushes.subscriptions.size === 0 && push.subscription === null,
+      'the end of both subscriptions',
     );
     assert.equal(next.me.value!.push, undefined);
     link.close();
@@ -194,7 +191,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
     push.fails = new DOMException('no service', 'AbortError');
     pushes.key = Buffer.from([4, 1, 2, 3]);
     const next = await browser(link.url, name);
-    await eventually(() => push.subscription === null);
+    await until(() => push.subscription === null, 'the end of the subscription in the browser');
     await until(() => next.connection.value.state === 'live', 'the connection');
     assert.equal(next.me.value!.push, '1');
 

@@ -8,9 +8,10 @@ import { addressOf, newPrivateKey } from 'engine/signing';
 import type { Parley } from 'model';
 import { announce, fill, sender } from './dialogs';
 import { env, random } from './environment';
-import { browser, closeAll, dialog, nodes, person, say, storedIn, texts, until, withImportedKey } from './people';
+import { browser, closeAll, dialog, nodes, person, say, storedIn, texts, withImportedKey } from './people';
 import { startProxy } from './proxy';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 after(closeAll);
 

@@ -11,8 +11,9 @@ import { inboxKey } from 'engine/e2ee/keys';
 import { hlcAt } from 'engine/records';
 import type { Parley } from 'model';
 import { env, random } from './environment';
-import { addressOf, closeAll, dialog, nodes, person, previewIn, restored, say, until } from './people';
-import { atNode, blocking, eventually, keysOf, post, sent } from './shared-settings';
+import { addressOf, closeAll, dialog, nodes, person, previewIn, restored, say } from './people';
+import { atNode, blocking, keysOf, post, sent } from './shared-settings';
+import { until } from './wait';
 
 after(closeAll);
 
@@ -59,7 +60,7 @@ test('a secret that was replaced no longer counts, and the map is sent again wit
   await post(stolen, [blocking(somebody())], { to: renewed.inbox.public });
   await post(renewed, [blocking(somebody())], { to: stolen.inbox.public });
   await assertNobodyElseIsBlocked(ada);
-  const again = await eventually(
+  const again = await until(
     async () => (await atNode(renewed)).flat().find(({ kind }) => kind === Kind.setting),
     'the map under the new key',
   );

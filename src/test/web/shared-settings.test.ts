@@ -26,11 +26,11 @@ import {
   say,
   storedIn,
   texts,
-  until,
 } from './people';
 import { startProxy } from './proxy';
-import { atNode, blocking, documentsOf, eventually, keysOf, post, sent } from './shared-settings';
+import { atNode, blocking, documentsOf, keysOf, post, sent } from './shared-settings';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 after(closeAll);
 
@@ -164,7 +164,7 @@ test('changes reach the other device, and a deleted chat is erased there', async
 
   await ada.chats.delete(chat.id).commit();
   await until(() => !rowOf(phone, chat.id), 'the deletion');
-  await eventually(async () => !(await storedIn(phone)).includes('a secret plan'), 'that the text is erased');
+  await until(async () => !(await storedIn(phone)).includes('a secret plan'), 'that the text is erased');
   await say(await dialog(ben, ada), 'still there?');
   await until(() => previewIn(phone, chat.id) === 'still there?', 'the chat again');
   await phone.open(chat.id);
@@ -185,7 +185,7 @@ test('a change that was made offline is sent later, and loses against a newer on
   phone.chats.mute(first, Infinity);
   phone.chats.mute(second, Infinity);
   const mutes = async () => (await documentsOf(phone, 'entry')).filter(({ kind }) => kind === Kind.muted);
-  await eventually(
+  await until(
     async () => (await mutes()).length === 2 && (await mutes()).every(({ time }) => time < Date.now()),
     'the mutes',
   );
@@ -215,7 +215,7 @@ test('all entries are sent again with their old times before the node deletes th
     (entry as StoredEntry).kind === 200 ? { ...entry, sent: Date.now() - (days / 2) * DAY } : entry,
   );
   await browser(nodes[0], databaseOf(ada));
-  const [whole] = await eventually(() => atNode(keys).then(all => all.length > before && all), 'the whole map');
+  const [whole] = await until(() => atNode(keys).then(all => all.length > before && all), 'the whole map');
   assert.deepEqual(
     whole!.filter(({ kind }) => kind !== Kind.device),
     [unknown, unreadable, blocking(pest, unknown.time)],

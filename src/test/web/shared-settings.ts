@@ -14,6 +14,7 @@ import { controlOf, type WireMessage } from 'engine/wire';
 import type { Address, Parley } from 'model';
 import { env, random } from './environment';
 import { databaseOf, nodes } from './people';
+import { until } from './wait';
 
 export async function documentsOf<T extends DocumentType>(one: Parley, type: T) {
   const db = await Database.open(env, databaseOf(one), () => undefined);
@@ -77,15 +78,6 @@ export async function atNode({ api, inbox }: Keys): Promise<Entry[][]> {
   });
 }
 
-/** Resolves with the first answer that is not falsy, for what no signal tells. */
-export async function eventually<T>(ask: () => Promise<T | undefined | false>, what: string): Promise<T> {
-  for (const end = Date.now() + 60_000; Date.now() < end; await new Promise(resolve => setTimeout(resolve, 50))) {
-    const answer = await ask();
-    if (answer) return answer;
-  }
-  throw new Error(`never came: ${what}`);
-}
-
 /** Waits until a device has sent an entry that fits. */
 export const sent = (one: Parley, fits: (entry: Entry) => boolean) =>
-  eventually(async () => (await documentsOf(one, 'entry')).find(entry => entry.sent > 0 && fits(entry)), 'the entry');
+  until(async () => (await documentsOf(one, 'entry')).find(entry => entry.sent > 0 && fits(entry)), 'the entry');

@@ -3,7 +3,6 @@ import 'fake-indexeddb/auto';
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { openDB } from 'idb';
 import { Tabs } from 'engine/browser/tabs';
 import { base64 } from 'engine/bytes';
@@ -25,6 +24,7 @@ import { newOutgoing } from 'engine/messages/outgoing';
 import { env, random } from './environment';
 import { heldBy, NOTHING_HELD } from './files';
 import { copyOf } from './people';
+import { until } from './wait';
 
 const DAY = 86_400_000;
 const CHAT = 'c'.repeat(64);
@@ -208,7 +208,7 @@ async function readableOf(name: string, leftovers: Awaited<ReturnType<typeof cop
 
 async function renewal(name: string): Promise<void> {
   const db = await openDB(name);
-  while ((await db.get('keyState', 'current')).stale.length > 0) await sleep(20);
+  await until(async () => (await db.get('keyState', 'current')).stale.length === 0, 'the new keys');
   db.close();
 }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { closeAll, dialog, person, texts, until } from './people';
+import { closeAll, dialog, person, texts } from './people';
+import { until } from './wait';
 
 after(closeAll);
 

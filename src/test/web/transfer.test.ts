@@ -22,8 +22,8 @@ import {
   person,
   say,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 describe('the history for a new device', { skip: nodes.length === 0 }, () => {
   const FILE = pattern(700_000);

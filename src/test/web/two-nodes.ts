@@ -5,9 +5,10 @@ import { signal } from '@preact/signals';
 import type { NodeList } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { Node, privateNetwork } from './nodes.mjs';
-import { browser, databaseOf, until } from './people';
+import { browser, databaseOf } from './people';
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
+import { until } from './wait';
 
 export const bothNodes = await privateNetwork(new Node('first'), new Node('second'));
 export const [{ firstLink: twoNodesLink, url: firstNode }] = bothNodes;
@@ -39,7 +40,7 @@ export async function behindProxy(
   return { one, proxy, list };
 }
 
-export const usesNode = (one: Parley, url: string | undefined): Promise<void> =>
+export const usesNode = (one: Parley, url: string | undefined) =>
   until(
     () => one.connection.value.elsewhere?.url === url && one.connection.value.state === 'live',
     `the connection to ${url ?? 'its own node'}`,

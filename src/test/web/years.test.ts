@@ -27,8 +27,8 @@ import {
   rowOf,
   say,
   texts,
-  until,
 } from './people';
+import { until } from './wait';
 
 const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).start();
 const node = server.url;

@@ -89,6 +89,11 @@ export interface Parley {
   onArrival(listener: (arrival: Arrival) => void): () => void;
   /** Calls `listener` for messages that were edited, deleted or have disappeared, so that their notifications can go. */
   onOutdated(listener: (chat: ChatId, messages: readonly MessageId[]) => void): () => void;
+  /**
+   * Resolves when this tab has no background work, request, received event or send in progress. Work that waits for a
+   * timer, such as the next attempt, does not count.
+   */
+  idle(): Promise<void>;
   /** The engine's state for a bug report. */
   diagnostics(): Diagnostics;
 }

@@ -633,6 +633,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       outdatedListeners.add(listener);
       return () => outdatedListeners.delete(listener);
     },
+    idle: async () => undefined,
     diagnostics: () => ({ phase: 'ready', state: 'live', catchingUp: false, origin: 'this_machine', problems: [] }),
     describe: change,
     arrive: (author, id, words, more) => {

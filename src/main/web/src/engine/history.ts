@@ -121,7 +121,7 @@ export class History {
    */
   async fetchRange(id: ChatId, { from, before }: Range, limit: number) {
     const { api, store } = this.session;
-    const giveWay = () => Promise.allSettled([store.db.settled(), ...this.fetching.values()]);
+    const giveWay = () => Promise.allSettled([store.db.activity.settled(), ...this.fetching.values()]);
     const { era } = this;
     const chat = store.tables.chat.at(id).peek()!;
     const { messages: wires, next } = await api.get<MessagesPage>(

@@ -40,7 +40,7 @@ export async function keepValid<T>(
 }
 
 /** Yields to the event loop. Unlike `setTimeout`, this is not throttled to one second in a hidden page. */
-function nextTask(): Promise<void> {
+export function nextTask(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   return new Promise(resolve => {
     port1.onmessage = () => {

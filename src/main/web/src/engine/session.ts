@@ -1,4 +1,5 @@
 import type { Address } from '../model';
+import { Activity } from './activity';
 import type { Environment } from './environment';
 import type { Api } from './node/api';
 import type { Person } from './store/documents';
@@ -19,4 +20,8 @@ export interface Session {
   readonly api: Api;
   /** Takes work that nobody waits for. A storage failure is shown to the user, and an unexpected error is reported. */
   readonly background: (work: Promise<unknown>) => void;
+  /** Like `background`, for a loop that may wait for ever. Only the steps that it tracks keep the engine busy. */
+  readonly loop: (work: Promise<unknown>) => void;
+  /** The work in progress, which includes all that `background` has taken. */
+  readonly activity: Activity;
 }

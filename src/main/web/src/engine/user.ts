@@ -1,6 +1,7 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
+import { Activity } from './activity';
 import { isStorageFull, reportIfUnexpected, tolerate } from './errors';
 import { Api } from './node/api';
 import type { Siblings } from './node/siblings';
@@ -179,8 +180,14 @@ export class User {
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
     const away = () => store.tables.nodes.at('current').peek()?.away;
     const api = new Api(store.env, base.href, keySigner(unhex(account.key)), away, undefined, siblings);
-    const background = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
-    const user: User = new User({ self: account.address, env: store.env, store, api, background }, base, arrived);
+    const activity = new Activity();
+    const loop = (work: Promise<unknown>): void => void work.catch(e => user.failed(e));
+    const background = (work: Promise<unknown>): void => loop(activity.track(work));
+    const user: User = new User(
+      { self: account.address, env: store.env, store, api, background, loop, activity },
+      base,
+      arrived,
+    );
     background(user.deletions.finish());
     background(new Eraser(user.session, user.groups, user.messages, user.end.signal).start());
     user.followNode();
@@ -307,7 +314,7 @@ export class User {
         );
       }
       const waits = this.outbox.ready.length > 0;
-      if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.background(this.sync.send()));
+      if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.loop(this.sync.send()));
     });
     const stops = [
       stop,

@@ -1,23 +1,27 @@
 import { effect, type ReadonlySignal } from '@preact/signals';
+import { sleep } from '../environment';
 import type { Session } from '../session';
 import { backOff } from './connections';
 
 /**
  * Runs `work` while `isDue` holds, one run at a time. After a run that fails or returns false it pauses, longer each
- * time, unless `isDue` has changed meanwhile. Returns how to stop.
+ * time, unless `isDue` has changed meanwhile. A run that returns a number pauses for so many milliseconds.
+ * Returns how to stop.
  */
 export function whileDue(
   { env, background }: Session,
   isDue: ReadonlySignal<boolean>,
-  work: (signal: AbortSignal) => Promise<boolean>,
+  work: (signal: AbortSignal) => Promise<boolean | number>,
 ): () => void {
   let last = Promise.resolve();
   const repeat = async (signal: AbortSignal): Promise<void> => {
     for (let failures = 0; !signal.aborted;) {
       const run = work(signal);
       background(run);
-      if (await run.catch(() => false)) failures = 0;
-      else await backOff(env, failures++, signal);
+      const outcome = await run.catch(() => false);
+      if (outcome === false) await backOff(env, failures++, signal);
+      else failures = 0;
+      if (typeof outcome === 'number') await sleep(env, outcome, signal);
     }
   };
   return effect(() => {

@@ -73,7 +73,7 @@ export class Uploads {
     const [lane, stop] = [laneOf(outgoing), new AbortController()];
     this.running.set(lane, { id: outgoing.id, stop });
     const work = this.persist(outgoing.id, { isUrgent: lane === 'small', signal: stop.signal });
-    this.parts.session.background(work);
+    this.parts.session.loop(work);
     // If not even a failure can be stored, the next attempt must not follow at once.
     void work
       .catch(() => backOff(this.parts.session.env, Infinity, stop.signal))
@@ -90,7 +90,7 @@ export class Uploads {
     if (!isEncrypted(outgoing.at(id).peek()!)) return this.parts.encryptor.settle(id);
     for (let failures = 0, restarts = 0; !signal.aborted; failures++) {
       try {
-        await this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0));
+        await this.parts.session.activity.track(this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0)));
         return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
       } catch (e) {
         if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);

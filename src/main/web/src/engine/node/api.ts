@@ -1,5 +1,6 @@
 /** Signed requests to the node in use. */
 import { type Access, Refusal } from '../../model';
+import { Activity } from '../activity';
 import { fromJson, utf8 } from '../bytes';
 import { type Environment, timeoutSignal } from '../environment';
 import { ExpectedError } from '../errors';
@@ -93,6 +94,8 @@ interface Binary {
 type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<string, string> };
 
 export class Api {
+  /** The requests in progress. A stream counts until its headers have arrived. */
+  readonly activity = new Activity();
   private info: Promise<NodeInfo> | undefined;
   /** The peer id of the other node that `info` is about. */
   private infoOf: string | undefined;
@@ -146,7 +149,7 @@ export class Api {
   node(fresh = false): Promise<NodeInfo> {
     const peer = this.away()?.peer;
     if (!this.info || fresh || peer !== this.infoOf) {
-      const asked = this.ask(peer);
+      const asked = this.activity.track(this.ask(peer));
       this.infoOf = peer;
       this.info = asked;
       asked.catch(() => {
@@ -172,12 +175,12 @@ export class Api {
 
   /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
   async get<T>(path: string): Promise<T> {
-    return jsonOf(await this.request('GET', path));
+    return this.activity.track(jsonOf<T>(await this.request('GET', path)));
   }
 
   /** Sends a signed POST whose body is not itself a record. */
   async post<T>(path: string, body: unknown): Promise<T> {
-    return jsonOf(await this.request('POST', path, JSON.stringify(body)));
+    return this.activity.track(jsonOf<T>(await this.request('POST', path, JSON.stringify(body))));
   }
 
   /** Sends a signed request; resolves when the headers of the response have arrived. */
@@ -239,7 +242,7 @@ export class Api {
 
   async write<T>(write: SignedWrite): Promise<T> {
     const init = { method: write.method, body: write.body || null, headers: this.headers(write, write.body) };
-    return jsonOf(await this.fetch(write.path, init));
+    return this.activity.track(jsonOf<T>(await this.fetch(write.path, init)));
   }
 
   /** Creates a signature. Group ops need it directly, because their signature is in the body. */
@@ -266,7 +269,7 @@ export class Api {
     const signal = firstOf(init.signal ?? timeoutSignal(this.env, TIMEOUT_MS), this.end ?? this.running.signal);
     for (let attempt = 1; ; attempt++) {
       try {
-        return await this.fetchOnce(path, { ...init, signal });
+        return await this.activity.track(this.fetchOnce(path, { ...init, signal }));
       } catch (e) {
         if (attempt < attemptsAfter(e, this.siblings.exist) && !signal.aborted && url === this.url) continue;
         if (e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'not_this_node')) {

@@ -65,7 +65,7 @@ export class Failover {
       }),
       this.network.nodes.subscribe(nodes => nodes && this.learn(() => this.learnRoster(nodes))),
     ];
-    void this.check();
+    this.session.background(this.check());
     return () => {
       stops.forEach(stop => stop());
       this.cancelWatch?.();
@@ -76,7 +76,7 @@ export class Failover {
   failed(e: unknown): void {
     if (!isFailure(e)) return;
     this.isSuspect = true;
-    void this.check();
+    this.session.background(this.check());
   }
 
   /** Called with each answer of the node in use to `GET /node`. Fails if the page has gone on at another instead. */
@@ -105,7 +105,8 @@ export class Failover {
         this.checking = undefined;
         this.cancelWatch?.();
         const pause = hasNode && !globalThis.document?.hidden ? WATCH_MS : SLOW_WATCH_MS;
-        if (!this.end.aborted) this.cancelWatch = this.session.env.after(pause, () => void this.check());
+        if (!this.end.aborted)
+          this.cancelWatch = this.session.env.after(pause, () => this.session.background(this.check()));
       });
     return this.checking;
   }
@@ -190,7 +191,7 @@ export class Failover {
 
   /** Lists are stored one at a time. After a failure the next answer of the node brings another attempt. */
   private learn(work: () => Promise<void>): void {
-    this.learning = this.learning.then(work).catch(tolerate(this.session.env));
+    this.learning = this.session.activity.track(this.learning.then(work)).catch(tolerate(this.session.env));
   }
 
   /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */

@@ -80,7 +80,10 @@ export class Sync {
     this.env = parts.session.env;
     this.connection = new Connection(
       this.env,
-      (signal, heard) => this.listen(signal, heard),
+      (signal, heard) => {
+        const caughtUp = parts.session.activity.begin();
+        return this.listen(signal, heard, caughtUp).finally(caughtUp);
+      },
       e => this.lost(e),
     );
   }
@@ -94,7 +97,7 @@ export class Sync {
     this.end = end;
     const stopChecking = this.env.every(CHECK_NODE_MS, () => {
       // The event stream decides whether the node is reachable.
-      if (this.status.state === 'live') this.checkNode().catch(tolerate(this.env));
+      if (this.status.state === 'live') this.parts.session.background(this.checkNode());
     });
     const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
@@ -151,7 +154,7 @@ export class Sync {
     return this.parts.network.roster !== undefined && this.node.at('current').peek()?.peer === this.peer;
   }
 
-  private async listen(signal: AbortSignal, heard: () => void): Promise<void> {
+  private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
     const { peer_id: peer } = await this.checkNode(true);
     const known = this.node.at('current').peek();
     const cursor = known?.peer === peer ? known.cursor : undefined;
@@ -164,7 +167,8 @@ export class Sync {
     this.setProblem(undefined, 'not_invited', 'node_removed', 'refused', 'unexpected');
     for await (const event of readEvents(response.body!, heard)) {
       if (event.type === 'end') return;
-      await this.take(event, peer);
+      await this.parts.session.activity.track(this.take(event, peer));
+      if (event.type === 'ready') caughtUp();
       if (event.id && event.type !== 'signal')
         await this.node.change('current', old => old && { ...old, cursor: event.id });
     }
@@ -397,7 +401,7 @@ export class Sync {
     try {
       while (this.sendAgain && !this.end?.aborted) {
         this.sendAgain = false;
-        const outcome = await this.parts.outbox.send();
+        const outcome = await this.parts.session.activity.track(this.parts.outbox.send());
         this.setProblem(undefined, 'busy', 'node_unavailable', 'node_full', 'clock');
         if (outcome === 'unreachable') this.connection.renew();
         if (typeof outcome === 'object') {

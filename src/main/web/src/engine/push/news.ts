@@ -1,5 +1,6 @@
 /** Finds out what a push is about, without a page. The node only says where to look; the message is verified as ever. */
 import type { Address, ChatId, Conversation, Message, MessageId } from '../../model';
+import { Activity } from '../activity';
 import { Tabs } from '../browser/tabs';
 import { unhex } from '../bytes';
 import { isUnread, mutedUntil } from '../chat-state';
@@ -80,7 +81,17 @@ export class NewsReader {
         end,
       );
       const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
-      return await work(new NewsReader({ self: account.address, env, store, api, background }));
+      return await work(
+        new NewsReader({
+          self: account.address,
+          env,
+          store,
+          api,
+          background,
+          loop: background,
+          activity: new Activity(),
+        }),
+      );
     } finally {
       store.db.close();
       store.tabs.close();

@@ -1,6 +1,7 @@
 /** The database of this browser: documents, and the messages of each chat in their order. */
 import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
+import { Activity } from '../activity';
 import type { Environment } from '../environment';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
@@ -138,9 +139,9 @@ export class Database {
     });
   }
 
-  /** Resolves when the reads and writes that are running now have ended. */
-  settled(): Promise<void> {
-    return this.transactions.settled();
+  /** The reads and writes in progress. */
+  get activity(): Activity {
+    return this.transactions.activity;
   }
 
   /** The changes of a message that this device does not have. */

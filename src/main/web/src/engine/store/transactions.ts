@@ -1,5 +1,6 @@
 /** Runs transactions with the current keys of the rows, and renews the keys of what was erased. */
 import type { IDBPDatabase } from 'idb';
+import { Activity } from '../activity';
 import { hex } from '../bytes';
 import type { Cancel, Environment } from '../environment';
 import { ExpectedError, tolerate } from '../errors';
@@ -33,7 +34,7 @@ export class Transactions {
   private keys: Keys | undefined;
   /** Transactions start in the order of the calls, even if one has to read the keys first. */
   private queue: Promise<unknown> = Promise.resolve();
-  private readonly running = new Set<Promise<unknown>>();
+  readonly activity = new Activity();
   private isClosed = false;
   private cancelRenewal: Cancel | undefined;
 
@@ -78,19 +79,11 @@ export class Transactions {
   }
 
   private track<T>(work: Promise<T>): Promise<T> {
-    this.running.add(work);
-    return work
-      .catch(e => {
-        // Work may still be running when the engine ends.
-        const isLate = this.isClosed && e instanceof DOMException && e.name === 'InvalidStateError';
-        throw isLate ? new DOMException('the database is closed', 'AbortError') : e;
-      })
-      .finally(() => this.running.delete(work));
-  }
-
-  /** Resolves when the reads and writes that are running now have ended. */
-  async settled(): Promise<void> {
-    await Promise.allSettled(this.running);
+    return this.activity.track(work).catch(e => {
+      // Work may still be running when the engine ends.
+      const isLate = this.isClosed && e instanceof DOMException && e.name === 'InvalidStateError';
+      throw isLate ? new DOMException('the database is closed', 'AbortError') : e;
+    });
   }
 
   /** Encrypts everything again for another vault. */

@@ -1,13 +1,13 @@
 /** Copies the history to a device that was just linked. This folder is loaded lazily, by the leader tab. */
 import { computed } from '@preact/signals';
 import { whileDue } from '../files/chore';
-import { backOff } from '../files/connections';
 import type { User } from '../user';
 import { Receiver } from './receiver';
 import { Sender } from './sender';
 
-/** The pause between two looks at the other device's notes doubles so often, up to four seconds. */
-const DOUBLINGS = 4;
+/** The pause between two looks at the other device's notes doubles each time. */
+const FIRST_PAUSE_MS = 250;
+const LONGEST_PAUSE_MS = 4_000;
 
 /** Works on a transfer whenever the device is connected and has room, until it is over or until `end`. */
 export function runTransfer(user: User, id: string, end: AbortSignal): void {
@@ -20,8 +20,8 @@ export function runTransfer(user: User, id: string, end: AbortSignal): void {
   });
   let idle = 0;
   const stop = whileDue(user.session, isDue, async signal => {
-    if (await side.step(signal)) idle = 0;
-    else await backOff(user.session.env, Math.min(idle++, DOUBLINGS), signal);
+    if (!(await side.step(signal))) return Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** idle++);
+    idle = 0;
     return true;
   });
   end.addEventListener('abort', stop);
