@@ -32,7 +32,10 @@ const find = (chat: Chat, text: string): Message | undefined =>
 
 /** Waits until a text is in a chat, and sent. */
 async function idOf(chat: Chat, text: string): Promise<string> {
-  await until(() => find(chat, text) && !['waiting', 'sending'].includes(find(chat, text)!.delivery?.state!), text);
+  await until(
+    () => find(chat, text) && !['waiting', 'sending'].includes(find(chat, text)!.delivery?.state ?? ''),
+    text,
+  );
   return find(chat, text)!.id;
 }
 
@@ -266,7 +269,7 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(await heldBy(ada), NOTHING_HELD);
 
     const copy = await openGroup(await restored(ben), id);
-    assert.equal(`${await loaded(copy.file(await idOf(copy, 'plan'), 0))}`, 'the plan');
+    assert.equal(String(await loaded(copy.file(await idOf(copy, 'plan'), 0))), 'the plan');
     assert.deepEqual(find(copy, 'plan')!.content, {
       type: 'text',
       text: 'plan',

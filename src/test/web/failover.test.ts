@@ -1,6 +1,7 @@
 /** The page goes on at another node. */
 import assert from 'node:assert/strict';
 import { type IncomingMessage, request, type ServerResponse } from 'node:http';
+import { json } from 'node:stream/consumers';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
 import { base64, concat, unhex, utf8 } from 'engine/bytes';
@@ -41,9 +42,7 @@ function fromNode(incoming: IncomingMessage): Promise<any> {
   const { 'accept-encoding': _, ...headers } = incoming.headers;
   return new Promise((resolve, reject) => {
     const { method, url } = incoming;
-    const outgoing = request(new URL(url!, firstNode), { method, headers }, async response =>
-      resolve(JSON.parse(Buffer.concat(await response.toArray()).toString())),
-    );
+    const outgoing = request(new URL(url!, firstNode), { method, headers }, response => resolve(json(response)));
     incoming.pipe(outgoing.on('error', reject));
   });
 }

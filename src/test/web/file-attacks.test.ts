@@ -15,6 +15,7 @@ import { env, random } from './environment';
 import { fileProxy, fileWith, heldBy, loaded, NOTHING_HELD, pattern, settled, SLICE } from './files';
 import { addressOf, closeAll, nodes, person } from './people';
 import { vectors } from './vectors';
+import { until } from './wait';
 
 after(closeAll);
 
@@ -109,11 +110,9 @@ describe('attacks with files', { skip: nodes.length === 0 }, () => {
     await loaded(await ada.attach('original', item));
 
     const copy = await mallory.attach('copy', item);
-    const state = new Promise(resolve =>
-      copy.state.subscribe(({ state }) => !/absent|loading/.test(state) && resolve(state)),
-    );
     copy.load();
-    assert.equal(await state, 'arriving');
+    await until(() => !/absent|loading/.test(copy.state.value.state), 'the answer');
+    assert.equal(copy.state.value.state, 'arriving');
     await ben.chats.delete(mallory.context.chat).commit();
     assert.equal((await heldBy(ben)).pieces, 2);
   });

@@ -246,7 +246,7 @@ describe('sending files', { skip: nodes.length === 0 }, () => {
     link.answer = () => false;
     await atAda.retry(id);
 
-    assert.equal(`${await loaded(await fileWith(atBen, 'plan'))}`, 'the plan');
+    assert.equal(String(await loaded(await fileWith(atBen, 'plan'))), 'the plan');
     assert.deepEqual(texts(atBen), ['hello', 'a text', 'plan']);
   });
 
@@ -288,9 +288,9 @@ describe('sending files', { skip: nodes.length === 0 }, () => {
 
     const [again, chat] = await reloaded(ada, id);
 
-    assert.equal(`${await loaded(await fileWith(atBen, 'unsent'))}`, 'unsent bytes');
+    assert.equal(String(await loaded(await fileWith(atBen, 'unsent'))), 'unsent bytes');
     assert.doesNotMatch(await storedIn(again), /unsent bytes/);
-    assert.equal(`${await loaded(chat.file(hashOf('held'), 0))}`, 'held');
+    assert.equal(String(await loaded(chat.file(hashOf('held'), 0))), 'held');
     assert.deepEqual(await settled(chat.file(hashOf('expired'), 0)), { state: 'failed', reason: 'gone' });
     await say(chat);
     await again.files.clear(id);
@@ -349,7 +349,10 @@ describe('receiving files', { skip: nodes.length === 0 }, () => {
       [9 * SLICE, 10 * SLICE],
     ] as const)
       assert.deepEqual(Buffer.from(await file.read(from, to)), bytes.subarray(from, to));
-    assert.deepEqual(asked().sort(), [2, 3, 4]);
+    assert.deepEqual(
+      asked().sort((a, b) => a - b),
+      [2, 3, 4],
+    );
 
     link.answer = ({ url }, response) => url!.endsWith('/pieces/1') && refuse(response, 404, 'piece_missing');
     file.load();
@@ -361,7 +364,7 @@ describe('receiving files', { skip: nodes.length === 0 }, () => {
     assert.deepEqual(
       asked()
         .filter(index => index !== 1)
-        .sort(),
+        .sort((a, b) => a - b),
       [0, 2, 3, 4],
     );
   });

@@ -245,6 +245,6 @@ test('a lying node cannot lead a link into another group, or to another person',
   assert.equal((await mara.joining.look(codeOf(linkTo('person', addressOf(ada))))).inviter!.name, '');
 
   assert.equal(mara.phase.value, 'welcome');
-  assert.deepEqual([...new Set(node.paths.map(path => path.split('?')[0]))].sort(), ['/invitation', '/node']);
+  assert.deepEqual([...new Set(node.paths.map(path => path.split('?')[0]!))].sort(), ['/invitation', '/node']);
   assert.ok(!node.paths.join().includes(codeOf(real.link)));
 });

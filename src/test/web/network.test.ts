@@ -96,7 +96,7 @@ test('a member’s link brings a newcomer into the network and the group, until 
 test('a personal link opens a dialog for both, also if its maker was away until the link was revoked', async () => {
   const dora = await colleague('Dora');
   const [first, second] = await Promise.all([dora.links.forPerson(), dora.links.forPerson()]);
-  const peers = (one: Parley) => one.conversations.value.map(({ peer }) => peer?.name).sort();
+  const peers = (one: Parley) => one.conversations.value.map(({ peer }) => peer?.name ?? '').sort();
 
   const early = await browser(privateNode);
   const { inviter, title } = await early.joining.look(codeOf(first));

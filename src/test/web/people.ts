@@ -163,6 +163,8 @@ export async function storedIn(one: Parley): Promise<string> {
   const { rows, cipher } = await copyOf(databaseOf(one));
   const plain = rows.map(row => (row.slot === undefined ? row : { ...row, data: cipher.openBytes(row) }));
   return plain
-    .map(({ data, tag }) => `${tag} ${data instanceof Uint8Array ? Buffer.from(data) : JSON.stringify(data)}`)
+    .map(
+      ({ data, tag }) => `${tag} ${data instanceof Uint8Array ? Buffer.from(data).toString() : JSON.stringify(data)}`,
+    )
     .join('\n');
 }

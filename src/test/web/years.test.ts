@@ -59,7 +59,7 @@ const whenStored = (one: Parley, condition: (tables: Store['tables']) => unknown
 const oldestEpoch = ({ account }: Store['tables']): number => account.get('me')!.secrets[0]!.epoch;
 
 const hasEverything = (one: Parley, since: number) =>
-  whenStored(one, ({ coverage }) => coverage.get('current')?.periods.at(-1)!.to! >= since, 'all messages');
+  whenStored(one, ({ coverage }) => (coverage.get('current')?.periods.at(-1)!.to ?? 0) >= since, 'all messages');
 
 async function off(...all: Parley[]): Promise<void> {
   for (const one of all) {

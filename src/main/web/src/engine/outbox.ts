@@ -247,7 +247,13 @@ export async function discard(session: Session, id: string, mayGo: (outgoing: Ou
   let goes = false;
   await session.store.tables.outgoing.changeAll(
     new Map<string, Edit<'outgoing'>>([
-      [id, old => ((goes = old !== undefined && mayGo(old)) ? undefined : old)],
+      [
+        id,
+        old => {
+          goes = old !== undefined && mayGo(old);
+          return goes ? undefined : old;
+        },
+      ],
       ...changesOf(session, id).map((change): [string, Edit<'outgoing'>] => [change, old => (goes ? undefined : old)]),
     ]),
   );

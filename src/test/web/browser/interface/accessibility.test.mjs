@@ -12,6 +12,7 @@ const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.
 
 async function violations(page) {
   const { violations, passes } = await page.evaluate(async source => {
+    // oxlint-disable-next-line no-eval -- the page's policy allows no script tag
     if (!window.axe) (0, eval)(source);
     return window.axe.run(document, { resultTypes: ['violations'] });
   }, axe);

@@ -105,7 +105,7 @@ export class Sharing {
       connection.subscribe(() => exchange(0)),
       effect(() => {
         this.mirrors.forEach(({ revision }) => revision.value);
-        entries.value;
+        void entries.value;
         compare();
       }),
     );
@@ -130,7 +130,7 @@ export class Sharing {
     const ask = (ms = delayMs): void => {
       if (this.end.aborted || (cancelTimer !== undefined && ms > 0)) return;
       cancelTimer?.();
-      cancelTimer = this.user.session.env.after(ms, () => (last = last.then(run)));
+      cancelTimer = this.user.session.env.after(ms, () => void (last = last.then(run)));
     };
     this.stops.push(() => cancelTimer?.());
     return ask;

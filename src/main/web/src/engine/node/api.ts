@@ -167,6 +167,7 @@ export class Api {
     this.siblings.exist = info.has_siblings === true;
     if (expected && info.peer_id !== expected && !this.siblings.exist)
       throw new Unreachable('another node has the address');
+    // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
     const date = Date.parse(response.headers.get('date') ?? '');
     // The Date header has a resolution of one second.
     if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + received) / 2;

@@ -70,7 +70,7 @@ export class Table<T extends DocumentType> {
   private readonly changes = signal(0);
   /** The ids of the loaded documents, in the order of their creation. */
   readonly ids: ReadonlySignal<readonly string[]> = computed(() => {
-    this.changes.value;
+    void this.changes.value;
     const present = [...this.entries.keys()].filter(id => this.entries.get(id)!.peek() !== undefined);
     return present.sort((a, b) => this.numbers.get(a)! - this.numbers.get(b)!);
   });

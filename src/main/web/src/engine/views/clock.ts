@@ -22,7 +22,7 @@ export class Clock {
     const now = this.env.now();
     if (time <= now) return false;
     if (time === Infinity || this.end.aborted) return true;
-    this.ticks.value;
+    void this.ticks.value;
     const next = Math.min(time, now + LONGEST_WAIT_MS);
     if (next < this.next) {
       this.next = next;

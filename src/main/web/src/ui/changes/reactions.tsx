@@ -2,7 +2,8 @@
 import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
 import { withoutSelectors } from '../../engine/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../model';
-import { canReact, type MessageContext } from '../chat/message-actions';
+import { type MessageContext } from '../chat/message-actions';
+import { canReact } from '../chat/read-only';
 import { Icon } from '../components/icon';
 import type { Anchor, QuickChoice } from '../components/menu';
 import { present } from '../components/modal';

@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Chat } from '../../model';
-import { canReply } from '../chat/message-actions';
+import { canReply } from '../chat/read-only';
 import { Button } from '../components/button';
 import { present } from '../components/modal';
 import { Card, Row } from '../components/row';

@@ -6,7 +6,6 @@ import { quickReactions, showReactors } from '../changes/reactions';
 import { type Anchor, type MenuItem, openMenu } from '../components/menu';
 import { present } from '../components/modal';
 import { fileActions } from '../files/file-actions';
-import { isOutside } from '../network/membership';
 import { moderateMessage } from '../network/moderation';
 import { copyText } from '../shared/clipboard';
 import { describeDelivery } from '../shared/descriptions';
@@ -15,9 +14,8 @@ import { lazy } from '../shared/lazy';
 import { t } from '../shared/texts';
 import { textToCopy } from '../text/plain-text';
 import { Preview } from './quote';
-import { whyReadOnly } from './read-only';
+import { canReply } from './read-only';
 import { replyTarget } from './reply-target';
-import { isRequest } from './request-bar';
 import { discard } from './send-failure';
 
 const MessageInfo = lazy(async () => (await import('./message-info')).MessageInfo);
@@ -32,12 +30,6 @@ export interface MessageContext {
   readonly hovered: Signal<MessageId>;
   readonly focused: Signal<MessageId>;
 }
-
-export const canReply = ({ parley, chat }: Pick<MessageContext, 'parley' | 'chat'>): boolean =>
-  !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
-
-export const canReact = (context: Pick<MessageContext, 'parley' | 'chat'>, message: Message): boolean =>
-  canReply(context) && context.chat.can(message).react;
 
 export function reply({ chat }: Pick<MessageContext, 'chat'>, message: Message): void {
   stopEditing(chat);
@@ -104,7 +96,7 @@ export function actionsOf(context: MessageContext, message: Message): MenuItem[]
       icon: 'trash',
       label: t('delete'),
       danger: true,
-      select: () => discard(chat, message),
+      select: () => void discard(chat, message),
     },
   ];
   return items.filter(item => !!item);

@@ -14,9 +14,10 @@ import { Ticks } from '../shared/ticks';
 import { clock } from '../shared/time';
 import { hasMouse } from '../shared/viewport';
 import { messageText } from '../text/message-text';
-import { canReact, canReply, type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
+import { type MessageContext, openMessageMenu, openReactionMenu, reply } from './message-actions';
 import { Quote } from './quote';
 import { jumpToQuoted } from './quote-jump';
+import { canReact, canReply } from './read-only';
 import { SendFailure } from './send-failure';
 
 /** Only such texts are clipped, since clipping makes a row more expensive to paint. */

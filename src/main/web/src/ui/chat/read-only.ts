@@ -1,4 +1,6 @@
-import type { Conversation } from '../../model';
+import type { Chat, Conversation, Message, Parley } from '../../model';
+import { isOutside } from '../network/membership';
+import { isRequest } from './request-bar';
 
 /** Why the user cannot write in a chat; undefined if they can. */
 export function whyReadOnly({
@@ -11,3 +13,9 @@ export function whyReadOnly({
   if (!role) return awaitsAdmin ? 'awaitsAdmin' : 'left';
   return kind === 'channel' && role !== 'admin' ? 'adminsOnly' : undefined;
 }
+
+export const canReply = ({ parley, chat }: { parley: Parley; chat: Chat }): boolean =>
+  !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
+
+export const canReact = (context: { parley: Parley; chat: Chat }, message: Message): boolean =>
+  canReply(context) && context.chat.can(message).react;

@@ -5,8 +5,9 @@ import type { Chat, Parley } from '../../model';
 import { showReactors } from '../changes/reactions';
 import { useGestures } from '../components/gestures';
 import { focusComposer } from '../shared/focus';
-import { actionsOf, canReply, type MessageContext, openMessageMenu, reply } from './message-actions';
+import { actionsOf, type MessageContext, openMessageMenu, reply } from './message-actions';
 import { openPerson } from './open-person';
+import { canReply } from './read-only';
 import { visibleRows } from './visible-rows';
 
 /** A message that is swiped this far is replied to. It follows the finger a little further. */

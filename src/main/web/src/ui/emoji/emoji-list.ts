@@ -1,4 +1,5 @@
 /** The emoji that the picker offers. They are fetched from the node when it is first opened. */
+// oxlint-disable-next-line typescript/triple-slash-reference -- declarations of modules cannot be imported
 /// <reference path="./modules.d.ts" />
 import listUrl from 'emoji-list';
 import { NotLoaded, notLoaded } from '../../engine/errors';

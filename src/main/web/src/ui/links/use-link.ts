@@ -83,11 +83,12 @@ export function useLink(source: LinkSource): State {
       if (wanted && listed) setAll(listed);
     };
     const timer = setInterval(poll, POLL_MS);
-    document.addEventListener('visibilitychange', poll);
+    const pollNow = (): void => void poll();
+    document.addEventListener('visibilitychange', pollNow);
     return () => {
       wanted = false;
       clearInterval(timer);
-      document.removeEventListener('visibilitychange', poll);
+      document.removeEventListener('visibilitychange', pollNow);
     };
   }, [mayChange, shownId]);
   return {

@@ -87,7 +87,7 @@ export class Player {
     if (signal.aborted) return;
     if (typeof source === 'string') return this.close(source);
     const recover = async (): Promise<void> => this.use(await source.recover(), signal);
-    this.element.addEventListener('error', recover, { once: true, signal });
+    this.element.addEventListener('error', () => void recover(), { once: true, signal });
     this.element.src = source.url;
     this.resume();
   }
@@ -99,6 +99,7 @@ export class Player {
 
   private takeTurn(): void {
     if (current !== this) pausePlaying();
+    // oxlint-disable-next-line typescript/no-this-alias -- remembers the one player that plays
     current = this;
   }
 

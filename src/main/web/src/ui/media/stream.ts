@@ -45,7 +45,7 @@ export class Stream {
     const listen = async ({ data, ports }: MessageEvent<RangeQuestion | undefined>): Promise<void> => {
       if (data?.media === this.url) ports[0]!.postMessage(signal.aborted ? null : await this.answer(data));
     };
-    navigator.serviceWorker.addEventListener('message', listen, { signal });
+    navigator.serviceWorker.addEventListener('message', event => void listen(event), { signal });
   }
 
   private async answer({ from, to }: RangeQuestion): Promise<RangeAnswer> {
