@@ -25,21 +25,17 @@ export async function announce(api: Api, secret: UserSecret, name: string): Prom
   return { api, inbox };
 }
 
-/** Returns a function that sends an encrypted text. */
-export function sender(from: Writer, to: Writer): (text: string) => Promise<unknown> {
+/** Returns a function that sends an encrypted text, or any other content. */
+export function sender(from: Writer, to: Writer) {
   const [author, peer] = [from.api.signer.address, to.api.signer.address];
   const context = { chat: dialogId(author, peer), author, dialog: true };
   const key = pairKey(from.inbox, from.inbox.public, to.inbox.public, context);
-  return async text => {
+  return async (text: string, type = 0, bytes: Uint8Array = new Uint8Array()): Promise<unknown> => {
     const control = seal(
       key,
       pairSource(from.inbox.public, to.inbox.public),
       context,
-      {
-        type: 0,
-        text,
-        control: new Uint8Array(),
-      },
+      { type, text, control: bytes },
       random,
     );
     const content = messageContent({ chat_id: context.chat, kind: 'dm', peer, msg_type: 0, text: '', control });

@@ -7,8 +7,10 @@ import { isExpected } from 'engine/errors';
 import { Outbox } from 'engine/outbox';
 import { Refusal } from 'model';
 import { Unreachable } from 'engine/node/api';
-import { browser, closeAll, dialog, environmentOf, person, say, texts } from './people';
-import { until } from './wait';
+import { fill, sender } from './dialogs';
+import { browser, closeAll, dialog, environmentOf, nodes, person, say, texts } from './people';
+import { vectors } from './vectors';
+import { idle, until } from './wait';
 
 afterEach(closeAll);
 
@@ -64,4 +66,22 @@ test('the outbox goes on after a run of it has failed', async context => {
 
   await until(() => texts(atBen).join() === 'one,two', 'both messages');
   assert.equal(reports.length, 1);
+});
+
+test('nothing that another person sends is reported', async () => {
+  const { user, friends, words } = await fill(nodes[0]!, 1, 2);
+  const ada = await browser();
+  await ada.account.startWithWords(words);
+  await ada.open(await ada.people.dialog(friends[0]!.api.signer.address));
+  const send = sender(friends[0]!, user);
+
+  for (const { text, type, control } of vectors('content').messages)
+    await send(text, type, unhex(control).slice(0, -1));
+  for (let type = 0; type < 32; type++)
+    for (const length of [0, 4, 16, 32, 33]) await send('', type, new Uint8Array(length).fill(255));
+  await send('The end');
+
+  await until(() => texts(ada.opened.value!).includes('The end'), 'the last message');
+  await idle(ada);
+  assert.deepEqual(ada.problems.value, []);
 });

@@ -2,7 +2,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
 import { Activity } from './activity';
-import { isStorageFull, reportIfUnexpected, tolerate } from './errors';
+import { isAbort, isStorageFull, reportIfUnexpected, tolerate } from './errors';
 import { Api } from './node/api';
 import type { Siblings } from './node/siblings';
 import { unbase64, unhex } from './bytes';
@@ -239,7 +239,7 @@ export class User {
   private failed(e: unknown): void {
     reportIfUnexpected(this.session.env, e);
     if (isStorageFull(e)) this.room.ranOut();
-    else if (e instanceof DOMException && !this.end.signal.aborted) this.stores.value = false;
+    else if (e instanceof DOMException && !isAbort(e) && !this.end.signal.aborted) this.stores.value = false;
   }
 
   readonly me: ReadonlySignal<Me> = computed(() => {

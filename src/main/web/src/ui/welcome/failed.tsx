@@ -3,8 +3,15 @@ import { useContext } from 'preact/hooks';
 import { Button } from '../components/button';
 import { ParleyContext } from '../shared/context';
 import { copyDiagnostics } from '../shared/errors';
+import { replace } from '../shared/route';
 import { t } from '../shared/texts';
 import { Step, WelcomeFrame } from './frame';
+
+/** The route survives a reload, and its screen might fail again. */
+function reloadAtList(): void {
+  replace({ at: 'list' });
+  location.reload();
+}
 
 /** Replaces a page that could not start, or could not be drawn. It works without an engine. */
 export function Failed(): JSX.Element {
@@ -12,7 +19,7 @@ export function Failed(): JSX.Element {
   return (
     <WelcomeFrame>
       <Step icon="alert" title={t('failed.title')} text={t('failed.text')}>
-        <Button look="main" onClick={() => location.reload()}>
+        <Button look="main" onClick={reloadAtList}>
           {t('failed.reload')}
         </Button>
         <Button onClick={() => copyDiagnostics(parley)}>{t('diagnostics')}</Button>
