@@ -30,7 +30,7 @@ import {
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
-import { until } from './wait';
+import { idle, until } from './wait';
 
 const SOME_PEER = '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr';
 const DAY = 86_400_000;
@@ -347,6 +347,7 @@ describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
     const { one, proxy } = await behindProxy(context, ada, (_, response) => {
       return isTaken && Boolean(response.end(JSON.stringify({ peer_id: SOME_PEER, access: 'open', network: {} })));
     });
+    await idle(one);
     await closeTabs(one);
     isTaken = true;
 

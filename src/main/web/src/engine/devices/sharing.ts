@@ -10,6 +10,7 @@ import type { Edit } from '../store/database';
 import type { StoredEntry } from '../store/documents';
 import { isFormerDialog } from '../succession/successors';
 import type { User } from '../user';
+import { require } from '../wire';
 import type { DeviceList } from './device-list';
 import type { DeviceMap } from './device-map';
 import { idOf, inMessages, Kind, MAX_AHEAD_MS } from './entries';
@@ -168,6 +169,7 @@ export class Sharing {
     const since = read?.line === line ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
     const own = { id: dialogId(session.self, session.self), kind: 'dm', peer: session.self } as const;
     const { messages } = await session.api.get<{ messages: unknown[] }>(`${pathOf(own)}/messages?limit=1`);
+    require(Array.isArray(messages), 'a list of messages');
     // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
     if (read && (read.line !== line || messages.length === 0))
       await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));

@@ -21,7 +21,7 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
   /** Once there is a user, the connection to the node stores the answer. */
   async function askAccess(): Promise<void> {
     if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
-    const info = await fetch(new URL('node', device.base), { cache: 'no-store', credentials: 'omit' })
+    const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', credentials: 'omit' })
       .then(response => (response.ok ? response.json() : undefined))
       .catch(() => undefined);
     if (info) answered.value = info.access;

@@ -25,7 +25,7 @@ import type { Session } from '../session';
 import { CONNECTING, equalSince, type Status } from './status';
 import type { Message } from '../store/documents';
 import type { Typing } from '../typing';
-import type { WireIdentity, WireMember, WireMessage } from '../wire';
+import { isAddress, isHash, require, type WireIdentity, type WireMember, type WireMessage } from '../wire';
 
 const CHECK_AGAIN_MS = 5_000;
 /** How often to ask for the state of the node's network, about which there are no events. */
@@ -193,6 +193,7 @@ export class Sync {
     let chat: ChatId | undefined;
     try {
       const record = fromJson(data);
+      require(type === 'identity' ? isAddress(record?.address) : isHash(record?.chat_id), 'a record');
       if (type === 'signal') return this.parts.typing.take(record);
       chat = record.chat_id;
       if (type === 'message') await this.takeMessage(record);
