@@ -1,6 +1,7 @@
 /** The end of a move: the page deletes itself from the browser, once nothing is left that only it has. */
 import { effect } from '@preact/signals';
 import type { Move } from '../../model';
+import { allIdle } from '../activity';
 import type { Device } from '../device';
 import type { Store } from '../store/store';
 
@@ -28,7 +29,9 @@ export function removeWhenMoved(device: Device): void {
     const move = device.phase.value === 'ready' ? moveIn(device.store) : undefined;
     if (move?.step !== 'ready' || device.env.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS)
       return;
-    // The write that has led here must tell the other tabs first.
-    device.env.after(0, () => moveIn(device.store)?.step === 'ready' && void device.remove());
+    // The write that has led here must end first: it tells the other tabs, and may leave files to withdraw.
+    void allIdle(() => [device.store.db.activity]).then(async () => {
+      if (moveIn(device.store)?.step === 'ready') await device.remove();
+    });
   });
 }
