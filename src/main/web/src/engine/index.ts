@@ -102,7 +102,7 @@ export async function openParley(
       usage: () => user()!.files.budget.usage(user()!.files.days.peek()),
       clear: chat => user()!.files.budget.clear(chat),
     },
-    people: new PeopleActions(user, base),
+    people: new PeopleActions(env, user, base),
     groups: {
       create: async (...args) => (await groups()).create(...args),
       add: async (...args) => (await groups()).add(...args),

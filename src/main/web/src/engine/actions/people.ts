@@ -1,4 +1,5 @@
 import type { Address, ChatId, Conversation, People, Person } from '../../model';
+import type { Environment } from '../environment';
 import { tolerate } from '../errors';
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
@@ -14,6 +15,7 @@ import { checkIdentity, type WireIdentity } from '../wire';
 /** The user's actions that concern other people. */
 export class PeopleActions implements People {
   constructor(
+    private readonly env: Environment,
     private readonly user: () => User | undefined,
     private readonly base: URL,
   ) {}
@@ -36,13 +38,9 @@ export class PeopleActions implements People {
    * Looks up a person with a throwaway key: an invited visitor has no key yet, and nodes answer only signed requests.
    */
   private async lookUpAnonymously(address: Address): Promise<Person> {
-    const api = new Api(
-      this.present.session.env,
-      this.base.href,
-      keySigner(newPrivateKey(this.present.session.env.random)),
-    );
-    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(tolerate(api.env));
-    if (identity) checkIdentity(identity, api.env.now());
+    const api = new Api(this.env, this.base.href, keySigner(newPrivateKey(this.env.random)));
+    const identity = await api.get<WireIdentity>(`/identity/${address}`).catch(tolerate(this.env));
+    if (identity) checkIdentity(identity, this.env.now());
     const isRequested = identity?.address === address;
     const name = isRequested ? nameOf(identityOf(identity)) : '';
     return { address, name: isMisleading(name) ? '' : name };
@@ -92,7 +90,7 @@ export class PeopleActions implements People {
   async setVerified(address: Address, verified: boolean): Promise<void> {
     await this.present.people.change(address, old => ({
       ...old,
-      checked: verified ? this.present.session.env.now() : undefined,
+      checked: verified ? this.env.now() : undefined,
     }));
   }
 }

@@ -113,7 +113,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const quote = [...(reported?.text ?? '')].slice(0, QUOTED_CHARS).join('');
       // It has no words of its own, since the admins' language is not known.
       const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
-      const people = new PeopleActions(() => this.user, new URL(api.base));
+      const people = new PeopleActions(this.user.session.env, () => this.user, new URL(api.base));
       for (const { address } of admins) {
         const id = hex(this.user.session.env.random(32));
         const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '', plain: false };

@@ -152,7 +152,7 @@ export class Joiner {
   /** Accepts the group or the dialog that the link leads to. */
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = this.user!;
-    const people = new PeopleActions(() => user, this.device.base);
+    const people = new PeopleActions(this.device.env, () => user, this.device.base);
     await user.network.update(await user.session.api.node(), true);
     user.reconnect();
     if (group) {
