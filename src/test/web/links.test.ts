@@ -198,7 +198,7 @@ test('a leave that names ops which the node does not list takes effect, and is n
   const [ada, eve] = await Promise.all([person('Ada', node.url), person('Eve')]);
   const id = await ada.groups.create('group', 'Rowing club', [addressOf(eve)]);
   const chat = await openGroup(ada, id);
-  const api = await apiOf(eve, nodes[0]);
+  const api = await apiOf(eve, nodes[0]!);
   const page = await api.get<{ heads: string[]; ops: unknown[] }>(`/groups/${id}/ops`);
   const author = addressOf(eve);
   const prev = [...page.heads, 'f'.repeat(64)];

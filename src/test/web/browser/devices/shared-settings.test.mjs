@@ -1,5 +1,4 @@
 // Devices agree, also after 400 days. Each test goes on where the one before has ended.
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chatRow, confirm, openAdvanced, press, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network } from './harness.mjs';

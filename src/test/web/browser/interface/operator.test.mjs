@@ -146,27 +146,26 @@ test('the operator’s tools call the node, and show its errors', async () => {
   });
 });
 
-test('the page polls the node every five seconds, and only while it is visible', async () => {
-  const page = await open(browser, 'about:blank');
-  await page.clock.install();
-  await page.goto(`${server.address}#operator`);
-  await page.locator('.board').waitFor();
-  const asked = () => page.evaluate(() => window.parley.node.asked);
-  const look = hidden =>
-    page.evaluate(now => {
-      Object.defineProperty(document, 'hidden', { configurable: true, value: now });
-      document.dispatchEvent(new Event('visibilitychange'));
-    }, hidden);
-  const first = await asked();
-  await page.clock.runFor(11_000);
-  assert.equal((await asked()) - first, 2);
-  await look(true);
-  await page.clock.runFor(60_000);
-  assert.equal((await asked()) - first, 2);
-  await look(false);
-  assert.equal((await asked()) - first, 3);
-  await page.context().close();
-});
+test('the page polls the node every five seconds, and only while it is visible', () =>
+  visitSample('#operator', {}, async page => {
+    await page.clock.install();
+    await page.reload();
+    await page.locator('.board').waitFor();
+    const asked = () => page.evaluate(() => window.parley.node.asked);
+    const look = hidden =>
+      page.evaluate(now => {
+        Object.defineProperty(document, 'hidden', { configurable: true, value: now });
+        document.dispatchEvent(new Event('visibilitychange'));
+      }, hidden);
+    const first = await asked();
+    await page.clock.runFor(11_000);
+    assert.equal((await asked()) - first, 2);
+    await look(true);
+    await page.clock.runFor(60_000);
+    assert.equal((await asked()) - first, 2);
+    await look(false);
+    assert.equal((await asked()) - first, 3);
+  }));
 
 test('nodes on one host have different names, which fit on a phone with large right-to-left text', async () => {
   await visit('crowded', { phone: true }, async page => {
