@@ -11,8 +11,10 @@ after(() => browser.close());
 const PLANTED = /^Unexpected error: .*planted/;
 
 /** A page in which `plant` has run before the page's own script. */
-async function pageWith(context, plant, options = {}) {
-  const page = await openPage(browser, 'about:blank', { expectedErrors: PLANTED, ...options });
+async function pageWith(context, plant) {
+  const page = await openPage(browser, 'about:blank', {
+    expectedErrors: /planted|^Failed to load resource/,
+  });
   context.after(() => page.context().close());
   await page.addInitScript(plant);
   await page.goto(url);
@@ -105,8 +107,7 @@ test('what nothing catches in the page or its service worker is in the diagnosti
 });
 
 test('a script that cannot be fetched is not reported', async context => {
-  const options = { serviceWorkers: 'block', expectedErrors: /^Failed to load resource/ };
-  const page = await pageWith(context, () => undefined, options);
+  const page = await pageWith(context, () => delete Navigator.prototype.serviceWorker);
   await start(page, 'Ada');
   await openAdvanced(page);
   await page.route('**/operator-*.js', route => route.abort());

@@ -58,7 +58,7 @@ test('ticks say how far a message has come, and its info says more', async () =>
 });
 
 test('messages that are typed faster than they are stored stay separate, and failed ones return to the composer', async () => {
-  await visit('', {}, async page => {
+  await visit('', { expectedErrors: /disk full/ }, async page => {
     await chat('Ada')(page);
     await page.evaluate(() => {
       const open = window.parley.opened.value;

@@ -73,7 +73,7 @@ test('adding people offers the earlier messages, and shares them only after a cl
   }));
 
 test('a failure to share with one person is told and can be retried, and the others get the messages', () =>
-  visit('', {}, async page => {
+  visit('', { expectedErrors: /not stored/ }, async page => {
     await details('Harbour crew')(page);
     await page.evaluate(() => {
       let attempts = 0;

@@ -65,7 +65,7 @@ test('the offer waits while the user types, and does not come back after "Not no
   }));
 
 test('without a push service the page says that notifications need it to be open', () =>
-  visit('', {}, async page => {
+  visit('', { expectedErrors: /no service/ }, async page => {
     await withPermission('granted')(page);
     await page.evaluate(() => void (window.parley.setPush = () => Promise.reject(new Error('no service'))));
     await sendFirstMessage(page);

@@ -25,7 +25,7 @@ export async function loadEmoji(): Promise<readonly Emoji[]> {
   if (loaded) return loaded;
   const response = await fetch(new URL(listUrl, import.meta.url)).catch(notLoaded);
   if (!response.ok) throw new NotLoaded(`the list of emoji has the status ${response.status}`);
-  const all = (await response.json().catch(notLoaded)) as Emoji[];
+  const all = (await response.json().catch(cause => Promise.reject(new NotLoaded('broken off', { cause })))) as Emoji[];
   const canDraw = createDrawingTest();
   // Some emoji got their skin tones years after they were added.
   return (loaded = all

@@ -33,7 +33,7 @@ export function Advanced({ me }: { me: Me }): JSX.Element {
         >
           <Icon name="copy" label={t('words.copy')} />
         </Row>
-        <Row label={t('diagnostics')} detail={t('diagnostics.text')} onClick={() => copyDiagnostics(parley)}>
+        <Row label={t('diagnostics')} detail={t('advanced.diagnostics')} onClick={() => copyDiagnostics(parley)}>
           <Icon name="copy" />
         </Row>
       </Card>
