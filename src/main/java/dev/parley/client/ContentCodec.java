@@ -96,7 +96,7 @@ final class ContentCodec {
   }
 
   static void checkTimer(Duration timer) {
-    if (timer.isNegative() || timer.getNano() != 0 || timer.toSeconds() > MAX_TIMER_SECONDS) {
+    if (timer.isNegative() || timer.toNanosPart() != 0 || timer.toSeconds() > MAX_TIMER_SECONDS) {
       throw new Malformed("timer", "must be 0 to " + MAX_TIMER_SECONDS + " whole seconds");
     }
   }

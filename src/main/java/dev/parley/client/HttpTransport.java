@@ -230,6 +230,7 @@ final class HttpTransport {
     }
   }
 
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
   Future<Void> close() {
     closed = true;
     for (Runnable task : closeTasks) {

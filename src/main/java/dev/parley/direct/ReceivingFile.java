@@ -141,7 +141,7 @@ final class ReceivingFile {
         Files.delete(part);
         return target;
       } catch (FileAlreadyExistsException taken) {
-        continue;
+        // Try the next number.
       } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
         if (!Files.exists(target)) {
           return Files.move(part, target);

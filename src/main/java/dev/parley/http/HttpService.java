@@ -134,6 +134,7 @@ public final class HttpService {
     return mounted.close().compose(closed -> Future.join(undeployAll())).mapEmpty();
   }
 
+  @SuppressWarnings("ModifySourceCollectionInStream") // The list is copied on write.
   private List<Future<Void>> undeployAll() {
     return deployments.stream().filter(deployments::remove).map(vertx::undeploy).toList();
   }

@@ -191,7 +191,7 @@ public final class FramedStream {
   /** Frees the stream's memory because the budget is exhausted. */
   void giveUp(String why) {
     if (dropped != null) {
-      toSkip = length - filled;
+      toSkip = (long) length - filled;
       message = null;
       dropped.run();
       return;

@@ -108,6 +108,7 @@ public final class IntegrityVerticle extends VerticleBase {
     next();
   }
 
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Only this verticle writes.
   private void next() {
     database
         .damage()

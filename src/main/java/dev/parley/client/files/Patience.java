@@ -4,6 +4,7 @@ import dev.parley.client.SignedRequests;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ final class Patience {
   private final SignedRequests requests;
   private final Duration limit;
   private final Predicate<Throwable> isTemporary;
-  private volatile int failures;
+  private final AtomicInteger failures = new AtomicInteger();
   private volatile long failingSince;
 
   Patience(SignedRequests requests, Duration limit, Predicate<Throwable> isTemporary) {
@@ -44,18 +45,19 @@ final class Patience {
 
   /** Starts the time anew. */
   void progressed() {
-    failures = 0;
+    failures.set(0);
   }
 
   private Future<Void> pause(Throwable failure) {
-    if (failures == 0) {
+    if (failures.get() == 0) {
       failingSince = System.nanoTime();
     }
     boolean hasTime = Duration.ofNanos(System.nanoTime() - failingSince).compareTo(limit) < 0;
     if (!hasTime || !isTemporary.test(failure)) {
       return Future.failedFuture(failure);
     }
-    long ms = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(failures++, 10));
+    long ms =
+        Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(failures.getAndIncrement(), 10));
     return requests.pause(ms - ThreadLocalRandom.current().nextLong(ms / 2));
   }
 }

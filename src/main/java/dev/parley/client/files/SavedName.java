@@ -30,6 +30,7 @@ final class SavedName {
   }
 
   /** The JVM encodes names as the locale says, which may be ASCII. */
+  @SuppressWarnings("ReturnValueIgnored") // Only the exception matters.
   private static boolean accepts(Path directory, String name) {
     try {
       directory.resolve(name);

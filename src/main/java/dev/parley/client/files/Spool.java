@@ -51,6 +51,7 @@ final class Spool implements Slices {
   }
 
   /** Adds the next slice. Only the last one may be short. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // Slices are appended one after the other.
   void append(byte[] slice) throws IOException {
     if (size + slice.length > Attachment.MAX_BYTES) {
       throw FileUpload.tooLarge("the file", Attachment.MAX_BYTES);

@@ -142,7 +142,8 @@ final class MailVerticle extends VerticleBase {
     boolean more = false;
     try {
       disk.writing();
-      more = writes.expire(EXPIRY_CHUNK) == EXPIRY_CHUNK | writes.expireLog();
+      boolean moreMessages = writes.expire(EXPIRY_CHUNK) == EXPIRY_CHUNK;
+      more = writes.expireLog() || moreMessages;
     } catch (RocksDBException | RuntimeException e) {
       LOG.error("cannot delete expired messages: {}", e.getMessage());
       writes.reset();

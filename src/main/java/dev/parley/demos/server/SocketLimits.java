@@ -19,7 +19,7 @@ import java.time.Duration;
  * @param ipRate messages per second of one IP address, 10 000; then its sockets are read more
  *     slowly
  * @param silence the idle time after which a client gets a ping, 100 s
- * @param patience the timeout of the pong, 16 s; then the client is disconnected
+ * @param pongTimeout the timeout of the pong, 16 s; then the client is disconnected
  * @param arrival the timeout of a partial message, 60 s; then the client is disconnected
  */
 public record SocketLimits(

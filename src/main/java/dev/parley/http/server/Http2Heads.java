@@ -63,7 +63,7 @@ final class Http2Heads extends Http2FrameListenerDecorator {
     long headerBytes = 0;
     long pathBytes = 0;
     for (Map.Entry<CharSequence, CharSequence> header : headers) {
-      long length = header.getKey().length() + header.getValue().length();
+      long length = (long) header.getKey().length() + header.getValue().length();
       if (Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(header.getKey())) {
         pathBytes += PATH_COPIES * length;
       } else {

@@ -21,6 +21,7 @@ final class ServerKeys extends X509ExtendedKeyManager {
    * A handshake asks for alias, key and chain in three calls. A renewal between them must not give
    * it the old key with the new chain.
    */
+  @SuppressWarnings("ThreadLocalUsage") // Each server has its own keys.
   private final ThreadLocal<CertifiedKey> chosen = new ThreadLocal<>();
 
   ServerKeys(Certificates certificates) {

@@ -136,7 +136,7 @@ public final class Mdns {
     return name.toString();
   }
 
-  private long randomDelay() {
+  private int randomDelay() {
     return MIN_DELAY_MILLIS + loop.random().nextInt(MAX_DELAY_MILLIS - MIN_DELAY_MILLIS);
   }
 

@@ -136,18 +136,18 @@ final class PeerStreams implements PeerLink {
     }
     boolean early = host.loop().now() - openedAt < HALF_CLOSE_MILLIS;
     if (!early || ++earlyEnds <= MAX_EARLY_ENDS) {
-      replace(stream);
+      replace();
       stream.end();
     }
   }
 
   private void lost(Stream stream) {
     if (outbound == stream) {
-      replace(stream);
+      replace();
     }
   }
 
-  private void replace(Stream broken) {
+  private void replace() {
     outbound = null;
     router.interrupted(peer);
     if (host.loop().now() - openedAt > SUCCESS_MILLIS) {

@@ -130,7 +130,7 @@ final class RoutingTable extends InfinispanClusterManager {
   }
 
   @Override
-  public void registrationListener(RegistrationListener router) {
+  public synchronized void registrationListener(RegistrationListener router) {
     this.router = router;
     super.registrationListener(
         new RegistrationListener() {

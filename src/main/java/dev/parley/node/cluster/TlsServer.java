@@ -182,6 +182,7 @@ final class TlsServer extends TcpServer {
 
   /** Closes the connections to those who have left. They close theirs, or those expire. */
   @Override
+  @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
   public void retainAll(Collection<Address> members) {
     for (Address to : dialled) {
       if (!members.contains(to) && dialled.remove(to)) {

@@ -100,7 +100,7 @@ final class Listener {
 
   /** The approximate memory of an event. */
   static long bytes(Event event) {
-    return EVENT_BYTES + event.record().contentBytes();
+    return (long) EVENT_BYTES + event.record().contentBytes();
   }
 
   /** Sends the collected events, or drops them if too much data is unacknowledged. */

@@ -47,6 +47,7 @@ public final class Tag {
   }
 
   /** The tag of the group whose read positions have this tag; {@link #NONE} for other tags. */
+  @SuppressWarnings("XorPower") // XOR is meant.
   public static long groupOfReads(long tag) {
     return tag >>> ID_BITS == READS ? tag ^ (READS ^ GROUP) << ID_BITS : NONE;
   }

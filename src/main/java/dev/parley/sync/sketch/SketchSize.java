@@ -25,7 +25,7 @@ public final class SketchSize {
 
   /** The first request, when only the sizes of both sets are known. */
   public static int first(long difference) {
-    return clamp((long) Math.ceil(needed(difference)), 0);
+    return clamp((long) Math.ceil(needed((double) difference)), 0);
   }
 
   /**
@@ -62,7 +62,7 @@ public final class SketchSize {
   }
 
   private static int clamp(long wanted, int received) {
-    long possible = Integer.MAX_VALUE / 2 - received;
+    long possible = Integer.MAX_VALUE / 2L - received;
     return (int) Math.max(MIN, Math.min(Math.min(wanted, possible), Symbols.MAX));
   }
 }

@@ -15,7 +15,7 @@ public final class TimerText {
   /** Reads "off", or a time such as 5m or 1d. Throws {@link Malformed}. */
   public static Duration parse(String text) {
     Duration timer = text.equals("off") ? Duration.ZERO : Durations.parse(text);
-    if (timer.getNano() != 0 || timer.toSeconds() > LONGEST_SECONDS) {
+    if (timer.toNanosPart() != 0 || timer.toSeconds() > LONGEST_SECONDS) {
       throw new Malformed("the timer must be whole seconds, and at most 136 years");
     }
     return timer;
