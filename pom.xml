@@ -651,5 +651,87 @@
       <properties><jmh.generate>full</jmh.generate></properties>
       <build><directory>target/bench</directory></build>
     </profile>
+    <profile>
+      <!-- `mvn -Perrorprone compile` looks for likely bugs in the main code, and fails on each. -->
+      <id>errorprone</id>
+      <properties>
+        <parley.web.skip>true</parley.web.skip>
+        <!-- Checks of style, and of the choice of types. -->
+        <errorprone.style>-Xep:OperatorPrecedence:OFF -Xep:MissingSummary:OFF -Xep:ClassCanBeStatic:OFF -Xep:VoidUsed:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryStringBuilder:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</errorprone.style>
+        <errorprone.types>-Xep:EnumOrdinal:OFF -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:NonApiType:OFF -Xep:JavaUtilDate:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF</errorprone.types>
+        <!--
+          What the code does on purpose: it does not wait for Netty's futures, compares snapshots and peers by identity,
+          reads the arrays of its own buffers, and chooses the console that is null without a terminal.
+        -->
+        <errorprone.intended>-Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:ByteBufferBackingArray:OFF -Xep:SystemConsoleNull:OFF</errorprone.intended>
+      </properties>
+      <build>
+        <directory>target/errorprone</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <fork>true</fork>
+                  <annotationProcessorPaths>
+                    <!-- The last version that runs on JDK 17. -->
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
+                  </annotationProcessorPaths>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne ${errorprone.style} ${errorprone.types} ${errorprone.intended}</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-J-XX:TieredStopAtLevel=1</arg>
+                    <arg>-J-XX:+UseSerialGC</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                    <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- `mvn -Pcoverage verify jacoco:report` shows what the JVMs of the tests ran, without the processes that they start. -->
+      <id>coverage</id>
+      <properties>
+        <test.jvm>@{jacoco.agent}</test.jvm>
+        <jacoco.propertyName>jacoco.agent</jacoco.propertyName>
+        <!-- Each JVM locks this file and appends to it. -->
+        <jacoco.destFile>${project.basedir}/target/coverage/jacoco.exec</jacoco.destFile>
+        <jacoco.dataFile>${jacoco.destFile}</jacoco.dataFile>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <includes><include>dev/parley/**/*.class</include></includes>
+              <outputDirectory>${project.basedir}/target/coverage/java</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration><includes><include>dev.parley.*</include></includes></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
