@@ -33,6 +33,21 @@ jobs:
     needs: version
     uses: ./.github/workflows/test.yml
 
+  # A known vulnerability in a library stops the release.
+  scan:
+    needs: version
+    runs-on: ubuntu-24.04
+    timeout-minutes: 50
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: .ci/all sbom
+
   build:
     needs: version
     strategy:
@@ -78,7 +93,7 @@ jobs:
           retention-days: 7
 
   publish:
-    needs: [test, build]
+    needs: [test, scan, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

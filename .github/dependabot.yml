@@ -1,0 +1,79 @@
+# One pull request a week for each group.
+# src/test/js/stack2 and src/test/js/demos are left out: they stand for other people's programs, in fixed old versions.
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: [/, /src/test/embedding]
+    schedule: { interval: weekly }
+    groups:
+      java: { patterns: ["*"] }
+    ignore:
+      - dependency-name: "dev.parley:*"
+      - dependency-name: "org.example:*"
+      # Newer versions do not run on JDK 17.
+      - dependency-name: "com.google.errorprone:*"
+      - dependency-name: "org.web3j:*"
+
+  - package-ecosystem: npm
+    directories: [/src/main/web]
+    schedule: { interval: weekly }
+    groups:
+      page: { patterns: ["*"] }
+    ignore:
+      # The types are those of the oldest Node.js that builds Parley.
+      - { dependency-name: "@types/node", update-types: ["version-update:semver-major"] }
+
+  - package-ecosystem: npm
+    directories: [/.ci/c8, /src/test/js/api, /src/test/js/direct, /src/test/web/browser]
+    schedule: { interval: weekly }
+    groups:
+      test-tools: { patterns: ["*"] }
+    ignore:
+      - { dependency-name: "@types/node", update-types: ["version-update:semver-major"] }
+      # openapi-typescript needs TypeScript 5.
+      - { dependency-name: "typescript", update-types: ["version-update:semver-major"] }
+
+  - package-ecosystem: npm
+    directories: [/src/test/js/stack3]
+    schedule: { interval: weekly }
+    groups:
+      js-libp2p: { patterns: ["*"] }
+    ignore:
+      # These tests are about js-libp2p 3.
+      - { dependency-name: "*", update-types: ["version-update:semver-major"] }
+
+  - package-ecosystem: gomod
+    directories: [/src/test/go]
+    schedule: { interval: weekly }
+    groups:
+      go: { patterns: ["*"] }
+
+  - package-ecosystem: cargo
+    directories: [/src/test/rust]
+    schedule: { interval: weekly }
+    groups:
+      rust: { patterns: ["*"] }
+
+  - package-ecosystem: pip
+    directories: [/src/test/python]
+    schedule: { interval: weekly }
+    groups:
+      python: { patterns: ["*"] }
+
+  - package-ecosystem: docker
+    directories: [/conf]
+    schedule: { interval: weekly }
+    groups:
+      image: { patterns: ["*"] }
+
+  - package-ecosystem: docker-compose
+    directories: [/conf]
+    schedule: { interval: weekly }
+    groups:
+      compose: { patterns: ["*"] }
+
+  - package-ecosystem: github-actions
+    directories: [/]
+    schedule: { interval: weekly }
+    groups:
+      actions: { patterns: ["*"] }
