@@ -257,16 +257,11 @@
     const { kind, heads } = dialog ? { kind: 'dm' } : await group();
     if (action === 'membership')
       return ['member', opContent(chat, { op: 'remove', target: address, kind, prev: heads })];
+    const place = concat(chat, [numberOf(['dm', 'group', 'channel'], kind)], dialog ? unhex(id) : new Uint8Array(20));
+    if (action === 'files') return ['file', concat(place, unhex(body.file_id), uint(body.size, 8))];
     return [
       'message',
-      concat(
-        chat,
-        [numberOf(['dm', 'group', 'channel'], kind)],
-        dialog ? unhex(id) : new Uint8Array(20),
-        [body.msg_type ?? 0],
-        sized(utf8(body.text ?? '')),
-        sized(base64(body.control ?? '')),
-      ),
+      concat(place, [body.msg_type ?? 0], sized(utf8(body.text ?? '')), sized(base64(body.control ?? ''))),
     ];
   }
 
@@ -381,7 +376,7 @@
   }
 
   const SIGNED =
-    /^\/(dialogs|groups|conversations|identity|identities|records|events|push|operator|network|invitation|join|guests)(\/|$)/;
+    /^\/(dialogs|groups|files|conversations|identity|identities|records|events|push|operator|network|invitation|join|guests)(\/|$)/;
 
   /** A response that ends after five seconds: the reference shows none before its end. */
   async function cut(response) {

@@ -48,6 +48,12 @@ const left = await client.DELETE('/groups/{chat_id}/membership', { params: { pat
 assert.equal(left.error, undefined);
 assert.equal(await members(), undefined);
 
+const file_id = '1'.repeat(64);
+const announced = await client.POST('/dialogs/{peer}/files', { params: { path }, body: { file_id, size: 100 } });
+assert.equal(announced.error, undefined);
+const unknown = await client.GET('/files/{author}/{file_id}', { params: { path: { author: peer, file_id } } });
+assert.equal(unknown.response.status, 404);
+
 // The signer also signs what makes no record.
 const { error: forbidden } = await client.POST('/operator/log', { body: { level: 'debug', minutes: 1 } });
 assert.equal(forbidden?.code, 'not_operator');
