@@ -1,7 +1,7 @@
 /** Signed requests to the node in use. */
 import { type Access, Refusal } from '../../model';
 import { Activity } from '../activity';
-import { fromJson, utf8 } from '../bytes';
+import { utf8 } from '../bytes';
 import { type Environment, timeoutSignal } from '../environment';
 import { ExpectedError } from '../errors';
 import { type RecordKind, type Signable, signingString } from '../records';
@@ -316,9 +316,9 @@ function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
 /** Like `AbortSignal.any`, which older browsers lack. There, a request to a node that hangs runs into its timeout. */
 const firstOf = (own: AbortSignal, shared: AbortSignal): AbortSignal => AbortSignal.any?.([own, shared]) ?? own;
 
-/** The connection can break after the status has arrived. */
+/** The connection can break after the status has arrived. An answer that is no JSON comes from a proxy. */
 export const jsonOf = <T>(response: Response): Promise<T> =>
-  response.text().then(fromJson, cause => Promise.reject(new Unreachable('broken off', { cause })));
+  response.json().catch(cause => Promise.reject(new Unreachable('no whole answer', { cause })));
 
 async function errorOf(response: Response): Promise<ApiError | Unreachable> {
   const problem = await response.json().catch(() => ({}));
