@@ -57,7 +57,7 @@ public final class Notices {
       case "not_admin" -> "Only admins can do that.";
       case "group_busy" -> "This change is taking longer than usual. Check the group in a moment.";
       case "group_frozen" ->
-          "Nothing was changed: this node can't update this group any more. Start a new group, or tell the node's operator.";
+          "This node can't update this group any more. Start a new group, or tell the node's operator.";
       case "rate_limited", "overloaded" -> "The node is busy. Try again in a few seconds.";
       case "unavailable", "store_timeout" -> "The node has a problem right now. Try again later.";
       default -> message(refusal);
