@@ -54,3 +54,17 @@ const FAILURES = {
 
 for (const [name, [code, expected]] of Object.entries(FAILURES))
   test(`${name} fails the file`, async context => assert.match((await run(context, code)).failure, expected));
+
+test('an exception in any tab of a browser fails the file', async context => {
+  const { failure, skipped } = await run(
+    context,
+    `import { launch, open } from ${from('../browser/browser.mjs')};
+    test('a', async () => {
+      const tab = await (await open(await launch(), 'about:blank')).context().newPage();
+      await tab.evaluate(() => setTimeout(${THROWS}));
+      await ${FOR_EVER};
+    });`,
+  );
+  if (skipped) context.skip();
+  else assert.match(failure, /^a: Error: the page reported: .*boom/);
+});
