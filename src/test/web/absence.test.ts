@@ -7,19 +7,19 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import { env, random } from './environment';
 import { startProxy } from './proxy';
 import { announce, fill, sender } from './dialogs';
-import { browser, closeAll, environmentOf, nodes, person, texts } from './people';
-import { until } from './wait';
+import { browser, closeAll, environmentOf, localNode, person, texts } from './people';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
-describe('after an absence', { skip: nodes.length === 0 }, () => {
+describe('after an absence', () => {
   test('a device decrypts messages for keys that another device rotated while it was offline', async context => {
     const {
       user,
       friends: [friend],
       words,
-    } = await fill(nodes[0]!, 1, 2);
-    const link = await startProxy(nodes[0]!);
+    } = await fill(localNode, 1, 2);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const ada = await browser(link.url);
     await ada.account.startWithWords(words);
@@ -37,7 +37,7 @@ describe('after an absence', { skip: nodes.length === 0 }, () => {
   });
 
   test('a message to somebody who had no key is sent encrypted as soon as there is one', async () => {
-    const [ada, ben] = [await person('Ada'), new Api(env, nodes[0]!, keySigner(newPrivateKey(random)))];
+    const [ada, ben] = [await person('Ada'), new Api(env, localNode, keySigner(newPrivateKey(random)))];
     await ada.open(await ada.people.dialog(ben.signer.address));
     const chat = ada.opened.value!;
     await chat.send({ text: 'Welcome' });

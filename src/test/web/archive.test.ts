@@ -3,14 +3,13 @@ import { after, test } from 'node:test';
 import { unbase64 } from 'engine/bytes';
 import { type Parley, Refusal } from 'model';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
-import { browser, closeAll, dialog, nodes, person, rowOf, say, storedIn, texts } from './people';
+import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts } from './people';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
 const { archive, passphrase, damaged, records } = vectors('archive');
-const skip = nodes.length === 0;
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
 const open = (one: Parley, text: string, words = passphrase) =>
   one.account.readCopy(new Blob([unbase64(text) as BlobPart]), words);
@@ -46,7 +45,7 @@ test('a storage that runs full in the middle keeps nothing', async context => {
   assert.equal(await storedIn(device), '');
 });
 
-test('a saved archive has the history, and brings back no deleted chat', { skip }, async () => {
+test('a saved archive has the history, and brings back no deleted chat', async () => {
   const [ada, ben] = [await person('Ada'), await person('Ben')];
   const chat = await dialog(ada, ben);
   await say(chat, 'a secret plan');
@@ -60,7 +59,7 @@ test('a saved archive has the history, and brings back no deleted chat', { skip 
   assert.doesNotMatch(await storedIn(ada), /a secret plan/);
 });
 
-test('a file that the node no longer has is shown once an archive has brought it', { skip }, async context => {
+test('a file that the node no longer has is shown once an archive has brought it', async context => {
   const link = await fileProxy(context);
   const { ben, atAda, atBen } = await talk(undefined, link.url);
   await atAda.send({ text: 'the plan', files: [newFile('ten o’clock')] });

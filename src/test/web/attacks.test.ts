@@ -34,18 +34,18 @@ import {
   closeAll,
   dialog,
   environmentOf,
-  nodes,
+  localNode,
   person,
   previewIn,
   restored,
   signingKeyOf,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
-const stranger = (): Api => new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
+const stranger = (): Api => new Api(env, localNode, keySigner(newPrivateKey(random)));
 const contentOf = (message: Pick<WireMessage, 'chat_id' | 'kind' | 'peer' | 'msg_type' | 'text'>) =>
   messageContent({ ...message, control: new Uint8Array() });
 
@@ -80,7 +80,7 @@ async function victim(context: TestContext) {
   const answers = new Map<string, unknown>();
   let events: ServerResponse | undefined;
   const tell = (type: string, data: string) => events!.write(`event: ${type}\ndata: ${data}\n\n`);
-  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(localNode, ({ url = '' }, response) => {
     if (url.startsWith('/events')) {
       events = response.writeHead(200, { 'Content-Type': 'text/event-stream' });
       tell('ready', '{}');
@@ -96,7 +96,7 @@ async function victim(context: TestContext) {
   context.after(() => link.close());
   const ada = await person('Ada', link.url);
   const key = await signingKeyOf(ada);
-  return { ada, address: ada.me.value!.address, tell, answers, api: new Api(env, nodes[0]!, keySigner(key)) };
+  return { ada, address: ada.me.value!.address, tell, answers, api: new Api(env, localNode, keySigner(key)) };
 }
 
 test('a lying node cannot alter, repeat, redirect or forge a message', async context => {
@@ -262,7 +262,7 @@ test('plain text is offered for a missing key only when the node has caught up',
 
 test('a key that the node refused is published again, so that nobody is offered plain text', async context => {
   let refuses = true;
-  const link = await startProxy(nodes[0]!, ({ method }, response) => {
+  const link = await startProxy(localNode, ({ method }, response) => {
     if (method !== 'PUT' || !refuses) return false;
     response.writeHead(401).end('{"code":"wrong_node"}');
     return true;
@@ -312,7 +312,7 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
   const offer = await ada.account.offerDevice();
   const phone = await enter(offer.code);
   const [none, code] = [new Uint8Array(), parseCode(offer.code)];
-  const thief = new Api(env, nodes[0]!, keySigner(derive(none, code, 'device address', [], 32)));
+  const thief = new Api(env, localNode, keySigner(derive(none, code, 'device address', [], 32)));
   const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations'))
     .conversations[0]!;
   const [request] = (await thief.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages;
@@ -351,7 +351,7 @@ for (const [what, bury] of Object.entries({
     await until(() => offer.state.value.step === 'asking', 'a device asks');
     const thief = new Api(
       env,
-      nodes[0]!,
+      localNode,
       keySigner(derive(new Uint8Array(), parseCode(offer.code), 'device address', [], 32)),
     );
     const own = (await thief.get<{ conversations: WireConversation[] }>('/conversations')).conversations[0]!.peer;
@@ -427,7 +427,7 @@ test('a key reset replaces an identity from a device whose clock is ahead', asyn
 test('a change of a group that the node cannot apply fails with its reason', async context => {
   let code = '';
   let detail = '';
-  const link = await startProxy(nodes[0]!, ({ method, url = '' }, response) => {
+  const link = await startProxy(localNode, ({ method, url = '' }, response) => {
     if (method !== 'POST' || !url.endsWith('/ops') || !code) return false;
     response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code, detail }));
     return true;
@@ -593,7 +593,7 @@ test('an event that keeps failing does not hold up the events of other chats', a
   const chat = { chat_id: '1'.repeat(64), kind: 'group' } as const;
   let events: WireMessage[] = [];
   let stream: ServerResponse | undefined;
-  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(localNode, ({ url = '' }, response) => {
     if (url.includes('/ops')) return !!response.writeHead(503).end('{"code":"overloaded"}');
     if (!url.startsWith('/events')) return false;
     stream = response.writeHead(200, { 'Content-Type': 'text/event-stream' });
@@ -615,7 +615,7 @@ for (const kind of ['dialog', 'group']) {
   test(`a message in a ${kind} is encrypted to the new key a minute after a reset`, async context => {
     const [ben, device] = [
       await person('Ben'),
-      await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined),
+      await Device.open(env, randomUUID(), new URL(localNode), () => undefined),
     ];
     context.after(() => device.remove());
     await new AccountActions(device).start('Ada');

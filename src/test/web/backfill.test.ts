@@ -16,10 +16,10 @@ import {
   closeTabs,
   databaseOf,
   environmentOf,
-  nodes,
+  localNode,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -54,14 +54,14 @@ describe('the backlog of a chat', () => {
   });
 });
 
-describe('a new device', { skip: nodes.length === 0 }, () => {
+describe('a new device', () => {
   /** The newest dialog needs the list's page and two more. */
   const [DIALOGS, MESSAGES, LONG] = [3, 22, 275];
   let filled: Awaited<ReturnType<typeof fill>>;
   const isLong = (url: string): boolean => url.includes(filled.friends.at(-1)!.api.signer.address);
 
   before(async () => {
-    filled = await fill(nodes[0]!, DIALOGS, MESSAGES);
+    filled = await fill(localNode, DIALOGS, MESSAGES);
     const send = sender(filled.friends.at(-1)!, filled.user);
     for (let i = MESSAGES; i < LONG; i++) await send(`Later ${i + 1}`);
   });
@@ -127,7 +127,7 @@ describe('a new device', { skip: nodes.length === 0 }, () => {
     hangs = false;
     pages.value = [];
 
-    const again = await browser(nodes[0], databaseOf(device));
+    const again = await browser(localNode, databaseOf(device));
     await until(() => again.backfill.fetching.value, 'the progress');
     await fetched(again);
     assert.equal(pages.value.length, DIALOGS);

@@ -8,7 +8,6 @@ import {
   closeAll,
   closeTabs,
   dialog,
-  nodes,
   openGroup,
   person,
   previewIn,
@@ -16,11 +15,11 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
-describe('a blocked user', { skip: nodes.length === 0 }, () => {
+describe('a blocked user', () => {
   test('is hidden in groups, and so are the groups to which they add the user', async () => {
     const [ada, ben, cem] = [await person('Ada'), await person('Ben'), await person('Cem')];
     const [me, friend] = [ada.me.value!.address, cem.me.value!.address];

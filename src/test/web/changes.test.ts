@@ -12,7 +12,7 @@ import {
   closeTabs,
   databaseOf,
   dialog,
-  nodes,
+  localNode,
   openGroup,
   person,
   previewIn,
@@ -23,7 +23,7 @@ import {
   texts,
 } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -69,7 +69,7 @@ async function club() {
   return { ada, ben, atAda, atBen, id };
 }
 
-describe('changing messages', { skip: nodes.length === 0 }, () => {
+describe('changing messages', () => {
   test('reactions and edits reach the other side, and are neither news nor unread', async () => {
     const { ada, ben, atAda, atBen, id } = await talk();
     const [before, heard] = [rowOf(ada, id)!.time, arrivalsAt(ada)];
@@ -144,7 +144,7 @@ describe('changing messages', { skip: nodes.length === 0 }, () => {
   });
 
   test('changes show at once in every tab while offline, also of unsent messages, and are sent later', async context => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const { ada, atAda, atBen, id } = await talk(link.url);
     const tab = await browser(link.url, databaseOf(ada));

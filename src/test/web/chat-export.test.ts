@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { addressOf, closeAll, dialog, nodes, person, say, texts } from './people';
-import { until } from './wait';
+import { addressOf, closeAll, dialog, person, say, texts } from './people';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
-test('an export is formatted and escaped, and tells equal names apart', { skip: nodes.length === 0 }, async () => {
+test('an export is formatted and escaped, and tells equal names apart', async () => {
   const [ada, twin] = [await person('Ada'), await person('Ada')];
   await say(await dialog(twin, ada), '<script>alert(1)</script>');
   const chat = await dialog(ada, twin);

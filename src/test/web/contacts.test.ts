@@ -8,7 +8,6 @@ import {
   closeAll,
   closeTabs,
   dialog,
-  nodes,
   openGroup,
   person,
   previewIn,
@@ -16,7 +15,7 @@ import {
   rowOf,
   say,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -31,7 +30,7 @@ async function crew() {
   return { ada, ben, eve, group };
 }
 
-describe('fellow members', { skip: nodes.length === 0 }, () => {
+describe('fellow members', () => {
   test('are contacts with names, and are found by the search', async () => {
     const { ada, ben, eve, group } = await crew();
     await ada.groups.add(group, [addressOf(eve)]);

@@ -16,9 +16,9 @@ import { isOneEmoji } from 'engine/conversation/emoji';
 import { NO_REACTIONS } from 'engine/conversation/reactions';
 import { MAX_CONTENT } from 'engine/e2ee/sealed';
 import { contentOf } from 'engine/views/contents';
-import { closeAll, dialog, nodes, person, texts } from './people';
+import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -77,7 +77,7 @@ test('the longest text with a file and all other items can be encrypted', () => 
   assert.ok(1 + 4 + MAX_TEXT + 4 + control.length <= MAX_CONTENT);
 });
 
-test('a reply does not quote a message of another chat', { skip: nodes.length === 0 }, async () => {
+test('a reply does not quote a message of another chat', async () => {
   const [ada, ben, mallory] = [await person('Ada'), await person('Ben'), await person('Mallory')];
   const withBen = await dialog(ada, ben);
   await (await dialog(ben, ada)).send({ text: 'I agree' });

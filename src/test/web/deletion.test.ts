@@ -9,7 +9,7 @@ import {
   closeAll,
   closeTabs,
   dialog,
-  nodes,
+  localNode,
   openGroup,
   person,
   previewIn,
@@ -19,7 +19,7 @@ import {
   storedIn,
   texts,
 } from './people';
-import { idle, until } from './wait';
+import { idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -40,9 +40,9 @@ async function wholeChat(one: Parley, id: string): Promise<string[]> {
   return texts(one.opened.value!);
 }
 
-describe('deleting a chat', { skip: nodes.length === 0 }, () => {
+describe('deleting a chat', () => {
   test('erases its messages, files, draft and unsent messages, but not a file that another chat has', async context => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const { ada, atAda, id } = await talk(link.url);
     await atAda.send({ text: '', files: [newFile('old bytes')] });
@@ -71,7 +71,7 @@ describe('deleting a chat', { skip: nodes.length === 0 }, () => {
   });
 
   test('can be undone, and an unsent message waits for the decision', async context => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const { ada, atAda, atBen, id } = await talk(link.url);
     link.setConnected(false);

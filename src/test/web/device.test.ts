@@ -3,14 +3,14 @@ import { randomUUID } from 'node:crypto';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
 import { startProxy } from './proxy';
-import { browser, closeAll, closeTabs, dialog, environmentOf, nodes, person, texts } from './people';
-import { until } from './wait';
+import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, texts } from './people';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
-describe('a device', { skip: nodes.length === 0 }, () => {
+describe('a device', () => {
   test('queues messages while it is offline, and sends them after it reconnects', async () => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     const [ada, ben] = [await person('Ada', link.url), await person('Ben')];
     const chat = await dialog(ada, ben);
     await chat.send({ text: 'one' });
@@ -36,7 +36,7 @@ describe('a device', { skip: nodes.length === 0 }, () => {
 
   test('does not show "waiting for connection" while it is online', async context => {
     // The first message gets no answer.
-    const link = await startProxy(nodes[0]!, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
+    const link = await startProxy(localNode, ({ method, url = '' }) => method === 'POST' && url.endsWith('/messages'));
     context.after(() => link.close());
     const chat = await dialog(await person('Ada', link.url), await person('Ben'));
 
@@ -74,10 +74,10 @@ describe('a device', { skip: nodes.length === 0 }, () => {
   });
 
   test('follows the state of the network while it stays connected', async context => {
-    const node = await (await fetch(`${nodes[0]}/node`)).json();
+    const node = await (await fetch(`${localNode}/node`)).json();
     let network = node.network;
     const link = await startProxy(
-      nodes[0]!,
+      localNode,
       ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
     );
     context.after(() => link.close());

@@ -16,7 +16,7 @@ import {
   closeTabs,
   dialog,
   editDocuments,
-  nodes,
+  localNode,
   person,
   previewIn,
   say,
@@ -24,7 +24,7 @@ import {
   signingKeyOf,
   withImportedKey,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -55,7 +55,7 @@ const sent = (chat: Chat, count: number) =>
 
 /** Somebody who follows no rules. */
 function mallory() {
-  const api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
+  const api = new Api(env, localNode, keySigner(newPrivateKey(random)));
   return {
     address: api.signer.address,
     read: async (chat: string) => (await api.get<{ messages: WireMessage[] }>(`/groups/${chat}/messages`)).messages,
@@ -74,7 +74,7 @@ function mallory() {
   };
 }
 
-describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
+describe('the keys of earlier messages', () => {
   test('are shared with a user who has lost them and asks for them', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const atAda = await dialog(ada, ben);
@@ -134,7 +134,7 @@ describe('the keys of earlier messages', { skip: nodes.length === 0 }, () => {
     const time = timeOf(middle!.hlc);
     await closeTabs(ada);
     await editDocuments(ada, 'chat', chat => ({ ...chat, asking: [{ by: spy.address, from: time, to: time }] }));
-    const chat = await opened(await browser(nodes[0], databaseOf(ada)), id);
+    const chat = await opened(await browser(localNode, databaseOf(ada)), id);
 
     const offer = await chat.offerKeys(spy.address);
 

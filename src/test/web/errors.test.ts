@@ -8,9 +8,9 @@ import { Outbox } from 'engine/outbox';
 import { Refusal } from 'model';
 import { Unreachable } from 'engine/node/api';
 import { fill, sender } from './dialogs';
-import { browser, closeAll, dialog, environmentOf, nodes, person, say, texts } from './people';
+import { browser, closeAll, dialog, environmentOf, localNode, person, say, texts } from './people';
 import { vectors } from './vectors';
-import { idle, until } from './wait';
+import { idle, until } from './wait.mjs';
 
 afterEach(closeAll);
 
@@ -69,7 +69,7 @@ test('the outbox goes on after a run of it has failed', async context => {
 });
 
 test('nothing that another person sends is reported', async () => {
-  const { user, friends, words } = await fill(nodes[0]!, 1, 2);
+  const { user, friends, words } = await fill(localNode, 1, 2);
   const ada = await browser();
   await ada.account.startWithWords(words);
   await ada.open(await ada.people.dialog(friends[0]!.api.signer.address));

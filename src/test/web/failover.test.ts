@@ -22,7 +22,7 @@ import {
   databaseOf,
   dialog,
   editDocuments,
-  nodes,
+  localNode,
   openGroup,
   say,
   texts,
@@ -30,7 +30,7 @@ import {
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
-import { idle, until } from './wait';
+import { idle, until } from './wait.mjs';
 
 const SOME_PEER = '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr';
 const DAY = 86_400_000;
@@ -66,15 +66,14 @@ test('of the nodes that a setting names, the page keeps those that it may connec
 });
 
 test('in an open network the page goes on at a listed node, and signs nothing for another peer id', async context => {
-  if (nodes.length === 0) return context.skip();
-  const { peer_id } = await new Api(env, nodes[0]!, keySigner(newPrivateKey(random))).node();
+  const { peer_id } = await new Api(env, localNode, keySigner(newPrivateKey(random))).node();
   const signed: unknown[] = [];
-  const impostor = await startProxy(nodes[0]!, ({ headers }) => Boolean(headers['x-sig'] && !signed.push(headers)));
+  const impostor = await startProxy(localNode, ({ headers }) => Boolean(headers['x-sig'] && !signed.push(headers)));
   const other_nodes = [
     { url: impostor.url, peer_id: SOME_PEER.replace('Thk', 'Thm') },
-    { url: nodes[0]!, peer_id },
+    { url: localNode, peer_id },
   ];
-  const broken = await startProxy(nodes[0]!, ({ url }, response) => {
+  const broken = await startProxy(localNode, ({ url }, response) => {
     const info = { peer_id: SOME_PEER, access: 'open', network: {}, other_nodes };
     return Boolean(url === '/node' ? response.end(JSON.stringify(info)) : response.writeHead(502).end());
   });
@@ -83,11 +82,11 @@ test('in an open network the page goes on at a listed node, and signs nothing fo
 
   await one.account.start('Ola');
 
-  await usesNode(one, new URL(nodes[0]!).href);
+  await usesNode(one, new URL(localNode).href);
   assert.deepEqual(signed, []);
 });
 
-describe('a private network of two nodes', { skip: !twoNodesLink }, () => {
+describe('a private network of two nodes', () => {
   let ada: Parley;
   let first: WireNode, second: WireNode, secondUrl: string, network: string;
 

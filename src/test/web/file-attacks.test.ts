@@ -13,9 +13,9 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { env, random } from './environment';
 import { fileProxy, fileWith, heldBy, loaded, NOTHING_HELD, pattern, settled, SLICE } from './files';
-import { addressOf, closeAll, nodes, person } from './people';
+import { addressOf, closeAll, localNode, person } from './people';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -23,7 +23,7 @@ const DAMAGED = { state: 'failed', reason: 'damaged' };
 
 /** Somebody who sends whatever he likes, unencrypted. */
 class Sender {
-  private readonly api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
+  private readonly api = new Api(env, localNode, keySigner(newPrivateKey(random)));
   private readonly chat;
   readonly context;
 
@@ -63,7 +63,7 @@ class Sender {
   }
 }
 
-describe('attacks with files', { skip: nodes.length === 0 }, () => {
+describe('attacks with files', () => {
   test('a wrong list or piece from the node is neither shown nor stored, even with the right key', async context => {
     const link = await fileProxy(context);
     const ben = await person('Ben', link.url);

@@ -12,7 +12,7 @@ import { formatOf } from '../../main/web/src/file-format';
 import { pictureIn } from '../../main/web/src/picture';
 import { pattern, SLICE } from './files';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 const examples = vectors('files');
 const { key } = examples;

@@ -36,7 +36,7 @@ import {
   closeTabs,
   databaseOf,
   dialog,
-  nodes,
+  localNode,
   openGroup,
   person,
   rowOf,
@@ -44,7 +44,7 @@ import {
   storedIn,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -72,7 +72,7 @@ async function stateAtNode(one: Parley, url: string): Promise<string> {
   const db = await Database.open(env, databaseOf(one), () => undefined);
   const { key } = (await db.get('account', 'me'))!.value;
   db.close();
-  return new Api(env, nodes[0]!, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
+  return new Api(env, localNode, keySigner(unhex(key))).get(url.replace(/\/(list|pieces.*)$/, '')).then(
     () => 'live',
     e => e.code,
   );
@@ -98,7 +98,7 @@ function fillStorage(context: TestContext, one: Parley, isFull: () => boolean): 
   });
 }
 
-describe('sending files', { skip: nodes.length === 0 }, () => {
+describe('sending files', () => {
   test('an album arrives, and shows in the list, in quotes, in the search and among the attachments', async () => {
     const { ada, ben, atAda, atBen, id } = await talk();
     const voice = newFile('OggS', { name: '', milliseconds: 1_500, preview: 'AAEC' });
@@ -299,7 +299,7 @@ describe('sending files', { skip: nodes.length === 0 }, () => {
   });
 });
 
-describe('receiving files', { skip: nodes.length === 0 }, () => {
+describe('receiving files', () => {
   test('a reader downloads each picture once: by itself, for several readers, and after a reload', async context => {
     const link = await fileProxy(context);
     const { ben, atAda, atBen, id } = await talk(undefined, link.url);

@@ -6,9 +6,9 @@ import { signal } from '@preact/signals';
 import { openDB } from 'idb';
 import type { HeldFile } from 'engine/store/schema';
 import type { Chat, ChatFile, FileState, Message, NewFile, Parley } from 'model';
-import { databaseOf, dialog, nodes, person, say } from './people';
+import { databaseOf, dialog, localNode, person, say } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 export const SLICE = 262_128;
 
@@ -69,7 +69,7 @@ type Answer = (request: IncomingMessage, response: ServerResponse) => boolean;
 /** A proxy that notes the requests for lists and pieces. A test takes some of them by setting `answer`. */
 export async function fileProxy(context: TestContext) {
   const requests = signal<readonly { method: string; url: string; bytes: number }[]>([]);
-  const link = await startProxy(nodes[0]!, (request, response) => {
+  const link = await startProxy(localNode, (request, response) => {
     const { method = '', url = '', headers } = request;
     if (/^\/files\/.*\/(list|pieces\/\d+)$/.test(url))
       requests.value = [...requests.value, { method, url, bytes: Number(headers['content-length'] ?? 0) }];

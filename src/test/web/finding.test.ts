@@ -7,9 +7,9 @@ import { readingOf } from 'engine/views/delivery';
 import type { WireMessage } from 'engine/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { env } from './environment';
-import { addressOf, browser, closeAll, dialog, nodes, openGroup, person, rowOf, say, texts } from './people';
+import { addressOf, browser, closeAll, dialog, localNode, openGroup, person, rowOf, say, texts } from './people';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -36,7 +36,7 @@ test('a message that expired before its reader came is not read', () => {
   assert.deepEqual([isRead(1_200, 1_500), isRead(1_200, 1_501), isRead(1_000, 9_000)], [true, false, true]);
 });
 
-describe('finding messages', { skip: nodes.length === 0 }, () => {
+describe('finding messages', () => {
   test('a search is narrowed by author and by chat, and lists the newest first', async () => {
     const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
     const id = await ada.groups.create('group', 'Boats', [addressOf(ben)]);
@@ -58,7 +58,7 @@ describe('finding messages', { skip: nodes.length === 0 }, () => {
   test('a quoted message is fetched, and one that the node lacks is gone', async t => {
     let isCut = true;
     const proxy = await startProxy(
-      nodes[0]!,
+      localNode,
       ({ url }, response) => isCut && /messages.*after=/.test(url!) && !!response.destroy(),
     );
     t.after(proxy.close);
@@ -104,7 +104,7 @@ describe('finding messages', { skip: nodes.length === 0 }, () => {
         messages: page.messages.filter(({ text }: WireMessage) => !/^withheld/.test(text)),
       });
     });
-    const device = await deviceOf(ben, nodes[0]!);
+    const device = await deviceOf(ben, localNode);
     const shown = (chat: Chat): string[] => texts(chat).filter(text => text !== 'member');
 
     const chat = await openGroup(device, id);
@@ -118,7 +118,7 @@ describe('finding messages', { skip: nodes.length === 0 }, () => {
   });
 
   test('a node with endless pages cannot keep a jump busy', async t => {
-    const proxy = await startProxy(nodes[0]!, ({ url }, response) => {
+    const proxy = await startProxy(localNode, ({ url }, response) => {
       if (!url!.includes('/messages?')) return false;
       response.setHeader('Content-Type', 'application/json').end('{"messages":[],"next":"1-00000000"}');
       return true;

@@ -10,7 +10,7 @@ import {
   addressOf,
   closeAll,
   dialog,
-  nodes,
+  localNode,
   openGroup,
   person,
   restored,
@@ -18,7 +18,7 @@ import {
   signingKeyOf,
   withImportedKey,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -196,7 +196,7 @@ test('a group can be recreated without its creator', async () => {
 
 test('a message to a group downloads no ops that the device has', async context => {
   const asked: string[] = [];
-  const link = await startProxy(nodes[0]!, ({ url = '' }) => {
+  const link = await startProxy(localNode, ({ url = '' }) => {
     if (url.includes('/ops?limit')) asked.push(url);
     return false;
   });
@@ -211,7 +211,7 @@ test('a message to a group downloads no ops that the device has', async context 
   }
 
   const key = await signingKeyOf(ada);
-  const again = await new Api(env, nodes[0]!, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
+  const again = await new Api(env, localNode, keySigner(key)).get<{ ops: unknown[] }>(asked.at(-1)!);
   assert.deepEqual(again.ops, []);
 });
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
-import { browser, closeAll, closeTabs, databaseOf, dialog, nodes, person, previewIn, say } from './people';
+import { browser, closeAll, closeTabs, databaseOf, dialog, localNode, person, previewIn, say } from './people';
 import { startProxy } from './proxy';
-import { idle } from './wait';
+import { idle } from './wait.mjs';
 
 afterEach(closeAll);
 
@@ -24,7 +24,7 @@ test('an engine is idle only when it has taken the events that it has missed', a
   const chat = await dialog(ada, ben);
   await closeTabs(ben);
   await say(chat, 'one', 'two');
-  const again = await browser(nodes[0], databaseOf(ben));
+  const again = await browser(localNode, databaseOf(ben));
 
   await idle(again);
 
@@ -32,7 +32,7 @@ test('an engine is idle only when it has taken the events that it has missed', a
 });
 
 test('an engine that waits to try again is idle', async context => {
-  const proxy = await startProxy(nodes[0]!, ({ method, url }, response) => {
+  const proxy = await startProxy(localNode, ({ method, url }, response) => {
     if (method !== 'POST' || !url!.endsWith('/messages')) return false;
     response.writeHead(429, { 'Retry-After': '3600' }).end(JSON.stringify({ code: 'rate_limited' }));
     return true;

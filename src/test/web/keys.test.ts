@@ -11,8 +11,8 @@ import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { random } from './environment';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, nodes, person, restored, texts } from './people';
-import { until } from './wait';
+import { browser, closeAll, dialog, localNode, person, restored, texts } from './people';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -102,7 +102,7 @@ describe('a code for another device', () => {
   });
 });
 
-describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
+describe('somebody with a second device', () => {
   test('reads the same chats there after restoring a backup', async () => {
     const [ada, ben] = [await person('Ada'), await person('Ben')];
     const chat = await dialog(ada, ben);
@@ -176,11 +176,11 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
   });
 
   test('is linked at a private node, which serves it only after the owner has opened a mailbox', async context => {
-    const info = await (await fetch(new URL('/node', nodes[0]))).json();
+    const info = await (await fetch(new URL('/node', localNode))).json();
     /** The node seems private once it has this member. */
     let owner: string | undefined;
     let isOpen = false;
-    const node = await startProxy(nodes[0]!, ({ url, headers }, response) => {
+    const node = await startProxy(localNode, ({ url, headers }, response) => {
       const answer = (status: number, json: object) => !!response.writeHead(status).end(JSON.stringify(json));
       if (!owner) return false;
       if (url === '/node') return answer(200, { ...info, access: 'private' });
@@ -223,7 +223,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
   });
 
   test('is told that the node is down, and the code stays valid', async context => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const ada = await person('Ada', link.url);
     const offer = await ada.account.offerDevice();
@@ -243,7 +243,7 @@ describe('somebody with a second device', { skip: nodes.length === 0 }, () => {
   });
 });
 
-describe('a wallet', { skip: nodes.length === 0 }, () => {
+describe('a wallet', () => {
   /** Offers a wallet to the page (EIP-1193) that signs as EIP-191 says. */
   function install(key: Uint8Array, account = addressOf(key)): void {
     const request = async ({ method, params }: { method: string; params: [string] }) => {

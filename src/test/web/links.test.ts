@@ -15,10 +15,10 @@ import { MAX_OPS } from 'engine/rules/resolve';
 import { hlcAt } from 'engine/records';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
-import { addressOf, browser, closeAll, nodes, openGroup, person, rowOf, say, texts } from './people';
+import { addressOf, browser, closeAll, localNode, openGroup, person, rowOf, say, texts } from './people';
 import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -34,7 +34,7 @@ async function groupWithLink(ada: Parley, uses = 100) {
 async function lyingNode(context: TestContext) {
   const answers = new Map<string, unknown>();
   const paths: string[] = [];
-  const proxy = await startProxy(nodes[0]!, ({ url = '' }, response) => {
+  const proxy = await startProxy(localNode, ({ url = '' }, response) => {
     const answer = answers.get(url.split('?')[0]!);
     paths.push(url);
     if (answer) response.end(JSON.stringify(answer));
@@ -148,7 +148,7 @@ test('an undo keeps those who came by the admin’s link before its time', async
 
 /** An admin whose engine the test can reach into. */
 async function adminInside(context: TestContext) {
-  const device = await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined);
+  const device = await Device.open(env, randomUUID(), new URL(localNode), () => undefined);
   context.after(() => device.remove());
   await new AccountActions(device).start('Ada');
   const user = device.user.value!;
@@ -198,7 +198,7 @@ test('a leave that names ops which the node does not list takes effect, and is n
   const [ada, eve] = await Promise.all([person('Ada', node.url), person('Eve')]);
   const id = await ada.groups.create('group', 'Rowing club', [addressOf(eve)]);
   const chat = await openGroup(ada, id);
-  const api = await apiOf(eve, nodes[0]!);
+  const api = await apiOf(eve, localNode);
   const page = await api.get<{ heads: string[]; ops: unknown[] }>(`/groups/${id}/ops`);
   const author = addressOf(eve);
   const prev = [...page.heads, 'f'.repeat(64)];
@@ -223,7 +223,7 @@ test('a lying node cannot lead a link into another group, or to another person',
   const [ada, eve] = await Promise.all([person('Ada'), person('Eve')]);
   const [real, trap] = [await groupWithLink(ada), await groupWithLink(eve)];
   const { signer, lead } = JoinLink.parse(codeOf(trap.link));
-  const offer = await new Api(env, nodes[0]!, signer).get<any>(`/invitation?group=${lead}`);
+  const offer = await new Api(env, localNode, signer).get<any>(`/invitation?group=${lead}`);
   const asNetwork = { ...offer, group: null, network: { ...offer.group, kind: 'network' } };
   const linkTo = (form: 'person' | 'network', to: string) => ({
     url: JoinLink.derive(new Uint8Array(32), form, to, 1).url(''),

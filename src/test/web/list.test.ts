@@ -14,8 +14,8 @@ import type { Conversation } from 'model';
 import { env } from './environment';
 import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
-import { browser, closeAll, nodes, person } from './people';
-import { until } from './wait';
+import { browser, closeAll, localNode, person } from './people';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -24,9 +24,9 @@ const textOf = ({ last }: Conversation): string | undefined =>
 
 /** A user with dialogs, and a browser that has not signed in yet. `requests` has the path and query of each request. */
 async function newDevice(context: TestContext, dialogs: number, messages: number) {
-  const filled = await fill(nodes[0]!, dialogs, messages);
+  const filled = await fill(localNode, dialogs, messages);
   const requests: string[] = [];
-  const link = await startProxy(nodes[0]!, ({ url = '' }) => requests.push(url) < 0);
+  const link = await startProxy(localNode, ({ url = '' }) => requests.push(url) < 0);
   const name = randomUUID();
   const load = () => Device.open(env, name, new URL(link.url), () => undefined);
   let device = await load();
@@ -69,7 +69,7 @@ async function countCalls() {
   };
 }
 
-describe('the list of conversations', { skip: nodes.length === 0 }, () => {
+describe('the list of conversations', () => {
   test('costs a new device few requests, few computations with keys, and few updates', async context => {
     const [dialogs, messages, prefetched] = [14, 2, 10];
     const device = await newDevice(context, dialogs, messages);
@@ -148,7 +148,7 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 
   test('learns from an event that another device has accepted a request', async context => {
     const device = await newDevice(context, 0, 0);
-    const { user: stranger } = await fill(nodes[0]!, 0, 0);
+    const { user: stranger } = await fill(localNode, 0, 0);
     await sender(stranger, device.user)('Hello');
     await device.signIn();
     await device.listed();
@@ -218,9 +218,9 @@ describe('the list of conversations', { skip: nodes.length === 0 }, () => {
 });
 
 test('a new device gets the accepted conversations despite a flood of contact requests', async context => {
-  const { words } = await fill(nodes[0]!, 2, 1);
+  const { words } = await fill(localNode, 2, 1);
   // The flood is newer than the accepted conversations, and the node never gets to its end.
-  const link = await startProxy(nodes[0]!, ({ url = '' }, response) => {
+  const link = await startProxy(localNode, ({ url = '' }, response) => {
     const isFlood = url.startsWith('/conversations') && !url.includes('only=accepted');
     if (isFlood && !url.includes('after=')) response.end(JSON.stringify({ conversations: [], next: 'flood' }));
     return isFlood;

@@ -26,7 +26,7 @@ import {
 } from './people';
 import { apiOf, codeOf, connected, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 const [{ firstLink: url, url: node }] = await privateNetwork(new Node('first'));
 

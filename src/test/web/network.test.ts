@@ -23,7 +23,7 @@ import {
 } from './people';
 import { apiOf, codeOf, connected, isOutside, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 const [{ firstLink, url: privateNode }] = await privateNetwork(new Node('first'));
 

@@ -5,7 +5,6 @@ import {
   afterLongAbsence,
   closeAll,
   closeTabs,
-  nodes,
   openGroup,
   person,
   previewIn,
@@ -14,7 +13,7 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -29,7 +28,7 @@ async function club(earlier = 2) {
   return { ben, cleo, address, id, atAda, atBen, join: () => ben.groups.add(id, [address]) };
 }
 
-describe('messages from before the user joined', { skip: nodes.length === 0 }, () => {
+describe('messages from before the user joined', () => {
   test('are not unread and not the preview, also on a new device', async () => {
     const { cleo, id, atAda, join } = await club();
     await closeTabs(cleo);

@@ -14,14 +14,13 @@ import {
   databaseOf,
   dialog,
   editDocuments,
-  nodes,
   openGroup,
   person,
   previewIn,
   rowOf,
   say,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -42,7 +41,7 @@ async function talk() {
   return { ada, ben, atBen, id: atBen.id };
 }
 
-describe('pins, the archive and muting', { skip: nodes.length === 0 }, () => {
+describe('pins, the archive and muting', () => {
   test('pinned chats come first in the order of pinning, and archiving unpins', async () => {
     const ada = await person('Ada');
     const [a, b] = await groupsOf(ada, 'A', 'B', 'C');

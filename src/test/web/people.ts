@@ -2,7 +2,7 @@
 import 'fake-indexeddb/auto';
 import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { type ReadonlySignal, signal } from '@preact/signals';
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import { openParley } from 'engine/index';
 import { writeCopy } from 'engine/keys/copy';
@@ -14,15 +14,14 @@ import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 import { env, random, TestEnvironment } from './environment';
 import { Node } from './nodes.mjs';
-import { until } from './wait';
+import { until, watchSignals } from './wait.mjs';
 
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
+watchSignals(effect);
 
 /** The node that people use unless a test names another. */
-export const localNode = await new Node('local').start();
-const first = localNode.plainUrl;
-export const nodes = [first];
+export const localNode = (await new Node('local').start()).plainUrl;
 
 /** The open tabs, with the names of their databases. */
 const open = new Map<Parley, string>();
@@ -30,7 +29,7 @@ const environments = new WeakMap<Parley, TestEnvironment>();
 
 export const environmentOf = (one: Parley): TestEnvironment => environments.get(one)!;
 
-export async function browser(node = first, name: string = randomUUID()): Promise<Parley> {
+export async function browser(node = localNode, name: string = randomUUID()): Promise<Parley> {
   const own = new TestEnvironment(() => env.now());
   const parley = await openParley(own, new URL(node), name);
   environments.set(parley, own);
@@ -38,7 +37,7 @@ export async function browser(node = first, name: string = randomUUID()): Promis
   return parley;
 }
 
-export async function person(name: string, node = first): Promise<Parley> {
+export async function person(name: string, node = localNode): Promise<Parley> {
   const parley = await browser(node);
   await parley.account.start(name);
   await until(() => parley.connection.value.state === 'live', `${name} is connected`);
@@ -86,7 +85,7 @@ export function arrivalsAt(one: Parley): ReadonlySignal<readonly Arrival[]> {
 }
 
 /** Another device of the same user. */
-export async function restored(user: Parley, node = first): Promise<Parley> {
+export async function restored(user: Parley, node = localNode): Promise<Parley> {
   const words = await user.account.words();
   const device = await browser(node);
   await device.account.startWithWords(words.first!);
@@ -132,7 +131,7 @@ export async function afterLongAbsence(one: Parley): Promise<Parley> {
   const tabs = new BroadcastChannel(databaseOf(one));
   let isListed = false;
   tabs.onmessage = ({ data }) => (isListed ||= data.documents?.changed.get('current')?.value.listed);
-  const again = await browser(first, databaseOf(one));
+  const again = await browser(localNode, databaseOf(one));
   await until(() => isListed, 'the list of chats');
   tabs.close();
   await until(() => !again.backfill.fetching.value, 'all messages');

@@ -9,7 +9,7 @@ import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { env, random } from './environment';
 import { browser, signingKeyOf } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
 

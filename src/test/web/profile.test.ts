@@ -11,14 +11,14 @@ import {
   databaseOf,
   dialog,
   editDocuments,
-  nodes,
+  localNode,
   openGroup,
   person,
   rowOf,
   say,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -119,7 +119,7 @@ test('a new picture and name show with the next message, also in a group', async
   await ben.people.accept(group);
   await closeTabs(ben);
   await editDocuments(ben, 'person', old => ({ ...old, asked: Date.now() - 61_000 }));
-  const later = await browser(nodes[0], databaseOf(ben));
+  const later = await browser(localNode, databaseOf(ben));
   await until(() => later.connection.value.state === 'live', 'the connection');
 
   await ada.account.setPicture(PICTURE);

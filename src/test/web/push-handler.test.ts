@@ -19,7 +19,7 @@ import {
   databaseOf,
   dialog,
   editDocuments,
-  nodes,
+  localNode,
   openGroup,
   person,
   say,
@@ -58,13 +58,13 @@ async function closedPage(context: TestContext) {
   await closeTabs(ada);
   let api!: Api;
   await editDocuments(ada, 'account', account => {
-    api = new Api(env, nodes[0]!, keySigner(unhex((account as Account).key)));
+    api = new Api(env, localNode, keySigner(unhex((account as Account).key)));
     return account;
   });
 
   const node = { news: [] as WireNews[], messages: undefined as WireMessage[] | undefined, hangs: false };
   const broken = new Set<string>();
-  const proxy = await startProxy(nodes[0]!, ({ url }, response) => {
+  const proxy = await startProxy(localNode, ({ url }, response) => {
     if ([...broken].some(id => url!.includes(id))) return Boolean(response.writeHead(404).end());
     const isAnswered = url === '/push' || (node.messages !== undefined && url!.includes('/messages'));
     if (isAnswered && !node.hangs) response.end(JSON.stringify(node));
@@ -102,7 +102,7 @@ async function closedPage(context: TestContext) {
   return { ada, address, ben, broken, chat, group, node, tray, push, write };
 }
 
-describe('a push', { skip: nodes.length === 0, timeout: 120_000 }, () => {
+describe('a push', () => {
   test('shows sender and text, once for each chat, and writes nothing to the database', async context => {
     const { ada, address, ben, chat, group, node, tray, push, write } = await closedPage(context);
     await write(chat, 'One');

@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
 import { startProxy } from './proxy';
-import { browser, closeAll, nodes, person } from './people';
-import { until } from './wait';
+import { browser, closeAll, localNode, person } from './people';
+import { until } from './wait.mjs';
 
 /** The push service of a browser, with one subscription at most. */
 class FakePushManager {
@@ -106,9 +106,9 @@ async function subscribedTab(node: string, name: string) {
   return tab;
 }
 
-describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, () => {
+describe('push notifications', () => {
   test('are turned on and off in both the browser and the node', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const ada = await person('Ada', link.url);
     assert.equal(ada.me.value!.push, undefined);
     await ada.setPush(true);
@@ -124,7 +124,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
   });
 
   test('end when everything is removed from the browser', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const ada = await person('Ada', link.url);
     await ada.setPush(true);
     await ada.account.remove();
@@ -134,7 +134,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
   });
 
   test('subscribe again when the node has a new key', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);
     pushes.key = Buffer.from([4, 1, 2, 3]);
@@ -145,7 +145,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
   });
 
   test('stay off where the browser or the node refuses, and say why', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const ada = await person('Ada', link.url);
     push.fails = new DOMException('denied', 'NotAllowedError');
     await assert.rejects(ada.setPush(true), { message: 'push_forbidden' });
@@ -164,7 +164,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
   });
 
   test('stay off if they are switched off while another tab renews them', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const name = randomUUID();
     const tab = await subscribedTab(link.url, name);
     let tellKey = (): void => undefined;
@@ -185,7 +185,7 @@ describe('push notifications', { skip: nodes.length === 0, timeout: 60_000 }, ()
   });
 
   test('subscribe again at the next page load after a temporary failure of the push service', async () => {
-    const link = await startProxy(nodes[0]!, pushes.answers);
+    const link = await startProxy(localNode, pushes.answers);
     const name = randomUUID();
     await subscribedTab(link.url, name);
     push.fails = new DOMException('no service', 'AbortError');

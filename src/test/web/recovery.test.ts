@@ -8,10 +8,10 @@ import { addressOf, newPrivateKey } from 'engine/signing';
 import type { Parley } from 'model';
 import { announce, fill, sender } from './dialogs';
 import { env, random } from './environment';
-import { browser, closeAll, dialog, nodes, person, say, storedIn, texts, withImportedKey } from './people';
+import { browser, closeAll, dialog, localNode, person, say, storedIn, texts, withImportedKey } from './people';
 import { startProxy } from './proxy';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -40,9 +40,9 @@ test('a misspelled word is named, with the closest words', () => {
     assert.throws(() => entropyOf(`test ${typed}`), { problem: { code: 'word_unknown', position: 2, suggestions } });
 });
 
-describe('recovery words', { skip: nodes.length === 0 }, () => {
+describe('recovery words', () => {
   test('that are wrong, or cannot be checked, store nothing', async context => {
-    const link = await startProxy(nodes[0]!);
+    const link = await startProxy(localNode);
     context.after(() => link.close());
     const device = await browser(link.url);
     const before = await storedIn(device);
@@ -73,7 +73,7 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
   });
 
   test('open all epochs before a new beginning, and the second words open the rest', async () => {
-    const { user, friends, words } = await fill(nodes[0]!, 1, 2);
+    const { user, friends, words } = await fill(localNode, 1, 2);
     const second = newEntropy(random);
     for (const secret of [
       next({ epoch: 1, secret: firstSecret(entropyOf(words)) }),
@@ -93,11 +93,11 @@ describe('recovery words', { skip: nodes.length === 0 }, () => {
   });
 
   test('derive a limited number of keys if a thief has announced a huge epoch', async () => {
-    const { user, words } = await fill(nodes[0]!, 0, 0);
+    const { user, words } = await fill(localNode, 0, 0);
     await announce(user.api, { epoch: 2 ** 31 - 1, secret: firstSecret(newEntropy(random)) }, 'Ada');
     const entropy = entropyOf(words);
 
-    const line = await recoverLine(env, new URL(nodes[0]!), await signingKey(entropy), firstLine(entropy));
+    const line = await recoverLine(env, new URL(localNode), await signingKey(entropy), firstLine(entropy));
 
     assert.equal(line.latest, 1001);
   });

@@ -11,9 +11,9 @@ import { inboxKey } from 'engine/e2ee/keys';
 import { hlcAt } from 'engine/records';
 import type { Parley } from 'model';
 import { env, random } from './environment';
-import { addressOf, closeAll, dialog, nodes, person, previewIn, restored, say } from './people';
+import { addressOf, closeAll, dialog, localNode, person, previewIn, restored, say } from './people';
 import { atNode, blocking, keysOf, post, sent } from './shared-settings';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -88,7 +88,7 @@ test('entries from the future and oversized ones are ignored', async () => {
 });
 
 test('a message that is signed far ahead does not count, even if a node delivers it, nor does such an archive', async context => {
-  const device = await Device.open(env, randomUUID(), new URL(nodes[0]!), () => undefined);
+  const device = await Device.open(env, randomUUID(), new URL(localNode), () => undefined);
   context.after(() => device.remove());
   await new AccountActions(device).start('Ada');
   const user = device.user.value!;

@@ -18,7 +18,7 @@ import {
   databaseOf,
   dialog,
   editDocuments,
-  nodes,
+  localNode,
   person,
   previewIn,
   restored,
@@ -30,7 +30,7 @@ import {
 import { startProxy } from './proxy';
 import { atNode, blocking, documentsOf, keysOf, post, sent } from './shared-settings';
 import { vectors } from './vectors';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -178,7 +178,7 @@ test('a change that was made offline is sent later, and loses against a newer on
   const earlier = await restored(ada);
   await until(() => rowOf(earlier, first) && rowOf(earlier, second), 'the chats');
   await closeTabs(earlier);
-  const link = await startProxy(nodes[0]!);
+  const link = await startProxy(localNode);
   context.after(() => link.close());
   link.setConnected(false);
   const phone = await browser(link.url, databaseOf(earlier));
@@ -194,7 +194,7 @@ test('a change that was made offline is sent later, and loses against a newer on
   const tomorrow = Date.now() + DAY;
   ada.chats.mute(second, tomorrow);
   await sent(ada, ({ kind }) => kind === Kind.muted);
-  const online = await browser(nodes[0], databaseOf(phone));
+  const online = await browser(localNode, databaseOf(phone));
   await until(() => rowOf(ada, first)!.muted && rowOf(online, second)?.mutedUntil === tomorrow, 'the merge');
   assert.equal(rowOf(ada, second)!.mutedUntil, tomorrow);
 });
@@ -214,7 +214,7 @@ test('all entries are sent again with their old times before the node deletes th
   await editDocuments(ada, 'entry', entry =>
     (entry as StoredEntry).kind === 200 ? { ...entry, sent: Date.now() - (days / 2) * DAY } : entry,
   );
-  await browser(nodes[0], databaseOf(ada));
+  await browser(localNode, databaseOf(ada));
   const [whole] = await until(() => atNode(keys).then(all => all.length > before && all), 'the whole map');
   assert.deepEqual(
     whole!.filter(({ kind }) => kind !== Kind.device),

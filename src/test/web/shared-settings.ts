@@ -13,8 +13,8 @@ import type { DocumentType } from 'engine/store/documents';
 import { controlOf, type WireMessage } from 'engine/wire';
 import type { Address, Parley } from 'model';
 import { env, random } from './environment';
-import { databaseOf, nodes } from './people';
-import { until } from './wait';
+import { databaseOf, localNode } from './people';
+import { until } from './wait.mjs';
 
 export async function documentsOf<T extends DocumentType>(one: Parley, type: T) {
   const db = await Database.open(env, databaseOf(one), () => undefined);
@@ -31,7 +31,7 @@ export interface Keys {
 
 export async function keysOf(one: Parley): Promise<Keys> {
   const [account] = await documentsOf(one, 'account');
-  return { api: new Api(env, nodes[0]!, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
+  return { api: new Api(env, localNode, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
 }
 
 export const blocking = (address: Address, time = Date.now()): Entry => ({

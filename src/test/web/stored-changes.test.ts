@@ -24,7 +24,7 @@ import { newOutgoing } from 'engine/messages/outgoing';
 import { env, random } from './environment';
 import { heldBy, NOTHING_HELD } from './files';
 import { copyOf } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 const DAY = 86_400_000;
 const CHAT = 'c'.repeat(64);

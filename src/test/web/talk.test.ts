@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { closeAll, dialog, person, texts } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 after(closeAll);
 

@@ -18,14 +18,14 @@ import {
   closeTabs,
   databaseOf,
   editDocuments,
-  nodes,
+  localNode,
   person,
   say,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
-describe('the history for a new device', { skip: nodes.length === 0 }, () => {
+describe('the history for a new device', () => {
   const FILE = pattern(700_000);
   let ada: Parley, ben: Parley, id: ChatId;
 
@@ -125,7 +125,7 @@ describe('the history for a new device', { skip: nodes.length === 0 }, () => {
     );
     node.allowed = { PUT: Infinity, GET: Infinity };
 
-    [ada, phone] = [await browser(nodes[0], databaseOf(ada)), await browser(nodes[0], databaseOf(phone))];
+    [ada, phone] = [await browser(localNode, databaseOf(ada)), await browser(localNode, databaseOf(phone))];
 
     await until(() => phone.problems.value.some(({ code }) => code === 'storage_full'), 'the problem');
     assert.deepEqual(await heldBy(phone), before);
@@ -151,7 +151,7 @@ describe('the history for a new device', { skip: nodes.length === 0 }, () => {
     await phone.devices.endTransfer(transferOf(phone).id);
 
     await node.emptied();
-    ada = await browser(nodes[0], databaseOf(ada));
+    ada = await browser(localNode, databaseOf(ada));
     assert.deepEqual(await outcomes(ada), ['stopped']);
   });
 
@@ -163,7 +163,7 @@ describe('the history for a new device', { skip: nodes.length === 0 }, () => {
     await Promise.all([closeTabs(ada), closeTabs(phone)]);
     await editDocuments(ada, 'transfer', old => ({ ...old, active: Date.now() - 8 * 86_400_000 }));
 
-    ada = await browser(nodes[0], databaseOf(ada));
+    ada = await browser(localNode, databaseOf(ada));
 
     assert.deepEqual(await outcomes(ada), ['expired']);
     await node.emptied();
@@ -232,7 +232,7 @@ describe('the history for a new device', { skip: nodes.length === 0 }, () => {
   });
 
   test('a third device of the user can neither read nor forge notes, and a note cannot be sent back', async () => {
-    const api = new Api(env, nodes[0]!, keySigner(newPrivateKey(random)));
+    const api = new Api(env, localNode, keySigner(newPrivateKey(random)));
     const notes = (role: 'old' | 'new', secret: string) =>
       new Notes({ env: api.env, api, self: api.signer.address } as Session, { role, secret, began: Date.now() });
     const [secret, other] = [hex(random(32)), hex(random(32))];

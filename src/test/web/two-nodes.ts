@@ -8,10 +8,12 @@ import { Node, privateNetwork } from './nodes.mjs';
 import { browser, databaseOf } from './people';
 import { codeOf, connected } from './private-network';
 import { startProxy } from './proxy';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
-export const bothNodes = await privateNetwork(new Node('first'), new Node('second'));
-export const [{ firstLink: twoNodesLink, url: firstNode }] = bothNodes;
+export const [{ firstLink: twoNodesLink, url: firstNode }] = await privateNetwork(
+  new Node('first'),
+  new Node('second'),
+);
 
 /** The list of nodes that a browser stores from now on. */
 export function listOf(context: TestContext, one: Parley) {

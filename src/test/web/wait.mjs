@@ -1,14 +1,57 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-
+// How the web tests wait. They never sleep.
 export const WAIT_MS = 60_000;
+const POLL_MS = 50;
 
-/** Repeats a check until it gives something, and returns that. */
-export async function until(condition, what) {
-  const end = performance.now() + WAIT_MS;
-  for (;;) {
-    const result = await condition();
-    if (result) return result;
-    if (performance.now() > end) throw new Error(`gave up waiting for ${what}`);
-    await sleep(50);
+let watch = check => void check();
+
+/** Makes `until` check whenever a signal changes, so that it misses no short state. Takes `effect` of the signals. */
+export const watchSignals = effect => void (watch = effect);
+
+/**
+ * Resolves with the first truthy result of `condition`, and fails if that throws. Checks of an async condition never
+ * overlap.
+ * @template T
+ * @param {() => T} condition
+ * @param {string} what
+ * @returns {Promise<Exclude<Awaited<T>, false | 0 | '' | null | undefined>>}
+ */
+export async function until(condition, what, patienceMs = WAIT_MS) {
+  // Created here, so that its stack shows the test.
+  const tooLate = new Error(`never came: ${what}`);
+  let deadline, polling, stopWatching;
+  try {
+    return await new Promise((resolve, reject) => {
+      let isPaused = false;
+      const take = result => {
+        isPaused = Boolean(result);
+        if (result) resolve(result);
+      };
+      const check = () => {
+        if (isPaused) return;
+        isPaused = true;
+        try {
+          const result = condition();
+          if (result instanceof Promise) result.then(take, reject);
+          else take(result);
+        } catch (e) {
+          reject(e);
+        }
+      };
+      deadline = setTimeout(() => reject(tooLate), patienceMs);
+      polling = setInterval(check, POLL_MS);
+      stopWatching = watch(check);
+    });
+  } finally {
+    clearTimeout(deadline);
+    clearInterval(polling);
+    stopWatching?.();
   }
+}
+
+/**
+ * Waits until each engine has nothing in progress, for example to show that something did not happen. An event that
+ * has not reached an engine does not count: wait for its effect with `until`.
+ */
+export async function idle(...people) {
+  await until(() => Promise.all(people.map(one => one.idle())), 'the end of all work');
 }

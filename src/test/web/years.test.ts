@@ -28,7 +28,7 @@ import {
   say,
   texts,
 } from './people';
-import { until } from './wait';
+import { until } from './wait.mjs';
 
 const server = await new Node('years', { PARLEY_STORE_RETENTION_DAYS: 365 }).start();
 const node = server.url;
@@ -92,7 +92,7 @@ async function found(one: Parley, text: string): Promise<number> {
   return one.found.value!.messages.length;
 }
 
-describe('over the years', { skip: !node }, () => {
+describe('over the years', () => {
   before(() => pass(0));
   afterEach(closeAll);
   after(() => void (env.aheadMs = 0));

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer, request } from 'node:http';
 import { after, afterEach, before, test } from 'node:test';
 import { Node } from '../nodes.mjs';
+import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { chatRow, copyInviteLink, openAdvanced, openPage, openRequest, press, sees, start, write } from './user.mjs';
 
@@ -135,9 +136,7 @@ test('two prefixes of one origin have a user each, and nothing leaves its prefix
   await press(ken, 'Delete and log out');
   const left = { workers: ['/', '/one/'], caches: ['application', 'parley:/one/'], databases: ['parley:/one/'] };
   // The browser reports no end of the removal.
-  for (let tries = 0; tries < 5_000; tries++) {
-    if (!JSON.stringify(await stored(application)).includes('/two/')) break;
-  }
+  await until(async () => !JSON.stringify(await stored(application)).includes('/two/'), 'the removal');
   assert.deepEqual(await stored(application), left);
   assert.deepEqual([...outside, ...strays], []);
 

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { parley } from '../../nodes.mjs';
+import { until } from '../../wait.mjs';
 import { chatRow, confirm, press, sees, write } from '../user.mjs';
 import { device, firstAdmin, inviteFriend, network } from './harness.mjs';
 
@@ -12,13 +13,8 @@ let node, ada, ben, self, friend;
 const chat = (...words) => parley('chat', ...words, ...KEY, '--node', node.plainUrl);
 
 /** The page sends a change after a moment. */
-async function inboxUntil(isRight) {
-  for (let tries = 0; ; tries++) {
-    const inbox = await chat('inbox');
-    if (isRight(inbox)) return inbox;
-    assert.ok(tries < 30, inbox);
-  }
-}
+const inboxUntil = isRight =>
+  until(() => chat('inbox').then(inbox => isRight(inbox) && inbox), 'the change in the inbox');
 
 async function choose(text, item) {
   await chatRow(ada.page, text).click({ button: 'right' });
