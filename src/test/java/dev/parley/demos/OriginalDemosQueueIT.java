@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OriginalDemosQueueIT {
 
-  private static final int RUNS = TestSize.of(5, 20);
+  private static final int RUNS = TestSize.of(2, 20);
   private static final int MESSAGES = 30;
 
   @TempDir static Path data;

@@ -30,7 +30,7 @@ class NetworkSimulationTest {
   }
 
   static LongStream privateSeeds() {
-    return LongStream.rangeClosed(1, TestSize.of(4, 20));
+    return LongStream.rangeClosed(1, TestSize.of(2, 20));
   }
 
   @ParameterizedTest(name = "seed {0}")

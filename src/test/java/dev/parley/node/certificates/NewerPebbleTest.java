@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks. The page on
- * contributing says how to run it.
+ * IP addresses, profiles and renewal information, which the Pebble of Debian 12 lacks. {@code
+ * .ci/all pebble} runs it.
  */
 @Tag("slow")
 @Tag("soak")
