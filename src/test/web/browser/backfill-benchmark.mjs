@@ -119,9 +119,9 @@ try {
   // The first round only lets the browser compile the code.
   page = await open(onDisk(join(directory, 'baseline')), 'about:blank');
   await page.addScriptTag({ path: await bundle('baseline.js', { format: 'iife', globalName: 'baseline' }) });
-  await page.evaluate(filled => baseline.checkAndOpen((window.filled = filled)), filled);
+  await page.evaluate(filled => window.baseline.checkAndOpen((window.filled = filled)), filled);
   let before = browserCpu();
-  await page.evaluate(() => baseline.checkAndOpen(window.filled));
+  await page.evaluate(() => window.baseline.checkAndOpen(window.filled));
   const least = ((browserCpu() - before) / sample.length) * messages;
   await page.context().close();
 

@@ -10,6 +10,12 @@ import { connected, copyInviteLink, openPage, openRequest, press, remove, sees, 
 
 const { url: node } = await new Node('local').start();
 
+const WITH_NOTIFICATIONS = {
+  permissions: ['notifications'],
+  // A profile that is not on disk cannot subscribe to pushes.
+  expectedErrors: /^Failed to load resource|Push API in incognito mode/,
+};
+
 let browser;
 before(async () => (browser = await launch({ full: true })));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
@@ -48,7 +54,7 @@ async function upgradable() {
 }
 
 test('a click on a notification opens its conversation, and a delete closes it', async () => {
-  const ada = await openPage(browser, node, { permissions: ['notifications'] });
+  const ada = await openPage(browser, node, WITH_NOTIFICATIONS);
   await start(ada, 'Ada');
   const invitation = await copyInviteLink(ada);
   const ken = await openPage(browser, `${node}#${invitation}`);
@@ -77,7 +83,9 @@ test('a click on a notification opens its conversation, and a delete closes it',
   const [worker] = ada.context().serviceWorkers();
   const told = await worker.evaluate(async () => {
     const [notification] = await self.registration.getNotifications();
-    self.dispatchEvent(new NotificationEvent('notificationclick', { notification }));
+    WindowClient.prototype.focus = async () => undefined;
+    // The browser refuses `focus` and `waitUntil` for an event that a script has made.
+    self.dispatchEvent(Object.assign(new NotificationEvent('notificationclick', { notification }), { waitUntil() {} }));
     return { title: notification.title, body: notification.body };
   });
   assert.deepEqual(told, { title: 'Ken', body: 'New message' });
@@ -91,7 +99,7 @@ test('a click on a notification opens its conversation, and a delete closes it',
 });
 
 test('a push shows a notification in the user’s language, also beside a visible page', async () => {
-  const page = await openPage(browser, node, { permissions: ['notifications'] });
+  const page = await openPage(browser, node, WITH_NOTIFICATIONS);
   await start(page, 'Ada');
   await press(page, 'Settings');
   await press(page, /^Language/);

@@ -129,7 +129,8 @@ test('a tap opens a chat that the page did not have yet', async () => {
   const url = await ada.context.serviceWorkers()[0].evaluate(async () => {
     const notification = (await self.registration.getNotifications()).find(({ title }) => title === 'Cem');
     const opened = new Promise(resolve => (self.clients.openWindow = resolve));
-    self.dispatchEvent(new NotificationEvent('notificationclick', { notification }));
+    // The browser refuses `waitUntil` for an event that a script has made.
+    self.dispatchEvent(Object.assign(new NotificationEvent('notificationclick', { notification }), { waitUntil() {} }));
     return opened;
   });
   await ada.page.goto(url);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { parley } from '../../nodes.mjs';
+import { directory, parley } from '../../nodes.mjs';
 import { until } from '../../wait.mjs';
 import { chatRow, confirm, press, sees, write } from '../user.mjs';
 import { device, firstAdmin, inviteFriend, network } from './harness.mjs';

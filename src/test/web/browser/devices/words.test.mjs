@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { parley, parleyWith } from '../../nodes.mjs';
+import { directory, parley, parleyWith } from '../../nodes.mjs';
 import { chatRow, confirm, press, sees, write } from '../user.mjs';
 import { DAY, device, firstAdmin, inviteFriend, join, moveClocks, network, texts } from './harness.mjs';
 
