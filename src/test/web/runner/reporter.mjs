@@ -10,6 +10,9 @@ export const send = event => writeSync(3, `${JSON.stringify(event)}\n`);
 
 export const sendFailure = (error, test) => send({ type: 'fail', test, details: inspect(error).slice(0, MAX_DETAILS) });
 
+/** After the end come only totals. */
+let hasEnded = false;
+
 function report({ type, data }) {
   const { name, details, skip, todo } = data;
   // The suite of a cancelled test fails next, with the cause.
@@ -18,8 +21,11 @@ function report({ type, data }) {
   else if (type === 'test:pass' && (skip || todo)) send({ type: 'skip', reason: name });
   else if (type === 'test:pass' && details.type !== 'suite')
     send({ type: 'pass', test: name, ms: details.duration_ms });
-  else if (type === 'test:diagnostic' && data.file) console.log(data.message);
-  else if (type === 'test:plan' && data.nesting === 0) send({ type: 'end' });
+  else if (type === 'test:diagnostic' && !hasEnded) console.log(data.message);
+  else if (type === 'test:plan' && data.nesting === 0) {
+    hasEnded = true;
+    send({ type: 'end' });
+  }
 }
 
 // A generator would still have events to handle when --test-force-exit ends the process.

@@ -18,7 +18,10 @@ class DockerfileTest {
       Pattern.compile(
           "<resource>\\s*<directory>([^<]+)</directory>(?:<includes><include>([^<*]+)</include>)?");
 
-  private static final Pattern SOURCE = Pattern.compile("\\b(src|conf)/(?!security)[\\w./-]+");
+  /** The image is built without tests. */
+  private static final Pattern SOURCE =
+      Pattern.compile("\\b(src|conf)/(?!security|test/)[\\w./-]+");
+
   private static final Path MAKE_TREE = Path.of(".ci/make-tree");
 
   @Test

@@ -76,7 +76,11 @@ public final class Watchdog implements TestExecutionListener {
     String verdict = result.getStatus() == TestExecutionResult.Status.FAILED ? "FAILED" : "SKIPPED";
     result
         .getThrowable()
-        .ifPresent(cause -> console.printf("%s %s: %.1000s%n", verdict, name(test), cause));
+        .ifPresent(
+            cause ->
+                console.printf(
+                    "%s %s: %.1000s%n",
+                    verdict, name(test), cause.toString().replaceAll("\\s+", " ")));
   }
 
   private synchronized void check() {
