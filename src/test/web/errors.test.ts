@@ -5,9 +5,12 @@ import { fromJson, unbase64, unhex } from 'engine/bytes';
 import { Sealer } from 'engine/e2ee/sealer';
 import { isExpected } from 'engine/errors';
 import { Outbox } from 'engine/outbox';
+import { keepValid } from 'engine/pace';
+import { Database } from 'engine/store/database';
 import { Refusal } from 'model';
-import { Unreachable } from 'engine/node/api';
+import { jsonOf, Unreachable } from 'engine/node/api';
 import { fill, sender } from './dialogs';
+import { TestEnvironment } from './environment';
 import { browser, closeAll, dialog, environmentOf, localNode, person, say, texts } from './people';
 import { vectors } from './vectors';
 import { idle, until } from './wait.mjs';
@@ -31,6 +34,32 @@ test('errors are expected by their type, whatever they say', () => {
 test('malformed input fails with an expected error', () => {
   for (const parse of [unhex, unbase64, fromJson]) assert.throws(() => parse('?'), isExpected);
 });
+
+test('a defect in the check of a record is reported, and an invalid record is not', async () => {
+  const env = new TestEnvironment();
+  const reports = env.expectReports(defect);
+  const checks = [() => unhex('?'), () => assert.fail(defect), () => undefined];
+
+  assert.deepEqual(await keepValid(env, checks, check => void check()), checks.slice(2));
+  assert.equal(reports.length, 1);
+});
+
+test('a write that the browser aborts is a failure, not cancelled work', async context => {
+  const db = await Database.open(new TestEnvironment(), 'aborted', () => undefined);
+  const write = () => db.change('chat', new Map([['a', () => ({ title: 'Tea' }) as never]]));
+  await write();
+  const { put } = IDBObjectStore.prototype;
+  context.mock.method(IDBObjectStore.prototype, 'put', function (this: IDBObjectStore, row: unknown) {
+    const request = put.call(this, row);
+    this.transaction.abort();
+    return request;
+  });
+
+  await assert.rejects(write, { name: 'UnknownError' });
+});
+
+test('an answer that is no JSON is a failed request, not a malformed record', () =>
+  assert.rejects(jsonOf(new Response('<html>')), Unreachable));
 
 test('a sync that dies is reported and shown', async context => {
   const ada = await browser();

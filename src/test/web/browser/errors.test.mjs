@@ -106,6 +106,18 @@ test('what nothing catches in the page or its service worker is in the diagnosti
   assert.deepEqual(errors.map(({ type }) => type).sort(), ['RangeError', 'TypeError', 'URIError']);
 });
 
+test('an exception in a script that is loaded later is reported', async context => {
+  const page = await pageWith(context, () => undefined, { serviceWorkers: 'block' });
+  await start(page, 'Ada');
+  await openAdvanced(page);
+  await page.route('**/operator-*.js', route =>
+    route.fulfill({ contentType: 'text/javascript', body: 'null.planted' }),
+  );
+
+  const reported = page.waitForEvent('console', message => PLANTED.test(message.text()));
+  await Promise.all([reported, page.evaluate(() => (location.hash = 'operator'))]);
+});
+
 test('a script that cannot be fetched is not reported', async context => {
   const page = await pageWith(context, () => delete Navigator.prototype.serviceWorker);
   await start(page, 'Ada');

@@ -46,6 +46,7 @@ const watchErrors = browser =>
   browser.run(() => {
     const note = text => (document.documentElement.dataset.errors += `${text}\n`);
     document.documentElement.dataset.errors = '';
+    window.console.error = (...parts) => note(parts.join(' '));
     addEventListener('error', event => note(event.message));
     addEventListener('unhandledrejection', event => note(event.reason));
     addEventListener('securitypolicyviolation', event => note(event.violatedDirective));

@@ -1,4 +1,5 @@
 /** The one rule for which errors are expected. Any other error is a defect, and is reported. */
+import { summaryOf } from '../diagnostics';
 import { Refusal } from '../model';
 import type { Environment } from './environment';
 
@@ -8,9 +9,10 @@ export class ExpectedError extends Error {}
 /** A script or another part of the page could not be fetched. */
 export class NotLoaded extends ExpectedError {}
 
-/** For `import()` and `fetch()`, which fail with a `TypeError` when the device is offline. */
+/** For `import()`. Offline it fails with a `TypeError` without frames; one with frames comes from the script itself. */
 export function notLoaded(cause: unknown): never {
-  throw cause instanceof TypeError ? new NotLoaded('a part of the page is missing', { cause }) : cause;
+  const isMissing = cause instanceof TypeError && summaryOf(cause).frames.length === 0;
+  throw isMissing ? new NotLoaded('a part of the page is missing', { cause }) : cause;
 }
 
 /** Work was cancelled, or the engine has ended. */

@@ -2,7 +2,7 @@
 import { type ChatId, Refusal } from '../model';
 import { tolerate } from './errors';
 import { type GroupState, MAX_HEADS, type Op } from './group';
-import { keepValid, pacer } from './pace';
+import { keepValid } from './pace';
 import { MAX_OPS, resolve, withoutFlood } from './rules/resolve';
 import type { Session } from './session';
 import type { Group } from './store/documents';
@@ -136,7 +136,7 @@ export class Groups {
     const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
     // More ops cannot be resolved anyway.
     const news = known.size > MAX_OPS ? [] : ops.filter(op => !known.has(op.op_id));
-    const proven = (await keepValid(news, op => checkOp(op, chat), pacer(this.session.env))).map(opOf);
+    const proven = (await keepValid(this.session.env, news, op => checkOp(op, chat))).map(opOf);
     const changed = await this.session.store.tables.group.change(chat, old => {
       const group = old ?? NOTHING;
       const ids = new Set(group.ops.map(op => op.op_id));

@@ -1,4 +1,5 @@
 import type { Environment } from './environment';
+import { reportIfUnexpected } from './errors';
 
 /** About the time of one animation frame. */
 const SLICE_MS = 12;
@@ -22,17 +23,19 @@ export function pacer(env: Environment, giveWay?: () => Promise<unknown>): () =>
  * a millisecond.
  */
 export async function keepValid<T>(
+  env: Environment,
   items: readonly T[],
   check: (item: T) => void,
-  pause: () => Promise<void>,
+  pause = pacer(env),
 ): Promise<T[]> {
   const valid: T[] = [];
   for (const item of items) {
     try {
       check(item);
       valid.push(item);
-    } catch {
+    } catch (e) {
       // Invalid items are dropped: no honest node sends them.
+      reportIfUnexpected(env, e);
     }
     await pause();
   }

@@ -9,7 +9,7 @@ import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from './identi
 import { distinctTags, isMisleading, skeleton } from './names';
 import { pictureUrl } from './profile-picture';
 import { identityDigest, isNewerIdentity } from './records';
-import { keepValid, pacer } from './pace';
+import { keepValid } from './pace';
 import type { Session } from './session';
 import type { Person as Known } from './store/documents';
 import { checkIdentity, type WireIdentity } from './wire';
@@ -151,7 +151,7 @@ export class People {
   async learnAll(identities: readonly WireIdentity[]): Promise<void> {
     const { person } = this.session.store.tables;
     const news = identities.filter(one => isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN));
-    const valid = await keepValid(news, one => checkIdentity(one, this.session.env.now()), pacer(this.session.env));
+    const valid = await keepValid(this.session.env, news, one => checkIdentity(one, this.session.env.now()));
     // They may have been fetched minutes ago, so they don't count as fresh.
     const edit = (one: WireIdentity) => (old: Known | undefined) => ({
       ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one, this.session.env.now()),
@@ -199,14 +199,10 @@ export class People {
     const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
     if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
     const served = new Map(all.map(identity => [identity.address, identity]));
-    const valid = await keepValid(
-      addresses,
-      address => {
-        const identity = served.get(address);
-        if (identity) checkIdentity(identity, this.session.env.now());
-      },
-      pacer(this.session.env),
-    );
+    const valid = await keepValid(this.session.env, addresses, address => {
+      const identity = served.get(address);
+      if (identity) checkIdentity(identity, this.session.env.now());
+    });
     await person.changeAll(
       new Map(
         valid.map(address => [

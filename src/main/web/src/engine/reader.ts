@@ -38,7 +38,7 @@ export class Reader {
   ): Promise<WireMessage[]> {
     // Anybody can sign a message to a "group" with the id of a dialog or a channel.
     const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind);
-    const genuine = await keepValid(here, wire => checkMessage(wire, this.session.self), pause);
+    const genuine = await keepValid(this.session.env, here, wire => checkMessage(wire, this.session.self), pause);
     return genuine.length === 0 || kind === 'dm' ? genuine : this.allowed(chat, genuine);
   }
 

@@ -1,4 +1,5 @@
 /** What a node says about a link. It is checked against the link, so that no node can lead its holder elsewhere. */
+import { isExpected } from '../errors';
 import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import { clean } from '../names';
 import type { Api } from '../node/api';
@@ -64,7 +65,8 @@ export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inv
     if (identity?.address !== address) return { address };
     checkIdentity(identity, now);
     return { address, identity };
-  } catch {
+  } catch (e) {
+    if (!isExpected(e)) throw e;
     return { address };
   }
 }

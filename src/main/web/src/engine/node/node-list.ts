@@ -5,7 +5,7 @@ import { originOf } from '../browser/location';
 import { hex, uint, unbase64 } from '../bytes';
 import { tolerate } from '../errors';
 import type { Op } from '../group';
-import { keepValid, pacer } from '../pace';
+import { keepValid } from '../pace';
 import { MAX_OPS, resolve, withoutFlood } from '../rules/resolve';
 import type { Session } from '../session';
 import { addressOfPoint } from '../signing';
@@ -88,7 +88,7 @@ async function opsAboutNodes({ api, store }: Session, network: ChatId): Promise<
   const needed = new Set([...withoutFlood([...known, ...served]), ...served.filter(({ role }) => role === 'node')]);
   const unknown = served.filter(op => needed.has(op) && !ids.has(op.op_id));
   require(known.length + unknown.length <= MAX_OPS, 'a roster of a bounded size');
-  const valid = await keepValid(unknown, op => checkOp(op, network), pacer(store.env));
+  const valid = await keepValid(store.env, unknown, op => checkOp(op, network));
   const all = [...known, ...valid.filter(({ op_id }) => !ids.has(op_id) && ids.add(op_id)).map(opOf)];
   if (all.length > known.length) await store.tables.rosterOps.change(network, () => all);
   return all;
@@ -116,15 +116,11 @@ export async function verifiedNodes(
     .post<{ identities: WireIdentity[] }>('/identities', { addresses: asked })
     .then(answer => answer.identities.slice(0, MAX_IDENTITIES))
     .catch(tolerate(session.env));
-  const signed = await keepValid(
-    identities ?? [],
-    identity => {
-      checkIdentity(identity, session.env.now());
-      // With the peer id of another node, it would get signatures that it could use there.
-      require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
-    },
-    pacer(session.env),
-  );
+  const signed = await keepValid(session.env, identities ?? [], identity => {
+    checkIdentity(identity, session.env.now());
+    // With the peer id of another node, it would get signatures that it could use there.
+    require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
+  });
   const nodes = asked.flatMap(address => {
     const old = known.find(({ peer }) => addressOfPeer(peer) === address);
     const identity = signed.find(one => one.address === address && one.ts > (old?.ts ?? 0));

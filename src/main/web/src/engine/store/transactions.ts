@@ -3,7 +3,7 @@ import type { IDBPDatabase } from 'idb';
 import { Activity } from '../activity';
 import { hex } from '../bytes';
 import type { Cancel, Environment } from '../environment';
-import { ExpectedError, tolerate } from '../errors';
+import { ExpectedError, isAbort, tolerate } from '../errors';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';
@@ -213,10 +213,10 @@ export class Transactions {
       try {
         tx.abort();
       } catch {
-        // The transaction has already ended.
+        // It has ended already. If the browser has aborted it, that is a failure, and its requests do not say why.
+        if (isAbort(e)) throw tx.error && !isAbort(tx.error) ? tx.error : new DOMException('aborted', 'UnknownError');
       }
-      // The requests of a transaction that the browser has aborted do not say why.
-      throw (e as Error | undefined)?.name === 'AbortError' ? (tx.error ?? e) : e;
+      throw e;
     }
   }
 }

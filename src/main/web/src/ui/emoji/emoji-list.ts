@@ -2,7 +2,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- declarations of modules cannot be imported
 /// <reference path="./modules.d.ts" />
 import listUrl from 'emoji-list';
-import { NotLoaded, notLoaded } from '../../engine/errors';
+import { NotLoaded } from '../../engine/errors';
 import { fold } from '../../fold';
 import type { Language } from '../shared/texts';
 import { createDrawingTest } from './drawable';
@@ -23,9 +23,10 @@ let loaded: readonly Emoji[] | undefined;
 /** Leaves out what this system cannot draw. After a failure, the next call tries again. */
 export async function loadEmoji(): Promise<readonly Emoji[]> {
   if (loaded) return loaded;
-  const response = await fetch(new URL(listUrl, import.meta.url)).catch(notLoaded);
+  const missing = (cause: unknown) => Promise.reject(new NotLoaded('the list of emoji is missing', { cause }));
+  const response = await fetch(new URL(listUrl, import.meta.url)).catch(missing);
   if (!response.ok) throw new NotLoaded(`the list of emoji has the status ${response.status}`);
-  const all = (await response.json().catch(cause => Promise.reject(new NotLoaded('broken off', { cause })))) as Emoji[];
+  const all = (await response.json().catch(missing)) as Emoji[];
   const canDraw = createDrawingTest();
   // Some emoji got their skin tones years after they were added.
   return (loaded = all
