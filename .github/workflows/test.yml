@@ -27,7 +27,11 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: .ci/run
+      # Some tests need root, and others fail only without it.
+      - if: matrix.java == 17
+        run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/run
+      - if: matrix.java != 17
+        run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
