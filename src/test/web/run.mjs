@@ -72,7 +72,7 @@ async function work() {
   for (let file; (file = queue.shift());) results.push(await runFile(file, timeoutMs, nodeServer));
 }
 await Promise.all(Array.from({ length: jobs }, work));
-await nodeServer?.stop();
+nodeServer?.stop();
 
 const failed = results.filter(({ failure }) => failure);
 const total = count => results.reduce((sum, result) => sum + result[count], 0);

@@ -1,9 +1,9 @@
 // One JVM runs the nodes of all test files, since a new JVM for each would take seconds.
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { openSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { WAIT_MS } from '../wait.mjs';
 import { REPORTS, TARGET } from './build.mjs';
 
 const JAVA = [
@@ -24,15 +24,14 @@ export async function startNodeServer() {
     cwd: REPORTS,
     stdio: ['pipe', 'pipe', openSync(log, 'w')],
   });
-  const exit = once(server, 'exit');
+  const stop = () => server.kill('SIGKILL');
+  const deadline = setTimeout(stop, WAIT_MS);
   const { value: port } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+  clearTimeout(deadline);
   if (!port) throw new Error(`the JVM for the nodes did not start: ${readFileSync(log, 'utf8')}`);
   return {
     environment: { TEST_JAVA: JSON.stringify([...JAVA, '-Xmx256m']), TEST_NODE_SERVER: port },
     dumpThreads: () => server.kill('SIGQUIT'),
-    async stop() {
-      server.stdin.end();
-      await exit;
-    },
+    stop,
   };
 }

@@ -8,7 +8,7 @@ export function program(...names) {
   const found = names.flatMap(name => directories.map(directory => join(directory, name))).find(existsSync);
   if (found) return found;
   const reason = `there is no ${names.join(' or ')} on the path`;
-  if (process.env.CI === 'true' || !process.env.TEST_REPORTS) throw new Error(reason);
+  if (!process.env.TEST_REPORTS) throw new Error(reason);
   send({ type: 'skip', reason });
   send({ type: 'end' });
   return process.exit(0);

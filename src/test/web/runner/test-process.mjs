@@ -5,17 +5,18 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import { REPORTS } from './build.mjs';
 
 /** The time that a process gets to clean up, or to print its stack after SIGINT. */
 const GRACE_MS = 3_000;
 
-const FLAGS = [
+const ARGUMENTS = [
   '--enable-source-maps',
   '--trace-sigint',
   '--test-force-exit',
-  `--import=${new URL('hooks.mjs', import.meta.url)}`,
   `--test-reporter=${new URL('reporter.mjs', import.meta.url)}`,
+  fileURLToPath(new URL('entry.mjs', import.meta.url)),
 ];
 
 const temporary = mkdtempSync(join(tmpdir(), 'parley-'));
@@ -43,7 +44,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   const began = performance.now();
-  const child = spawn(process.execPath, [...FLAGS, script], {
+  const child = spawn(process.execPath, [...ARGUMENTS, script], {
     env: { ...process.env, ...nodeServer?.environment, TMPDIR: temporary, TEST_REPORTS: reports },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     detached: true,
@@ -62,7 +63,11 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
 
   function stop(signal) {
     child.kill(signal);
-    setTimeout(() => child.kill('SIGKILL'), GRACE_MS).unref();
+    setTimeout(() => {
+      child.kill('SIGKILL');
+      // A process that has left the group may keep the pipes open.
+      child.stdio.forEach(pipe => pipe?.destroy());
+    }, GRACE_MS).unref();
   }
 
   const timer = setTimeout(() => {
@@ -83,7 +88,8 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
     },
     skip: ({ reason }) => {
       result.skipped++;
-      console.log(`SKIPPED ${name}: ${reason}`);
+      if (process.env.CI === 'true') fail(`CI=true allows no skip: ${reason}`);
+      else console.log(`SKIPPED ${name}: ${reason}`);
     },
     end: () => (isComplete = true),
     fail: ({ test = place, details }) => {

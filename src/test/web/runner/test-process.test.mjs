@@ -46,10 +46,11 @@ const FAILURES = {
   'a wait without end': [`test('a', () => (console.log('stuck'), ${FOR_EVER}));`, /^a: timeout/],
   'an early exit': [`test('a', () => process.exit(0));`, /^a: the process ended early/],
   'a rejection that nobody handles': [`test('a', () => (Promise.reject('boom'), ${FOR_EVER}));`, /^a: .*boom/],
-  'a missing program in CI': [
-    `import { program } from ${from('programs.mjs')}; process.env.CI = 'true'; program('no-such-program');`,
-    /there is no no-such-program/,
+  'a failed test behind a top-level await': [
+    `test('a', () => {}); await new Promise(resolve => setTimeout(resolve, 300)); test('b', ${THROWS});`,
+    /^b: Error: boom/,
   ],
+  'a failed import': [`import './missing.mjs';`, /^before the first test: .*missing/],
 };
 
 for (const [name, [code, expected]] of Object.entries(FAILURES))
@@ -67,4 +68,14 @@ test('an exception in any tab of a browser fails the file', async context => {
   );
   if (skipped) context.skip();
   else assert.match(failure, /^a: Error: the page reported: .*boom/);
+});
+
+test('a missing program skips the file, but fails it with CI=true', async context => {
+  const code = `import { program } from ${from('programs.mjs')}; program('no-such-program');`;
+  process.env.CI = '';
+  const { skipped, failure } = await run(context, code);
+  assert.deepEqual([skipped, failure], [1, undefined]);
+  context.mock.reset();
+  process.env.CI = 'true';
+  assert.match((await run(context, code)).failure, /there is no no-such-program/);
 });

@@ -1,8 +1,15 @@
-// Runs in the process of a test file, before that file.
+// The main module of a test file's process. Its argument is that file.
 import { beforeEach } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { send, sendFailure } from './reporter.mjs';
 
-beforeEach(({ name }) => void send({ type: 'start', test: name }));
+const loaded = import(pathToFileURL(process.argv[2]).href);
+
+beforeEach(async ({ name }) => {
+  // The process ends after the last known test, which would leave out those behind a top-level `await`.
+  await loaded;
+  send({ type: 'start', test: name });
+});
 
 // Node.js would report these only at the end, unless the running test has caused them.
 process.on('uncaughtExceptionMonitor', error => sendFailure(error));
