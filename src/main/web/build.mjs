@@ -79,6 +79,18 @@ function licences({ inputs }) {
     .join('\n\n');
 }
 
+const isMap = name => name.endsWith('.map');
+
+/** Source maps are for reading a user's diagnostics. They stay out of the jar. */
+function moveSourceMaps(directory) {
+  const maps = join(home, '../../../target/source-maps');
+  mkdirSync(maps, { recursive: true });
+  for (const name of readdirSync(directory).filter(isMap)) {
+    copyFileSync(join(directory, name), join(maps, name));
+    rmSync(join(directory, name));
+  }
+}
+
 async function build(directory) {
   const list = join(directory, 'files.txt');
   if (existsSync(list) && Math.max(...SOURCES.map(newest)) < statSync(list).mtimeMs) return;
@@ -98,6 +110,7 @@ async function build(directory) {
     charset: 'utf8',
     target: 'es2022',
     metafile: true,
+    sourcemap: 'external',
     logLevel: 'warning',
   };
   const { metafile } = await bundle({
@@ -112,11 +125,13 @@ async function build(directory) {
     jsxImportSource: 'preact',
     plugins: [bundleLazyModules(join(home, 'src')), emojiList],
   });
-  const outputs = Object.entries(metafile.outputs).map(([path, output]) => ({
-    name: basename(path),
-    source: output.entryPoint,
-    imports: output.imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path)),
-  }));
+  const outputs = Object.entries(metafile.outputs)
+    .filter(([path]) => !isMap(path))
+    .map(([path, output]) => ({
+      name: basename(path),
+      source: output.entryPoint,
+      imports: output.imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => basename(path)),
+    }));
   const built = source => outputs.find(output => output.source === source);
   writeFileSync(join(directory, 'licences.txt'), licences(metafile));
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
@@ -132,6 +147,7 @@ async function build(directory) {
     outdir: directory,
     define: { FILES: JSON.stringify(['favicon.svg', ...cached.map(name => `client/${name}`)]) },
   });
+  moveSourceMaps(directory);
 
   const main = built('src/main.tsx');
   // The browser need not wait for the script to learn what it imports.
