@@ -13,6 +13,7 @@ import { buildJar, prepareScripts, REPORTS, TESTS } from './runner/build.mjs';
 import { startNodeServer } from './runner/node-server.mjs';
 import { runFile } from './runner/test-process.mjs';
 
+const USAGE = 'usage: node src/test/web/run.mjs [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…';
 const SUFFIX = /\.test\.(ts|mjs)$/;
 
 /** What only `.ci/all` runs. */
@@ -28,19 +29,22 @@ const ALL = readdirSync(TESTS, { recursive: true })
   .sort((a, b) => FOLDERS.indexOf(a.folder) - FOLDERS.indexOf(b.folder) || a.name.localeCompare(b.name));
 
 function exitWithUsage(problem) {
-  console.error(`${problem}\nusage: node src/test/web/run.mjs [--timeout=MINUTES] [--jobs=N] [FILE or FOLDER]…`);
+  console.error(`${problem}\n${USAGE}`);
   process.exit(2);
 }
 
 function filesNamed(argument) {
   const wanted = argument.replace(/^.*src\/test\/web\/|\/$/g, '').replace(SUFFIX, '');
   const found = ALL.filter(({ name, folder }) => name === wanted || folder === wanted);
-  if (found.length === 0) exitWithUsage(`There is no "${argument}" in: ${ALL.map(({ name }) => name).join(' ')}`);
-  return found;
+  if (found.length > 0) return found;
+  const start = posix.basename(wanted).slice(0, 2);
+  const similar = ALL.map(({ name }) => name).filter(name => posix.basename(name).startsWith(start));
+  return exitWithUsage(`There is no "${argument}". Try one of: ${[...similar, ...FOLDERS].join(' ')}`);
 }
 
 function readArguments() {
   const options = {
+    help: { type: 'boolean' },
     timeout: { type: 'string', default: '2' },
     jobs: { type: 'string', default: String(availableParallelism()) },
   };
@@ -52,6 +56,10 @@ function readArguments() {
 }
 
 const { values, positionals } = readArguments();
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
+}
 const [timeoutMs, jobs] = [Number(values.timeout) * 60_000, Number(values.jobs)];
 if (!(timeoutMs > 0 && jobs >= 1)) exitWithUsage('--timeout and --jobs take positive numbers.');
 const files = positionals.length

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { closeAll, dialog, person, texts } from './people';
-import { until } from './wait.mjs';
+import { idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -25,6 +25,7 @@ test('two people exchange encrypted messages live', async () => {
 
   answer.markRead(answer.messages.value[0]!.id);
   await until(() => chat.messages.value[0]!.delivery?.state === 'read', 'that Ben has read it');
+  await idle(ada, ben);
 });
 
 test('a read time is shown only for the newest message that was read, and own messages do not change it', async () => {

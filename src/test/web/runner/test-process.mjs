@@ -110,6 +110,10 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   running.delete(child);
   if (code !== 0 || !isComplete) fail(`the process ended early, with ${signal ?? `exit code ${code}`}`);
   if (result.passed + result.skipped === 0) fail('the file has no test');
-  print(result.failure ? `FAILED; see also ${REPORTS}` : `done in ${seconds(performance.now() - began)}`);
+  print(
+    result.failure
+      ? `FAILED; any logs and pictures are in ${REPORTS}`
+      : `done in ${seconds(performance.now() - began)}`,
+  );
   return result;
 }
