@@ -27,6 +27,8 @@ export async function prepareScripts(files) {
     format: 'esm',
     target: 'node20',
     sourcemap: true,
+    // A coverage report must see the code that no test calls.
+    treeShaking: !process.env.NODE_V8_COVERAGE,
     nodePaths: [join(CLIENT, 'node_modules')],
     // The paths of tsconfig.json are for the compiler: they lead to another copy of some packages.
     tsconfigRaw: '{}',
