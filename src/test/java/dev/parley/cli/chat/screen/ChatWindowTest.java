@@ -192,7 +192,9 @@ class ChatWindowTest {
     sees("the tide table");
     type("\u0006drawer");
     sees("Search: ");
-    sees(" 1 ");
+    // Only a result names the chat before the author. Until there is one, Enter does nothing.
+    String address = bob.address().toString();
+    sees(address.substring(address.length() - 4) + "  0x");
     sees(": the tide table");
     type("\r");
     sees("Write to");
