@@ -16,7 +16,10 @@ public final class Fuzz {
 
   private Fuzz() {}
 
-  /** Runs the check {@code rounds} times; a failure names the round and the seed. */
+  /**
+   * Runs the check {@code rounds} times at the large size, and otherwise about a fifth as often. A
+   * failure names the round and the seed.
+   */
   public static void repeat(int rounds, Runnable check) {
     long start = System.nanoTime();
     for (long round = 0; round == 0 || continues(round, rounds, start); round++) {
@@ -30,7 +33,7 @@ public final class Fuzz {
 
   private static boolean continues(long round, int rounds, long start) {
     return SECONDS == null
-        ? round < rounds
+        ? round < TestSize.of(Math.min(rounds, 100 + rounds / 5), rounds)
         : System.nanoTime() - start < TimeUnit.SECONDS.toNanos(SECONDS);
   }
 }

@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.TestSize;
 import dev.parley.cli.Balancer.Answer;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
@@ -45,7 +46,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(VertxExtension.class)
 class BalancerTest {
 
-  private static final int RESTARTS = Integer.getInteger("parley.restarts", BalancedNetwork.NODES);
+  private static final int RESTARTS =
+      Integer.getInteger("parley.restarts", TestSize.of(1, BalancedNetwork.NODES));
   private static final int USERS = Integer.getInteger("parley.users", 2);
   private static final long PAUSE_MS = 200;
   private static final Map<String, String> PASSPHRASE = Map.of("PARLEY_PASSPHRASE", "test");

@@ -12,15 +12,14 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Connections on which nothing is said live on. The tests wait, so they run beside the others. */
+/** Connections on which nothing is said live on. The test waits, so it runs beside the others. */
 @Order(1)
 @Tag("slow")
+@Tag("soak")
 class JsIdleIT {
 
   /** Long enough for every keep-alive of js-libp2p: its muxer pings every 30 s. */
-  private static final long A_WHILE = 45;
-
-  private static final long LONG = 300;
+  private static final long IDLE_SECONDS = 300;
 
   private final Peers peers = new Peers();
 
@@ -33,16 +32,6 @@ class JsIdleIT {
 
   @Test
   void an_idle_connection_stays_open() throws InterruptedException {
-    stayIdle(A_WHILE);
-  }
-
-  @Test
-  @Tag("soak")
-  void an_idle_connection_stays_open_for_a_long_time() throws InterruptedException {
-    stayIdle(LONG);
-  }
-
-  private void stayIdle(long seconds) throws InterruptedException {
     List<Pair> pairs = new ArrayList<>();
     for (JsStack stack : JsStack.values()) {
       for (Dialler dialler : Dialler.values()) {
@@ -50,7 +39,7 @@ class JsIdleIT {
       }
     }
 
-    TimeUnit.SECONDS.sleep(seconds);
+    TimeUnit.SECONDS.sleep(IDLE_SECONDS);
 
     for (Pair pair : pairs) {
       assertThat(pair.connection.isClosed()).isFalse();

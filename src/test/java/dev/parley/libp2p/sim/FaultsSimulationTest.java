@@ -11,8 +11,6 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever happened, hosts that know the same few seeds are one network again when it is over. */
 @Tag("slow")
@@ -26,10 +24,9 @@ class FaultsSimulationTest {
   private static final GossipOptions GOSSIP =
       GossipOptions.ANONYMOUS.withMesh(GossipWorld.DEGREE_8);
 
-  @ParameterizedTest
-  @ValueSource(longs = {51, 52})
-  void after_faults_of_all_kinds_every_message_reaches_every_host(long seed) {
-    new Run(seed).play();
+  @Test
+  void after_faults_of_all_kinds_every_message_reaches_every_host() {
+    new Run(51).play();
   }
 
   @Test

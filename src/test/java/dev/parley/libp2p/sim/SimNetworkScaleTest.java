@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
+@Tag("soak")
 class SimNetworkScaleTest {
 
   private static final int MACHINES = 1_000;
