@@ -48,7 +48,7 @@ async function pass(days) {
   await chatRow(await ben.open(), /^\W*Ada/).click();
 }
 
-test('two people talk for 200 days at a node that keeps messages for 150', async () => {
+test('two people meet at a node that keeps messages for 150 days', async () => {
   [a] = await network('a');
   const limits = '--message-days 150 --quota 4MB --largest-file 3MB'.split(' ');
   ada = await firstAdmin(a, 'Ada');
@@ -74,7 +74,9 @@ test('two people talk for 200 days at a node that keeps messages for 150', async
   await press(page, 'Create group');
   await write(page, 'Welcome aboard');
   await chatRow(ben.page, 'Welcome aboard').waitFor();
+});
 
+test('they talk for 200 days', async () => {
   await pass(70);
   await say(ben, ada, 'Day 70');
   await sendFile(ben, ada, FILES[1]);
