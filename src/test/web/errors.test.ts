@@ -11,7 +11,7 @@ import { Refusal } from 'model';
 import { jsonOf, Unreachable } from 'engine/node/api';
 import { fill, sender } from './dialogs';
 import { TestEnvironment } from './environment';
-import { browser, closeAll, dialog, environmentOf, localNode, person, say, texts } from './people';
+import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, say, texts } from './people';
 import { vectors } from './vectors';
 import { idle, until } from './wait.mjs';
 
@@ -60,6 +60,13 @@ test('a write that the browser aborts is a failure, not cancelled work', async c
 
 test('an answer that is no JSON is a failed request, not a malformed record', () =>
   assert.rejects(jsonOf(new Response('<html>')), Unreachable));
+
+test('an action that outlives its user is cancelled', async () => {
+  const ada = await person('Ada');
+  await closeTabs(ada);
+
+  await assert.rejects(ada.lostDevice.leftToDo(), { name: 'AbortError' });
+});
 
 test('a sync that dies is reported and shown', async context => {
   const ada = await browser();

@@ -18,6 +18,12 @@ export function notLoaded(cause: unknown): never {
 /** Work was cancelled, or the engine has ended. */
 export const isAbort = (e: unknown): boolean => e instanceof DOMException && e.name === 'AbortError';
 
+/** An action can outlive its user, who has logged out or got a new key meanwhile. Then it is cancelled. */
+export function activeUser<User>(user: User | undefined): User {
+  if (!user) throw new DOMException('the user has ended', 'AbortError');
+  return user;
+}
+
 export const isStorageFull = (e: unknown): boolean => e instanceof DOMException && e.name === 'QuotaExceededError';
 
 export const isExpected = (e: unknown): boolean =>

@@ -1,5 +1,6 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
+import { activeUser } from './errors';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
 import { AccountActions } from './actions/account';
@@ -89,9 +90,9 @@ export async function openParley(
     chats: new ChatActions(user),
     devices: {
       all: computed(() => user()?.devices.value?.all.value ?? []),
-      rename: async name => user()!.devices.peek()?.rename(name),
-      forget: async id => user()!.devices.peek()?.forget(id),
-      dismiss: async id => user()!.devices.peek()?.dismiss(id),
+      rename: async name => activeUser(user()).devices.peek()?.rename(name),
+      forget: async id => activeUser(user()).devices.peek()?.forget(id),
+      dismiss: async id => activeUser(user()).devices.peek()?.dismiss(id),
       transfers: computed(() => transfersIn(device.store)),
       move: computed(() => moveIn(device.store)),
       endTransfer: id => endTransfer(device.store, id),
@@ -99,8 +100,8 @@ export async function openParley(
     files: {
       largest: computed(() => user()?.files.largest.value ?? MAX_FILE_BYTES),
       days: computed(() => user()?.files.days.value),
-      usage: () => user()!.files.budget.usage(user()!.files.days.peek()),
-      clear: chat => user()!.files.budget.clear(chat),
+      usage: () => activeUser(user()).files.budget.usage(activeUser(user()).files.days.peek()),
+      clear: chat => activeUser(user()).files.budget.clear(chat),
     },
     people: new PeopleActions(env, user, base),
     groups: {
@@ -115,12 +116,12 @@ export async function openParley(
       recreate: async (...args) => (await groups()).recreate(...args),
     },
     ...networkParts(device, account, link),
-    operate: async () => (await import('./node/operator')).operatorOf(user()!.session.api),
+    operate: async () => (await import('./node/operator')).operatorOf(activeUser(user()).session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
     search: (text, filter) => search.search(text, filter),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
-    setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](user()!.session),
+    setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](activeUser(user()).session),
     onArrival(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -1,3 +1,4 @@
+import { activeUser } from '../errors';
 import type { Account } from '../../model';
 import { Refusal } from '../../model';
 import { hex } from '../bytes';
@@ -72,11 +73,11 @@ export class AccountActions implements Account {
   }
 
   async rename(name: string): Promise<void> {
-    await this.device.user.peek()!.identity.rename(clean(name));
+    await activeUser(this.device.user.peek()).identity.rename(clean(name));
   }
 
   setPicture(picture: Uint8Array | undefined): Promise<void> {
-    return this.device.user.peek()!.identity.setPicture(picture);
+    return activeUser(this.device.user.peek()).identity.setPicture(picture);
   }
 
   lock(passphrase: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { activeUser } from '../errors';
 import type { ChatId, Chats, Deletion, ExportWords, Time } from '../../model';
 import { laterHlc } from '../records';
 import type { Chat } from '../store/documents';
@@ -11,15 +12,15 @@ export class ChatActions implements Chats {
   constructor(private readonly user: () => User | undefined) {}
 
   async exportPage(id: ChatId, words: ExportWords): Promise<Blob> {
-    return (await import('../archive/chat-export')).exportPage(this.user()!, id, words);
+    return (await import('../archive/chat-export')).exportPage(activeUser(this.user()), id, words);
   }
 
   async exportJson(id: ChatId): Promise<Blob> {
-    return (await import('../archive/chat-export')).exportJson(this.user()!, id);
+    return (await import('../archive/chat-export')).exportJson(activeUser(this.user()), id);
   }
 
   pin(id: ChatId, pinned: boolean): void {
-    const time = (this.lastPin = Math.max(this.user()!.session.env.now(), this.lastPin + 1));
+    const time = (this.lastPin = Math.max(activeUser(this.user()).session.env.now(), this.lastPin + 1));
     this.change(id, old =>
       pinned ? { pinned: old.pinned ?? time, archived: false, archivedUpTo: undefined } : { pinned: undefined },
     );
@@ -44,7 +45,7 @@ export class ChatActions implements Chats {
 
   /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
   markRead(id: ChatId): void {
-    const { session, chats, successors } = this.user()!;
+    const { session, chats, successors } = activeUser(this.user());
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
     const marked = session.store.tables.chat.change(id, old => {
       if (!old) return old;
@@ -56,7 +57,7 @@ export class ChatActions implements Chats {
   }
 
   delete(id: ChatId): Deletion {
-    const { deletions, successors } = this.user()!;
+    const { deletions, successors } = activeUser(this.user());
     const all = [id, ...successors.earlier(id).peek()].map(one => deletions.begin(one));
     return {
       undo: () => all.forEach(one => one.undo()),
@@ -65,7 +66,7 @@ export class ChatActions implements Chats {
   }
 
   private change(id: ChatId, edit: (old: Chat) => Partial<Chat>): void {
-    const { session } = this.user()!;
+    const { session } = activeUser(this.user());
     session.background(session.store.tables.chat.change(id, old => old && { ...old, ...edit(old) }));
   }
 }

@@ -1,3 +1,4 @@
+import { activeUser } from '../errors';
 import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
 import { base64, hex, uint, unhex } from '../bytes';
@@ -19,7 +20,7 @@ export class GroupActions implements Groups {
   constructor(private readonly user: () => User | undefined) {}
 
   private get present(): User {
-    return this.user()!;
+    return activeUser(this.user());
   }
 
   private get writer(): GroupWriter {

@@ -3,7 +3,7 @@ import { Refusal } from '../../model';
 import { Merge } from '../archive/merge';
 import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
-import { tolerate } from '../errors';
+import { activeUser, tolerate } from '../errors';
 import { keyOf, NO_IDENTITY } from '../identity';
 import { follow, isSameLine, presentKey } from '../e2ee/keyring';
 import { readCopy } from '../keys/copy';
@@ -43,7 +43,7 @@ export class KeyActions {
   async startWithWallet(name: string): Promise<void> {
     this.requireSafePage();
     await this.account.create({ wallet: true }, await askWallet());
-    const { identity, me, people, session } = this.device.user.peek()!;
+    const { identity, me, people, session } = activeUser(this.device.user.peek());
     // A returning user already has a name.
     await people.ask(session.self, 0).catch(tolerate(session.env));
     if (!me.peek().name) await identity.rename(clean(name)).catch(tolerate(session.env));
@@ -64,7 +64,7 @@ export class KeyActions {
   }
 
   async saveCopy(passphrase: string, progress = ignore): Promise<Blob> {
-    return (await import('../archive')).saveArchive(this.device.user.peek()!, passphrase, progress);
+    return (await import('../archive')).saveArchive(activeUser(this.device.user.peek()), passphrase, progress);
   }
 
   async proposePassphrase(): Promise<string> {
@@ -86,7 +86,7 @@ export class KeyActions {
     if (!isOwn) throw new Refusal({ code: 'wrong_words' });
     // A join that was interrupted has left them here too.
     await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
-    await this.device.user.peek()!.identity.change(old => ({
+    await activeUser(this.device.user.peek()).identity.change(old => ({
       ...old,
       ...(old.entropy === hex(entropy) && { entropy: undefined }),
       ...(old.secondEntropy === hex(entropy) && { secondEntropy: undefined }),
@@ -105,7 +105,7 @@ export class KeyActions {
 
   async useWords(words: string): Promise<void> {
     this.requireSafePage();
-    const user = this.device.user.peek()!;
+    const user = activeUser(this.device.user.peek());
     await this.use(firstLine(entropyOf(words)));
     user.checkKeys();
     await user.history.openAgain();
@@ -113,7 +113,7 @@ export class KeyActions {
 
   /** Imports the secret that another device uses now. */
   private async use(first: SecretLine): Promise<void> {
-    const { people, session, identity: own } = this.device.user.peek()!;
+    const { people, session, identity: own } = activeUser(this.device.user.peek());
     const known = await people.ask(session.self, 0);
     const identity = identityOf(known);
     const line = identity && follow(first, identity, session.env.now());
@@ -131,7 +131,7 @@ export class KeyActions {
    * readable here.
    */
   async resetEncryptionKey(): Promise<void> {
-    const { people, session, identity: own } = this.device.user.peek()!;
+    const { people, session, identity: own } = activeUser(this.device.user.peek());
     const served = await people.fetch(session.self);
     const known = session.store.tables.person.at(session.self).peek();
     const identity = identityOf(known) ?? NO_IDENTITY;
@@ -147,7 +147,7 @@ export class KeyActions {
 
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
     this.requireSafePage();
-    const { api } = this.device.user.peek()!.session;
+    const { api } = activeUser(this.device.user.peek()).session;
     const { transfer, settings } = this.device.store.tables;
     const [id, history] = [hex(this.device.env.random(16)), hex(this.device.env.random(32))];
     const movesTo = purpose === 'move' ? api.url : undefined;

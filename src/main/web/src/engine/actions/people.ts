@@ -1,6 +1,6 @@
 import type { Address, ChatId, Conversation, People, Person } from '../../model';
 import type { Environment } from '../environment';
-import { tolerate } from '../errors';
+import { activeUser, tolerate } from '../errors';
 import { Api } from '../node/api';
 import { safetyNumber } from '../e2ee/safety';
 import { nameOf } from '../identity';
@@ -21,7 +21,7 @@ export class PeopleActions implements People {
   ) {}
 
   private get present(): User {
-    return this.user()!;
+    return activeUser(this.user());
   }
 
   readInvitation(text: string): Address | undefined {

@@ -3,7 +3,7 @@ import { type Address, type Copy, Refusal } from '../../model';
 import { Malformed, unhex } from '../bytes';
 import type { Device } from '../device';
 import { decodeEntries } from '../devices/entries';
-import { isStorageFull } from '../errors';
+import { activeUser, isStorageFull } from '../errors';
 import { dialogId } from '../records';
 import { wasOwn } from '../session';
 import { addressOf } from '../signing';
@@ -85,7 +85,7 @@ export async function openArchive(device: Device, file: Blob, passphrase: string
     (await merging.catch(explain)).publish();
     await device.start();
     void globalThis.navigator?.storage?.persist?.().catch(() => false);
-    const { chats, files, session } = device.user.peek()!;
+    const { chats, files, session } = activeUser(device.user.peek());
     files.afterImport();
     for (const id of tables.chat.ids.peek()) if (!tables.chat.at(id).peek()!.peer) session.background(chats.group(id));
   };

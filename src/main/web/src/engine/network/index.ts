@@ -1,5 +1,6 @@
 /** The engine's interface for links and private networks. Only what the first screen needs is loaded with it. */
 import { computed, signal } from '@preact/signals';
+import { activeUser } from '../errors';
 import type { Access, Parley } from '../../model';
 import type { AccountActions } from '../actions/account';
 import type { Device } from '../device';
@@ -11,7 +12,7 @@ type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'c
 
 export function networkParts(device: Device, account: AccountActions, link: PendingLink): NetworkParts {
   const stored = device.store.tables.network;
-  const user = () => device.user.peek()!;
+  const user = () => activeUser(device.user.peek());
   const joiner = async () => new (await import('./joiner')).Joiner(device, account);
   const links = async () => new (await import('./links')).LinkActions(user());
   const colleagues = async () => new (await import('./colleagues')).ColleagueActions(user());

@@ -5,7 +5,7 @@ import type { AccountActions } from '../actions/account';
 import { PeopleActions } from '../actions/people';
 import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
-import { tolerate } from '../errors';
+import { activeUser, tolerate } from '../errors';
 import { nameOf } from '../identity';
 import { newEntropy, signingKey } from '../keys/words';
 import { isMisleading } from '../names';
@@ -151,7 +151,7 @@ export class Joiner {
 
   /** Accepts the group or the dialog that the link leads to. */
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
-    const user = this.user!;
+    const user = activeUser(this.user);
     const people = new PeopleActions(this.device.env, () => user, this.device.base);
     await user.network.update(await user.session.api.node(), true);
     user.reconnect();

@@ -1,4 +1,5 @@
 /** What the user does about a lost device, or about the new key of somebody else. */
+import { activeUser } from '../errors';
 import { type ChatId, Refusal } from '../../model';
 import type { LockedOut, LostDevice, Replacement } from '../../succession';
 import type { Device } from '../device';
@@ -16,7 +17,7 @@ export class LostDeviceActions implements LostDevice {
   constructor(private readonly device: Device) {}
 
   private get user() {
-    return this.device.user.peek()!;
+    return activeUser(this.device.user.peek());
   }
 
   async lockOut(): Promise<void> {
