@@ -60,6 +60,8 @@ test('two people talk at two nodes, which then fail', async () => {
 test('a page whose node is removed moves at once, with its draft', async () => {
   await composer(ben.page).fill('Half a thought');
   await parley('network', 'remove', b.peer, '--data', a.data, '--node', c.plainUrl);
+  // A page reads the roster once a minute.
+  await moveClocks(60_000);
   await ben.page.getByText('is no longer part of your network').waitFor();
 
   const tab = await beginMove(ben);
