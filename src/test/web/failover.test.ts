@@ -19,6 +19,7 @@ import {
   browser,
   closeAll,
   closeTabs,
+  connected,
   databaseOf,
   dialog,
   editDocuments,
@@ -27,7 +28,7 @@ import {
   say,
   texts,
 } from './people';
-import { codeOf, connected } from './private-network';
+import { codeOf } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
 import { idle, until } from './wait.mjs';

@@ -11,7 +11,7 @@ import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { random } from './environment';
 import { startProxy } from './proxy';
-import { browser, closeAll, dialog, localNode, person, restored, texts } from './people';
+import { browser, closeAll, connected, dialog, localNode, person, restored, texts } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -133,7 +133,7 @@ describe('somebody with a second device', () => {
     await offer.confirm();
     await joined;
     const devices = [fromFile, fromWords, linked];
-    await until(() => devices.every(device => device.connection.value.state === 'live'), 'the connections');
+    await Promise.all(devices.map(connected));
     const says = async (from: Parley, to: Parley, text: string): Promise<void> => {
       await (await dialog(from, to)).send({ text });
       const lines = (device: Parley) =>
@@ -261,7 +261,7 @@ describe('a wallet', () => {
     install(newPrivateKey(random));
     const [first, second, ben] = [await browser(), await browser(), await person('Ben')];
     await first.account.startWithWallet('Ada');
-    await until(() => first.connection.value.state === 'live', 'Ada is connected');
+    await connected(first);
     await (await dialog(ben, first)).send({ text: 'for Ada' });
     await until(() => first.requests.value[0]?.last, 'the message');
 

@@ -15,6 +15,7 @@ import {
   browser,
   closeAll,
   closeTabs,
+  connected,
   databaseOf,
   dialog,
   environmentOf,
@@ -24,7 +25,7 @@ import {
   say,
   texts,
 } from './people';
-import { apiOf, codeOf, connected, joinQuietly, newcomer } from './private-network';
+import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 

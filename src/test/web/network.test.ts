@@ -13,6 +13,7 @@ import {
   browser,
   closeAll,
   closeTabs,
+  connected,
   databaseOf,
   dialog,
   openGroup,
@@ -21,7 +22,7 @@ import {
   say,
   texts,
 } from './people';
-import { apiOf, codeOf, connected, isOutside, joinQuietly, newcomer } from './private-network';
+import { apiOf, codeOf, isOutside, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 

@@ -14,7 +14,7 @@ import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 import { env, random, TestEnvironment } from './environment';
 import { Node } from './nodes.mjs';
-import { until, watchSignals } from './wait.mjs';
+import { idle, until, watchSignals } from './wait.mjs';
 
 // Many parts of the engine listen for its end.
 setMaxListeners(50);
@@ -37,10 +37,16 @@ export async function browser(node = localNode, name: string = randomUUID()): Pr
   return parley;
 }
 
+/** Waits for the connection, and for the work that follows it: else that would race with the test's next step. */
+export async function connected(one: Parley): Promise<void> {
+  await until(() => one.connection.value.state === 'live', 'the connection');
+  await idle(one);
+}
+
 export async function person(name: string, node = localNode): Promise<Parley> {
   const parley = await browser(node);
   await parley.account.start(name);
-  await until(() => parley.connection.value.state === 'live', `${name} is connected`);
+  await connected(parley);
   return parley;
 }
 

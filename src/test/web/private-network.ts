@@ -8,12 +8,9 @@ import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { env, random } from './environment';
-import { browser, signingKeyOf } from './people';
-import { until } from './wait.mjs';
+import { browser, connected, signingKeyOf } from './people';
 
 export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
-
-export const connected = (one: Parley) => until(() => one.connection.value.state === 'live', 'the connection');
 
 /** Somebody without an account who opens a link and types a name. */
 export async function newcomer(name: string, link: Pick<Link, 'url'>, node = link.url!.split('#')[0]!) {

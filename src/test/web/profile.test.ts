@@ -8,6 +8,7 @@ import {
   browser,
   closeAll,
   closeTabs,
+  connected,
   databaseOf,
   dialog,
   editDocuments,
@@ -120,7 +121,7 @@ test('a new picture and name show with the next message, also in a group', async
   await closeTabs(ben);
   await editDocuments(ben, 'person', old => ({ ...old, asked: Date.now() - 61_000 }));
   const later = await browser(localNode, databaseOf(ben));
-  await until(() => later.connection.value.state === 'live', 'the connection');
+  await connected(later);
 
   await ada.account.setPicture(PICTURE);
   await ada.account.rename('Ada F');

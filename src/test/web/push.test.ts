@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { after, beforeEach, describe, test } from 'node:test';
 import { startProxy } from './proxy';
-import { browser, closeAll, localNode, person } from './people';
+import { browser, closeAll, connected, localNode, person } from './people';
 import { until } from './wait.mjs';
 
 /** The push service of a browser, with one subscription at most. */
@@ -101,7 +101,7 @@ after(() => Reflect.deleteProperty(globalThis, 'navigator'));
 async function subscribedTab(node: string, name: string) {
   const tab = await browser(node, name);
   await tab.account.start('Ada');
-  await until(() => tab.connection.value.state === 'live', 'the connection');
+  await connected(tab);
   await tab.setPush(true);
   return tab;
 }
@@ -192,7 +192,7 @@ describe('push notifications', () => {
     pushes.key = Buffer.from([4, 1, 2, 3]);
     const next = await browser(link.url, name);
     await until(() => push.subscription === null, 'the end of the subscription in the browser');
-    await until(() => next.connection.value.state === 'live', 'the connection');
+    await connected(next);
     assert.equal(next.me.value!.push, '1');
 
     push.fails = undefined;

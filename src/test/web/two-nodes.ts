@@ -5,8 +5,8 @@ import { signal } from '@preact/signals';
 import type { NodeList } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { Node, privateNetwork } from './nodes.mjs';
-import { browser, databaseOf } from './people';
-import { codeOf, connected } from './private-network';
+import { browser, connected, databaseOf } from './people';
+import { codeOf } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
