@@ -21,6 +21,7 @@ import {
   checkIdentity,
   checkMessage,
   checkOp,
+  checkSignal,
   type WireConversation,
   type WireIdentity,
   type WireMessage,
@@ -532,6 +533,29 @@ test('a lying node cannot alter the stamp or the fields of an op or an identity'
   }
   const identity = await api.get<WireIdentity>(`/identity/${address}`);
   assert.throws(() => checkIdentity({ ...identity, hlc }, Date.now()), Malformed);
+});
+
+test('a field of the wrong form makes a record malformed, and causes no other error', async context => {
+  const { ada, address, api } = await victim(context);
+  const id = await ada.groups.create('group', 'Harbour crew', [stranger().signer.address]);
+  const { ops } = await api.get<{ ops: WireOp[] }>(`/groups/${id}/ops`);
+  const message = await signed(stranger(), address, 'hello');
+  const checks: (readonly [object, (record: never) => void])[] = [
+    [message, record => checkMessage(record, address)],
+    [message, checkSignal],
+    [await api.get(`/identity/${address}`), record => checkIdentity(record, Date.now())],
+    ...ops.map(op => [op, (record: WireOp) => checkOp(record, id)] as const),
+  ];
+
+  for (const [record, check] of checks)
+    for (const field of [...Object.keys(record), 'control', 'terms', 'title'])
+      for (const value of [undefined, null, true, -1, 1.5, 1e30, '', 'x', [], [null], {}]) {
+        try {
+          check({ ...record, [field]: value } as never);
+        } catch (e) {
+          assert.ok(e instanceof Malformed, `${field} = ${JSON.stringify(value)}: ${String(e)}`);
+        }
+      }
 });
 
 /** A stranger has added the victim to a group, and somebody else has written to her. No event has told her. */

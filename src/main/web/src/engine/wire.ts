@@ -61,6 +61,7 @@ const matches =
 export const isAddress = matches(/^0x[0-9a-f]{40}$/);
 export const isHash = matches(/^[0-9a-f]{64}$/);
 export const isHlc = matches(/^(0|[1-9][0-9]{0,18})$/);
+const isTime = (value: number): boolean => Number.isSafeInteger(value) && value >= 0;
 const isNonce = matches(/^[0-9a-f]{32}$/);
 export const isPeerId = matches(/^[0-9A-Za-z]{53}$/);
 export const isBase64 = matches(/^[0-9A-Za-z+/]*={0,2}$/);
@@ -78,8 +79,9 @@ export function require(condition: boolean, what: string): asserts condition {
  * the signature would hold.
  */
 function checkSignature(record: WireRecord, author: Address, kind: RecordKind, content: Uint8Array): void {
-  const { ts, hlc, origin, sig_version: version } = record;
-  require(Number.isSafeInteger(ts) && isHlc(hlc) && isPeerId(origin) && (version === 1 || version === 2), 'fields');
+  const { ts, hlc, origin, sig, sig_version: version } = record;
+  require(isTime(ts) && isHlc(hlc) && isPeerId(origin), 'fields');
+  require(typeof sig === 'string' && (version === 1 || version === 2), 'fields');
   require(Math.abs(timeOf(hlc) - ts) <= MAX_STAMP_ERROR_MS, 'stamped at another time than signed');
   const text = signingString({ record: kind, content }, author, ts, origin);
   require(isSignedBy(author, text, record), 'the signature is not the author’s');
@@ -88,7 +90,7 @@ function checkSignature(record: WireRecord, author: Address, kind: RecordKind, c
 /** Throws {@link Malformed} unless the author wrote this message in this chat, at about this time. */
 export function checkMessage(message: WireMessage, self: Address): void {
   const { msg_id: id, chat_id: chat, kind, author, peer, msg_type: type, text, control = '' } = message;
-  require(isHash(id) && isHash(chat) && isAddress(author), 'ids');
+  require(isHash(id) && isHash(chat) && isAddress(author) && isTime(message.ts), 'ids');
   require(KINDS.slice(0, 3).includes(kind) && type === (type & 255) && isText(text) && isBase64(control), 'fields');
   if (kind === 'dm') {
     require(isAddress(peer) && dialogId(author, peer) === chat, 'the chat id does not derive from its users');
@@ -109,7 +111,7 @@ export function checkOp(op: WireOp, chat: ChatId): void {
 /** The signed content of an op. Throws {@link Malformed} unless it has the form of an op of this group. */
 export function checkedContent(op: Op, chat: ChatId): Uint8Array {
   const { nonce, title = '', prev = [] } = op;
-  require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target), 'ids');
+  require(isHash(chat) && isHash(op.op_id) && isAddress(op.author) && isAddress(op.target) && isTime(op.ts), 'ids');
   require(OPS.includes(op.op) && ROLES.includes(op.role) && KINDS.indexOf(op.kind) > 0 && isText(title), 'fields');
   const hasTitle = op.op === 'create' || op.op === 'set_title';
   require(title === '' || hasTitle, 'fields');
@@ -152,7 +154,7 @@ export interface WireSignal extends Omit<WireRecord, 'hlc'> {
 
 export function checkSignal(signal: WireSignal): void {
   const { chat_id: chat, author, peer, ts } = signal;
-  require(isHash(chat) && isAddress(author) && (peer === undefined || isAddress(peer)), 'fields');
+  require(isHash(chat) && isAddress(author) && isTime(ts) && (peer === undefined || isAddress(peer)), 'fields');
   // A signal has no stamp.
   checkSignature({ ...signal, hlc: hlcAt(ts) }, author, 'signal', signalContent(chat, peer));
 }

@@ -383,7 +383,7 @@ export class Sync {
     const largestFile = Number.isInteger(info.largest_file) ? info.largest_file : undefined;
     this.change({
       version: /^\d+\.\d+\.\d+/.exec(info.version)?.[0],
-      catchingUp: info.network.catching_up,
+      catchingUp: Boolean(info.network.catching_up),
       messageDays,
       fileDays: Number.isInteger(info.file_days) ? info.file_days : undefined,
       largestFile,
