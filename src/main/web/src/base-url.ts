@@ -19,9 +19,6 @@ export const filesCache = (base: URL): string => scopedName('parley', base);
 /** The cache in which the service worker finds what it must know for a push, also if the database is locked. */
 export const pushCache = (base: URL): string => scopedName('notification', base);
 
-/** The channel on which the service worker tells open pages of its unexpected errors. */
-export const errorsChannel = (base: URL): string => scopedName('errors', base);
-
 /** The key of the user's language in that cache. It is relative, so the page and the worker resolve it alike. */
 export const LANGUAGE_KEY = 'language';
 

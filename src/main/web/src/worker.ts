@@ -2,12 +2,13 @@
  * The service worker: it caches the page and its files for offline use, shows pushes, and passes a player's requests and
  * other apps' shares on to the page. It never intercepts or caches API requests.
  */
-import { errorsChannel, filesCache } from './base-url';
+import { filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
 import { tolerate } from './engine/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
+import { errorSender } from './worker-errors';
 
 /** The page's files, relative to the node's base URL. The build fills it in. */
 declare const FILES: readonly string[];
@@ -51,8 +52,7 @@ const PAGE = BASE.href;
 const URLS = FILES.map(file => PAGE + file);
 const TIMEOUT_MS = 2_000;
 
-const errors = new BroadcastChannel(errorsChannel(BASE));
-const env = browserEnvironment(summary => errors.postMessage(summary));
+const env = browserEnvironment(errorSender(BASE, openPages));
 /** The browser hides the failure of a promise that an event waits for. */
 const report = tolerate(env);
 

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Node } from '../nodes.mjs';
+import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { connected, openAdvanced, openPage, press, start } from './user.mjs';
 
@@ -106,8 +107,32 @@ test('what nothing catches in the page or its service worker is in the diagnosti
   assert.deepEqual(errors.map(({ type }) => type).sort(), ['RangeError', 'TypeError', 'URIError']);
 });
 
+test('an error of the service worker while no page is open is in the next diagnostics', async context => {
+  const page = await pageWith(context, () => undefined);
+  await start(page, 'Ada');
+  await page.evaluate(() => navigator.serviceWorker.ready);
+  const [worker] = page.context().serviceWorkers();
+  const isStored = () => worker.evaluate(async () => Boolean(await caches.match('last-error')));
+  await page.goto('about:blank');
+  await until(
+    () => worker.evaluate(async () => (await self.clients.matchAll({ includeUncontrolled: true })).length === 0),
+    'the end of the page',
+  );
+
+  await worker.evaluate(() => reportError(new RangeError('planted')));
+  await until(isStored, 'the stored error');
+  await page.goto(url);
+  await until(async () => !(await isStored()), 'that the page takes the error');
+  await openAdvanced(page);
+
+  assert.deepEqual(
+    (await diagnosticsOf(page)).errors.map(({ type }) => type),
+    ['RangeError'],
+  );
+});
+
 test('an exception in a script that is loaded later is reported', async context => {
-  const page = await pageWith(context, () => undefined, { serviceWorkers: 'block' });
+  const page = await pageWith(context, () => delete Navigator.prototype.serviceWorker);
   await start(page, 'Ada');
   await openAdvanced(page);
   await page.route('**/operator-*.js', route =>

@@ -1,9 +1,10 @@
 /** How the page reports the errors that it did not expect. */
-import { errorsChannel, pageBase } from '../../base-url';
+import { pageBase } from '../../base-url';
 import { ErrorLog, type ErrorSummary, summaryOf } from '../../diagnostics';
 import { browserEnvironment } from '../../engine/browser/environment';
 import { isAbort, isExpected, isStorageFull, NotLoaded, reportIfUnexpected, tolerate } from '../../engine/errors';
 import { type Parley, type Problem, Refusal } from '../../model';
+import { receiveErrors } from '../../worker-errors';
 import { showToast } from '../components/toast';
 import { copyText } from './clipboard';
 import { describeProblem } from './descriptions';
@@ -36,7 +37,7 @@ export function watchErrors(): void {
   // An event without an error is only a warning of the browser, for example about a ResizeObserver.
   addEventListener('error', event => event.error && take(event, event.error));
   addEventListener('unhandledrejection', event => take(event, event.reason));
-  new BroadcastChannel(errorsChannel(pageBase())).onmessage = ({ data }) => keep(data);
+  receiveErrors(pageBase(), keep).catch(reportUnexpected);
 }
 
 /** @param parley null if the engine has not started */

@@ -1,0 +1,33 @@
+/** How the unexpected errors of the service worker reach the page's diagnostics. */
+import { pushCache, scopedName } from './base-url';
+import type { ErrorSummary } from './diagnostics';
+
+/** The cache entry with the last error that happened while no page was open. */
+const LAST_ERROR = 'last-error';
+
+const channelOf = (base: URL) => new BroadcastChannel(scopedName('errors', base));
+
+/** For the worker. Returns a function that tells the open pages of an error, or else the next one. */
+export function errorSender(base: URL, openPages: () => Promise<readonly unknown[]>): (summary: ErrorSummary) => void {
+  const channel = channelOf(base);
+  const storeIfUnseen = async (summary: ErrorSummary): Promise<void> => {
+    if ((await openPages()).length > 0) return;
+    await (await caches.open(pushCache(base))).put(LAST_ERROR, new Response(JSON.stringify(summary)));
+  };
+  return summary => {
+    channel.postMessage(summary);
+    // To report this failure would cause the next one.
+    storeIfUnseen(summary).catch(() => undefined);
+  };
+}
+
+/** For the page. Passes on the stored error, and all later ones. */
+export async function receiveErrors(base: URL, keep: (summary: ErrorSummary) => void): Promise<void> {
+  channelOf(base).onmessage = ({ data }) => keep(data);
+  const cacheName = pushCache(base);
+  // A browser may have no caches, or may refuse them.
+  const stored = await globalThis.caches?.match(LAST_ERROR, { cacheName }).catch(() => undefined);
+  if (!stored) return;
+  keep(await stored.json());
+  await (await caches.open(cacheName)).delete(LAST_ERROR);
+}
