@@ -48,7 +48,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: .ci/all "$PART"
+      # Some tests of these parts need root.
+      - if: matrix.part == 'soak' || matrix.part == 'large'
+        run: sudo env CI=true JAVA_HOME="$JAVA_HOME" PATH="$PATH" .ci/all "$PART"
+      - if: matrix.part != 'soak' && matrix.part != 'large'
+        run: .ci/all "$PART"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

@@ -66,6 +66,11 @@ public final class Watchdog implements TestExecutionListener {
   }
 
   @Override
+  public void executionSkipped(TestIdentifier test, String reason) {
+    console.printf("SKIPPED %s: %s%n", name(test), reason);
+  }
+
+  @Override
   public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
     running.remove(test);
     plan.getParent(test)

@@ -3,7 +3,6 @@ package dev.parley.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Small file systems of their own, where the machine permits it. */
 final class Mount {
@@ -36,7 +35,7 @@ final class Mount {
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
-      return process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == 0;
+      return process.waitFor() == 0;
     } catch (IOException e) {
       return false;
     }
