@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach } from 'node:test';
 import { chromium } from 'playwright-core';
 import { program } from '../runner/programs.mjs';
+import { withSourceLines } from '../source-lines.mjs';
 import { WAIT_MS } from '../wait.mjs';
 
 // No page uses WebGL, and to emulate a GPU takes CPU time. The fake microphone beeps. The headless shell
@@ -53,7 +54,7 @@ function failOnErrors(context, expected) {
   const fail = text => {
     if (expected?.test(text)) return;
     process.nextTick(() => {
-      throw new Error(`the page reported: ${text}`);
+      throw new Error(`the page reported: ${withSourceLines(text)}`);
     });
   };
   const check = message => message.type() === 'error' && fail(message.text());

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { Node } from '../nodes.mjs';
+import { withSourceLines } from '../source-lines.mjs';
 import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
 import { connected, openAdvanced, openPage, press, start } from './user.mjs';
@@ -66,7 +67,9 @@ test('a page that cannot start says so', async context => {
   });
 
   await page.getByRole('heading', { name: 'Something went wrong' }).waitFor();
-  assert.equal((await diagnosticsOf(page)).errors[0].type, 'RangeError');
+  const [{ type, frames }] = (await diagnosticsOf(page)).errors;
+  assert.equal(type, 'RangeError');
+  assert.match(withSourceLines(frames.join('\n')), /^src\/main\/web\/src\/engine\/\S+\.ts:\d+:\d+$/m);
 });
 
 test('a screen that cannot be drawn is replaced by a notice, and a reload helps', async context => {

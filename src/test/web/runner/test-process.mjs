@@ -71,7 +71,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   }
 
   const timer = setTimeout(() => {
-    fail(`timeout after ${seconds(timeoutMs)}`);
+    fail(`timeout after ${seconds(timeoutMs)} (--timeout); the runner interrupts the process`);
     nodeServer?.dumpThreads();
     stop('SIGINT');
   }, timeoutMs);
@@ -112,7 +112,7 @@ export async function runFile({ name, script }, timeoutMs, nodeServer) {
   if (result.passed + result.skipped === 0) fail('the file has no test');
   print(
     result.failure
-      ? `FAILED; any logs and pictures are in ${REPORTS}`
+      ? `FAILED; any logs and pictures are in ${reports}, and nodes.log beside it`
       : `done in ${seconds(performance.now() - began)}`,
   );
   return result;
