@@ -130,6 +130,24 @@ test('a lying node cannot alter, repeat, redirect or forge a message', async con
   );
 });
 
+test('an open chat shows a message that arrives late and is older than its first one', async context => {
+  const { ada, address, tell } = await victim(context);
+  const ben = stranger();
+  await ada.open(await ada.people.dialog(ben.signer.address));
+  const chat = ada.opened.value!;
+  const now = Date.now();
+
+  for (const message of [
+    await signed(ben, address, 'second', now - 1_000),
+    await signed(ben, address, 'first', now - 2_000),
+    await signed(ben, address, 'third', now),
+  ])
+    tell('message', JSON.stringify(message));
+
+  await until(() => texts(chat).includes('third'), 'the last message');
+  assert.deepEqual(texts(chat), ['first', 'second', 'third']);
+});
+
 test('a lying node cannot replace a user’s encryption key with its own', async context => {
   const { ada, answers } = await victim(context);
   const [ben, eve] = [await person('Ben'), await person('Eve')];

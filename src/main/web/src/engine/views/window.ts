@@ -136,6 +136,7 @@ export class Window {
     if (here.length > 0) this.shown.value = merge(this.shown.peek(), here).filter(isKept);
   }
 
+  /** Takes the messages that belong between those shown, or at an end of the chat that is shown. */
   private add(messages: readonly Message[]): void {
     const known = this.shown.peek();
     const first = known[0] && orderOf(known[0]);
@@ -143,9 +144,12 @@ export class Window {
     const fitting = messages.filter(message => {
       const order = orderOf(message);
       const isAfter = last === undefined || order > last;
-      return isAfter ? !this.after.peek() : order >= first!;
+      return isAfter ? !this.after.peek() : order >= first! || this.before.peek() === 'end';
     });
-    if (fitting.length > 0) this.shown.value = merge(known, fitting).filter(isKept).slice(-MAX);
+    if (fitting.length === 0) return;
+    const all = merge(known, fitting).filter(isKept);
+    this.shown.value = all.slice(-MAX);
+    if (all.length > MAX && this.before.peek() === 'end') this.before.value = 'more';
   }
 }
 
