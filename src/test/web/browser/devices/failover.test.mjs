@@ -1,6 +1,7 @@
 // A page survives its node. Each test goes on where the one before has ended.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { until } from '../../wait.mjs';
 import { chatRow, sees, write } from '../user.mjs';
 import { firstAdmin, inviteFriend, join, network, texts } from './harness.mjs';
 
@@ -9,6 +10,12 @@ const said = [];
 
 const line = ({ page }) =>
   page.getByText(/a\.parley\.test\W+isn’t responding\. You’re connected through \W*b\.parley\.test/);
+
+/** Waits until the page uses its own node. Other notices about the connection take the place of the line. */
+const isBack = device =>
+  line(device)
+    .or(device.page.locator('.list-pane').getByText(/^(Updating…|Offline\.)/))
+    .waitFor({ state: 'detached' });
 
 async function say(from, to, text) {
   said.push(text);
@@ -76,7 +83,7 @@ test('the page starts without its node, after a reload and after a restart of th
 test('the page returns when its node is back', async () => {
   await a.start();
 
-  await line(ada).waitFor({ state: 'detached' });
+  await isBack(ada);
   await say(ada, ben, 'Home again');
   await say(ben, ada, 'Good');
   await bothSeeAll();
@@ -86,11 +93,16 @@ test('her node hangs while she sends, and later stores that message too', async 
   // A node that has just started can be so slow that the page leaves it once more.
   for (let round = 1, url = ''; !url.startsWith(a.url); round++) {
     assert.ok(round <= 10, 'the page stays at its node');
-    await line(ada).waitFor({ state: 'detached' });
+    await isBack(ada);
     const sent = ada.page.waitForResponse(one => one.request().method() === 'POST' && one.url().endsWith('/messages'));
     await say(ada, ben, `Round ${round}.`);
     url = (await sent).url();
   }
+  // Else the page would say "Updating…" for as long as the other node waits for the frozen one.
+  await until(
+    async () => !(await (await fetch(`${b.plainUrl}/node`)).json()).network.catching_up,
+    'that b is up to date',
+  );
   await timed(context, 'from the freeze until her message is read', async () => {
     a.freeze();
     await say(ada, ben, 'Into the void');
@@ -99,7 +111,7 @@ test('her node hangs while she sends, and later stores that message too', async 
 
   a.thaw();
 
-  await line(ada).waitFor({ state: 'detached' });
+  await isBack(ada);
   await say(ben, ada, 'Got it once');
   await bothSeeAll();
 });
