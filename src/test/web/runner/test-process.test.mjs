@@ -31,8 +31,12 @@ test('all passed tests are counted', async context => {
 });
 
 test('an endless loop is named with its stack', async context => {
-  const spin = `function spin() { console.log('stuck'); for (;;); }`;
-  const { failure, output } = await run(context, `describe('s', () => test('a', ${spin}));`);
+  // The interrupt may come while it prints, and the frames of `console.log` would fill the stack.
+  const spin = `function spin() { writeSync(1, 'stuck\\n'); for (;;); }`;
+  const { failure, output } = await run(
+    context,
+    `import { writeSync } from 'node:fs'; describe('s', () => test('a', ${spin}));`,
+  );
   assert.match(failure, /^a: timeout/);
   assert.match(output, /at .*spin/);
 });
