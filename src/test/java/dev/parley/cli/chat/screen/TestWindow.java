@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.chat.ChatClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
@@ -40,20 +42,35 @@ final class TestWindow {
     terminal.processInputBytes(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Waits for a text, and returns the screen with it. */
+  /** Waits for a text, and returns the screen with it. All keys have been handled by then. */
   String sees(String text) {
-    AtomicReference<String> seen = new AtomicReference<>();
+    AtomicInteger asked = new AtomicInteger(askForRedraw());
+    AtomicReference<String> seen = new AtomicReference<>("");
     await()
         .untilAsserted(
             () -> {
-              // Only what has changed is drawn, so all is drawn again each time.
-              type("\f");
               String all = screen.toString(StandardCharsets.UTF_8);
-              String last = all.substring(Math.max(0, all.lastIndexOf("\u001b[2J")));
-              seen.set(last.replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", ""));
+              int cleared = all.lastIndexOf("\u001b[2J");
+              if (cleared >= asked.get()) {
+                seen.set(all.substring(cleared).replaceAll("\u001b\\[[0-9;?]*[A-Za-z]", ""));
+                if (!seen.get().contains(text)) {
+                  asked.set(askForRedraw());
+                }
+              }
               assertThat(seen.get()).contains(text);
             });
     return seen.get();
+  }
+
+  /** Otherwise only what has changed is drawn. Returns the length of the output so far. */
+  private int askForRedraw() {
+    int length = screen.toString(StandardCharsets.UTF_8).length();
+    try {
+      type("\f");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return length;
   }
 
   void close() throws Exception {
