@@ -3,23 +3,9 @@ import { after, test } from 'node:test';
 import { base64, concat, uint } from 'engine/bytes';
 import { encodeIdentity, NO_IDENTITY, nameOf, parseIdentity, pictureOf, withName, withPicture } from 'engine/identity';
 import { pictureUrl } from 'engine/profile-picture';
-import {
-  addressOf,
-  browser,
-  closeAll,
-  closeTabs,
-  connected,
-  databaseOf,
-  dialog,
-  editDocuments,
-  localNode,
-  openGroup,
-  person,
-  rowOf,
-  say,
-  texts,
-} from './people';
-import { until } from './wait.mjs';
+import { FRESH_MS } from 'engine/people';
+import { addressOf, closeAll, dialog, environmentOf, openGroup, person, rowOf, say, texts } from './people';
+import { idle, until } from './wait.mjs';
 
 after(closeAll);
 
@@ -118,16 +104,14 @@ test('a new picture and name show with the next message, also in a group', async
   await say(atAda, 'hello');
   await until(() => rowOf(ben, group)?.last?.author.name === 'Ada', 'the name');
   await ben.people.accept(group);
-  await closeTabs(ben);
-  await editDocuments(ben, 'person', old => ({ ...old, asked: Date.now() - 61_000 }));
-  const later = await browser(localNode, databaseOf(ben));
-  await connected(later);
+  await idle(ben);
 
   await ada.account.setPicture(PICTURE);
   await ada.account.rename('Ada F');
+  environmentOf(ben).aheadMs = FRESH_MS;
   await say(atAda, 'look');
-  await until(() => rowOf(later, group)?.last?.author.picture === URL, 'the picture');
-  assert.equal(rowOf(later, group)!.last!.author.name, 'Ada F');
+  await until(() => rowOf(ben, group)?.last?.author.picture === URL, 'the picture');
+  assert.equal(rowOf(ben, group)!.last!.author.name, 'Ada F');
 });
 
 test('a recreated group keeps its picture and its timer', async () => {
