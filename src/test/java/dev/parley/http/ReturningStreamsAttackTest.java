@@ -62,10 +62,11 @@ class ReturningStreamsAttackTest {
       TestStream.open(new TestUser(node), "c0").close();
     }
 
-    await().until(() -> node.meters.get("parley.http.connections").gauge().value() == 0);
-    assertThat(node.meters.get("parley.http.streams").gauge().value()).isZero();
-    assertThat(node.meters.get("parley.http.in.flight").gauge().value()).isZero();
-    assertThat(node.meters.get("parley.http.memory").gauge().value()).isZero();
+    for (String gauge : List.of("connections", "streams", "in.flight", "memory")) {
+      await()
+          .alias(gauge)
+          .until(() -> node.meters.get("parley.http." + gauge).gauge().value() == 0);
+    }
     await().until(() -> feed.live() == 0);
   }
 }

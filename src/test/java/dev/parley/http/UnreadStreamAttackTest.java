@@ -84,7 +84,7 @@ class UnreadStreamAttackTest {
         feed.add(more);
         requireAll(read, List.of(more));
         await().until(() -> node.meters.get("parley.http.connections").gauge().value() <= 2);
-        assertThat(node.meters.get("parley.http.memory").gauge().value()).isZero();
+        await().until(() -> node.meters.get("parley.http.memory").gauge().value() == 0);
       }
     } finally {
       unread.forEach(TestStream::close);

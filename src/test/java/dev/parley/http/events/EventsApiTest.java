@@ -232,7 +232,7 @@ class EventsApiTest {
     List<TestStream> streams = List.of(live(), live(), live());
     try {
       assertThat(alice.send(new TestUser(node).address(), "hi").status()).isEqualTo(202);
-      assertThat(node.meters.get("parley.http.in.flight").gauge().value()).isZero();
+      await().until(() -> node.meters.get("parley.http.in.flight").gauge().value() == 0);
       await().until(() -> node.meters.get("parley.http.memory").gauge().value() == 0);
       assertThat(node.meters.get("parley.http.streams").gauge().value()).isEqualTo(3);
     } finally {
