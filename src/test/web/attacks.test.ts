@@ -33,6 +33,7 @@ import { startProxy } from './proxy';
 import {
   browser,
   closeAll,
+  deviceConnected,
   dialog,
   environmentOf,
   localNode,
@@ -662,7 +663,7 @@ for (const kind of ['dialog', 'group']) {
     context.after(() => device.remove());
     await new AccountActions(device).start('Ada');
     const [ada, { person: people, chat: chats }] = [device.user.value!, device.store.tables];
-    await until(() => ada.status.value.state === 'live', 'the connection');
+    await deviceConnected(device);
     const id = await (kind === 'group'
       ? ben.groups.create('group', 'Harbour crew', [ada.session.self])
       : ben.people.dialog(ada.session.self));

@@ -15,7 +15,18 @@ import { MAX_OPS } from 'engine/rules/resolve';
 import { hlcAt } from 'engine/records';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
-import { addressOf, browser, closeAll, localNode, openGroup, person, rowOf, say, texts } from './people';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  deviceConnected,
+  localNode,
+  openGroup,
+  person,
+  rowOf,
+  say,
+  texts,
+} from './people';
 import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
@@ -152,7 +163,7 @@ async function adminInside(context: TestContext) {
   context.after(() => device.remove());
   await new AccountActions(device).start('Ada');
   const user = device.user.value!;
-  await until(() => user.status.value.state === 'live', 'the connection');
+  await deviceConnected(device);
   const id = await new GroupActions(() => user).create('group', 'Rowing club', []);
   return { user, id, links: new LinkActions(user), tables: device.store.tables };
 }

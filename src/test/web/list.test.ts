@@ -14,7 +14,7 @@ import type { Conversation } from 'model';
 import { env } from './environment';
 import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
-import { browser, closeAll, localNode, person } from './people';
+import { browser, closeAll, deviceConnected, localNode, person } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -44,7 +44,7 @@ async function newDevice(context: TestContext, dialogs: number, messages: number
     signIn: () => new AccountActions(device).startWithWords(filled.words),
     listed: () => until(() => device.store.tables.node.get('current')?.listed, 'the whole list'),
     fetched: () => until(() => user().progress.isDone.value, 'all messages'),
-    live: () => until(() => user().status.value.state === 'live', 'the connection'),
+    live: () => deviceConnected(device),
     close() {
       user().stop();
       device.store.db.close();

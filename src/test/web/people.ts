@@ -4,6 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
+import { allIdle } from 'engine/activity';
+import type { Device } from 'engine/device';
 import { openParley } from 'engine/index';
 import { writeCopy } from 'engine/keys/copy';
 import { entropyOf, signingKey } from 'engine/keys/words';
@@ -41,6 +43,13 @@ export async function browser(node = localNode, name: string = randomUUID()): Pr
 export async function connected(one: Parley): Promise<void> {
   await until(() => one.connection.value.state === 'live', 'the connection');
   await idle(one);
+}
+
+/** Waits as `connected` does, for a test that reaches into the engine. */
+export async function deviceConnected(device: Device): Promise<void> {
+  const { status, session } = device.user.value!;
+  await until(() => status.value.state === 'live', 'the connection');
+  await idle({ idle: () => allIdle(() => [device.store.db.activity, session.activity, session.api.activity]) });
 }
 
 export async function person(name: string, node = localNode): Promise<Parley> {
