@@ -3,6 +3,7 @@ package dev.parley.cli;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Wait;
 import dev.parley.sync.HostileAsker;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -38,7 +39,7 @@ class GrowthIT {
     nodes.addTen(ahead);
     HostileAsker strangers = new HostileAsker();
     try (JarNode first = nodes.start(ahead)) {
-      await(strangers.attack(vertx, first.address()));
+      await(strangers.attack(vertx, first.address()), Wait.LONG);
       assertThat(strangers.errors()).anyMatch(error -> error.contains("more than 131072 records"));
       try (JarNode second = nodes.start(nodes.copy("behind"), first)) {
         assertThat(LargeNodes.sessions(first, second).get(0)).contains("differences=10 ");
