@@ -552,6 +552,16 @@
         </configuration>
         <executions>
           <execution>
+            <id>class-archive</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.parley.cli.ClassArchive</commandlineArgs>
+              <outputFile>${project.build.directory}/class-archive.log</outputFile>
+            </configuration>
+          </execution>
+          <execution>
             <id>web-tests</id>
             <phase>integration-test</phase>
             <goals><goal>exec</goal></goals>

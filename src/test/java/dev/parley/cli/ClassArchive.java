@@ -24,6 +24,11 @@ final class ClassArchive {
 
   private ClassArchive() {}
 
+  /** The build calls this before the tests, so that the work does not use up the time of one. */
+  public static void main(String[] args) {
+    System.out.println("The tests start the jar with " + FILE);
+  }
+
   private static Path findOrCreate() {
     Path archive = Jar.FILE.toAbsolutePath().resolveSibling("class-archive").resolve("parley.jsa");
     if (archive.toFile().lastModified() > Jar.FILE.toFile().lastModified()) {
