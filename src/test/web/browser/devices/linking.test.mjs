@@ -58,6 +58,10 @@ test('two people meet at a node that keeps messages for 150 days', async () => {
   await write(ben.page, 'Day 1');
   await chatRow(page, 'Day 1').click();
   await sendFile(ada, ben, FILES[0]);
+});
+
+test('she names and pins the chat, writes a note and creates a group', async () => {
+  const { page } = ada;
   await page.locator('.chat-header h1 button').click();
   await press(page, 'Nickname');
   await page.getByRole('textbox', { name: 'Nickname' }).fill('Benny');
@@ -76,7 +80,7 @@ test('two people meet at a node that keeps messages for 150 days', async () => {
   await chatRow(ben.page, 'Welcome aboard').waitFor();
 });
 
-test('they talk for 200 days', async () => {
+test('on day 70 they send a file, delete a message and let one disappear', async () => {
   await pass(70);
   await say(ben, ada, 'Day 70');
   await sendFile(ben, ada, FILES[1]);
@@ -87,6 +91,9 @@ test('they talk for 200 days', async () => {
   await say(ben, ada, 'The gate code is 1234');
   await setTimer(ben.page, 'Off');
   await say(ben, ada, 'That was secret');
+});
+
+test('they talk until day 200', async () => {
   await pass(70);
   await say(ben, ada, 'Day 140');
   await pass(60);
