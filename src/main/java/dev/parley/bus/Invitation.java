@@ -11,7 +11,7 @@ import java.util.Locale;
  *
  * @param address of the link's key
  * @param op the add that made it
- * @param maker the member who asked a node for it, or else its author
+ * @param maker the member for whom a node signed it, or else its author
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
  * @param group for an invitation in the roster, the group that the link leads to; may be null

@@ -40,4 +40,7 @@ public sealed interface RosterQuery extends Query {
 
   /** Those leaves of admins with a successor that no op of a senior admin is after. */
   record LeavesWithoutEnd() implements RosterQuery {}
+
+  /** The joins of those whom the root key has invited as admins, and not appointed yet. */
+  record JoinsOfNewAdmins() implements RosterQuery {}
 }

@@ -9,8 +9,8 @@ public enum Standing {
   MEMBER,
   NODE,
   /**
-   * It has an add that counts, but none of these roles now, or it is retired. The keys of links are
-   * here too.
+   * It has an add that counts, but none of these roles now, or it is locked out. The keys of links
+   * are here too.
    */
   FORMER,
   /** It has no add that counts. */

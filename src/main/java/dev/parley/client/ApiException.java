@@ -87,7 +87,7 @@ public final class ApiException extends RuntimeException {
     StringBuilder text = new StringBuilder();
     text.append(code.isEmpty() ? "HTTP " + status : code);
     if (code.equals("not_invited")) {
-      text.append(": this network is private, and you are not in it. Ask a member for a link");
+      text.append(": this network is private, and you are not in it. Ask one of its admins");
     } else if (!detail.isEmpty()) {
       text.append(": ").append(detail);
     }

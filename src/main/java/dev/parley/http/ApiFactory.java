@@ -392,7 +392,7 @@ final class ApiFactory {
     new JoinApi(authenticator, reader, ops, members, entranceOptions.joins(), isPrivate)
         .addTo(actions);
     if (isPrivate) {
-      new NetworkApi(authenticator, reader, submitter, nodes, entranceOptions.key()).addTo(actions);
+      new NetworkApi(authenticator, reader, nodes).addTo(actions);
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }

@@ -5,7 +5,6 @@ import dev.parley.http.network.EntranceOptions;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.http.pool.Readiness;
 import dev.parley.http.tls.Certificates;
-import dev.parley.protocol.Address;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -107,18 +106,9 @@ public final class HttpService {
     return operations == null ? -1 : operations.port();
   }
 
-  /** The one-time code that makes a user the operator; null if there already is an operator. */
+  /** The one-time code that makes a user the operator; null if the node takes none. */
   public String operatorCode() {
     return factory.operators().code();
-  }
-
-  /** Makes a user the saved operator, unless the settings name the operators. */
-  public Future<Void> appointOperator(Address user) {
-    return vertx.executeBlocking(
-        () -> {
-          factory.operators().appoint(user);
-          return null;
-        });
   }
 
   /** What a load balancer is told. */

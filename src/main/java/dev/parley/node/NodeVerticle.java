@@ -31,7 +31,6 @@ import dev.parley.node.network.MembershipVerticle;
 import dev.parley.node.network.NodeMembership;
 import dev.parley.node.network.ThisNode;
 import dev.parley.protocol.Access;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.NodeId;
 import dev.parley.store.Store;
 import dev.parley.store.db.OpenFiles;
@@ -75,7 +74,6 @@ final class NodeVerticle extends VerticleBase {
   private volatile NodeId peerId;
   private volatile ThisNode node;
   private volatile NodeMembership membership = NodeMembership.LOCAL;
-  private volatile boolean awaitsAdmin;
   private volatile MembershipVerticle founder;
   private volatile String founderDeployment;
   private volatile Store store;
@@ -223,8 +221,7 @@ final class NodeVerticle extends VerticleBase {
         .compose(
             file -> {
               membership = file.membership();
-              awaitsAdmin = file.awaitsAdmin();
-              founder = new MembershipVerticle(node, file, this::appointOperator);
+              founder = new MembershipVerticle(node, file);
               return vertx.executeBlocking(() -> openStore(setup));
             })
         .compose(opened -> opened.deploy(vertx, Addresses.of(peerId)))
@@ -262,10 +259,6 @@ final class NodeVerticle extends VerticleBase {
             + " closed its ports: restart it",
         changed.access());
     shutDown();
-  }
-
-  private Future<Void> appointOperator(Address user) {
-    return http == null ? Future.succeededFuture() : http.appointOperator(user);
   }
 
   /** Logs who may use the node, and gives its URL to the list of nodes and to the first link. */
@@ -394,7 +387,7 @@ final class NodeVerticle extends VerticleBase {
                 .withPush(options.http().push().withDirectory(options.data())),
             new NodeDescription(
                 peerId, Parley.version(), extensions == null ? Map.of() : extensions.ports()),
-            awaitsAdmin ? operators.withoutCode() : operators,
+            operators,
             new EntranceOptions(
                 ownKey,
                 new MembershipClient(node)::joined,
@@ -445,10 +438,13 @@ final class NodeVerticle extends VerticleBase {
   }
 
   /**
-   * Only the process with the store makes a one-time code. The others cannot know whether the node
-   * has an operator, and each would appoint one of its own.
+   * A private node makes no one-time code, and of other nodes only the process with the store does.
+   * The others cannot know whether the node has an operator, and each would appoint one of its own.
    */
   private Path operatorFile() {
+    if (membership.isPrivate()) {
+      return null;
+    }
     if (has(NodeRole.STORE)) {
       return options.data().resolve("operator");
     }

@@ -120,8 +120,7 @@ public final class Parley {
 
   /**
    * The one-time code: the first user who enters it on the operator's page becomes the operator.
-   * Null if there already is an operator, if a {@link #firstLink} appoints one, and in a process
-   * without the store.
+   * Null if there already is an operator, at a private node, and in a process without the store.
    */
   public String operatorCode() {
     return node.operatorCode();

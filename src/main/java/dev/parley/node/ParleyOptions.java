@@ -31,7 +31,8 @@ import java.util.Set;
  * @param membership who may use the node, and what it is called
  * @param extensions optional servers that run with the node
  * @param operators the users who may operate the node over HTTP; if there are none, the first one
- *     who enters {@link Parley#operatorCode()} becomes the operator
+ *     who enters {@link Parley#operatorCode()} becomes the operator. At a private node, the admins
+ *     are operators too, and there is no code
  * @param log changes the log level for operators; null if they cannot
  * @param clock the source of time
  */

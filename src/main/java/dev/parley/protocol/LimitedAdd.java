@@ -7,7 +7,7 @@ import java.util.Set;
  * An Add that made a key an invitation or a node, and what has become of it.
  *
  * @param key the op's target
- * @param inviter the member who asked a node for this invitation; may be null
+ * @param inviter the member for whom a node signed this invitation; may be null
  * @param expires in Unix milliseconds, or {@link #NO_LIMIT}
  * @param uses how many may join by it, or {@link #NO_LIMIT}
  * @param group for an invitation in a roster, the group that the link leads to; may be null
@@ -114,12 +114,6 @@ public record LimitedAdd(
   /** This Add, revoked at {@code time} unless it was revoked earlier. */
   public LimitedAdd revokedAt(long time, boolean byAnEnd) {
     return with(Math.min(until, time), ended || byAnEnd, used, lastUsed);
-  }
-
-  /** This Add, with the uses and the revocation of another Add of the same link. */
-  public LimitedAdd withCopy(LimitedAdd copy) {
-    return with(
-        Math.min(until, copy.until), ended, used + copy.used, Math.max(lastUsed, copy.lastUsed));
   }
 
   /** This Add, with one more op that counts by it. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -89,6 +90,17 @@ public record Membership(List<Grant> grants) {
         .mapToLong(Grant::until)
         .max()
         .orElse(0);
+  }
+
+  /**
+   * Whether an admin has removed the user, and no admin has added the user again. In a roster, a
+   * join by a link does not bring such a user back.
+   *
+   * @param isJoin tells the grants that count by a link
+   */
+  public boolean isRemoved(Predicate<Grant> isJoin) {
+    return grants.stream().anyMatch(Grant::removed)
+        && grants.stream().allMatch(grant -> grant.removed() || isJoin.test(grant));
   }
 
   /** The time at which the unbroken membership began, 0 for a non-member. */

@@ -11,19 +11,16 @@ import java.util.List;
  * @param fileDays how long nodes keep files
  * @param quota how many bytes each person may store
  * @param largestFile in bytes
- * @param membersInvite whether members who are no admins may invite people
  */
 @Stable
-public record NetworkSettings(
-    long messageDays, long fileDays, long quota, long largestFile, boolean membersInvite) {
+public record NetworkSettings(long messageDays, long fileDays, long quota, long largestFile) {
 
   public static final NetworkSettings DEFAULTS =
-      new NetworkSettings(365, 30, 1_000_000_000L, 100L << 20, true);
+      new NetworkSettings(365, 30, 1_000_000_000L, 100L << 20);
 
   /** The terms of a configure. */
   public static final List<Term> TERMS =
-      List.of(
-          Term.MESSAGE_DAYS, Term.FILE_DAYS, Term.QUOTA, Term.LARGEST_FILE, Term.MEMBERS_INVITE);
+      List.of(Term.MESSAGE_DAYS, Term.FILE_DAYS, Term.QUOTA, Term.LARGEST_FILE);
 
   /** These settings after a configure with these terms. */
   public NetworkSettings with(Terms terms) {
@@ -31,7 +28,6 @@ public record NetworkSettings(
         terms.number(Term.MESSAGE_DAYS).orElse(messageDays),
         terms.number(Term.FILE_DAYS).orElse(fileDays),
         terms.number(Term.QUOTA).orElse(quota),
-        terms.number(Term.LARGEST_FILE).orElse(largestFile),
-        terms.number(Term.MEMBERS_INVITE).orElse(membersInvite ? 1 : 0) != 0);
+        terms.number(Term.LARGEST_FILE).orElse(largestFile));
   }
 }

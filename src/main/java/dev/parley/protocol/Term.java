@@ -11,7 +11,7 @@ public enum Term {
   USES(2, 4),
   /** Of an invitation: it lets nodes in, not people. */
   FOR_NODES(3, 0),
-  /** Of an invitation that a node signed: the member who asked for it. */
+  /** Of an invitation that a node signed: the key whose successor it is for. */
   INVITER(4, Address.LENGTH),
   /** Of an invitation in the roster: the lost key whose owner it is for. */
   REPLACES(5, Address.LENGTH),
@@ -25,13 +25,14 @@ public enum Term {
   GROUP(9, Hash.LENGTH),
   /** Of a leave with a successor: that key's signature, by which it agrees. */
   CONSENT(10, Signature.LENGTH),
+  /** Of an invitation in the roster: its author will make the newcomer an admin. */
+  ADMIN(12, 0),
 
   // Of a configure: see NetworkSettings.
   MESSAGE_DAYS(16, 8),
   FILE_DAYS(17, 8),
   QUOTA(18, 8),
   LARGEST_FILE(19, 8),
-  MEMBERS_INVITE(20, 8),
 
   /** Of a purge: message ids. */
   RECORDS(32, Hash.LENGTH),

@@ -13,6 +13,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -54,6 +55,11 @@ public final class LinkClient {
   /** Makes a link into the private network, which leads to a dialog with the user. */
   public Single<NewLink> forPerson(LinkOptions options) {
     return single(() -> delegate.forPerson(options));
+  }
+
+  /** Makes a link for one person who is to become an admin. */
+  public Single<NewLink> forAdmin(Duration lifetime) {
+    return single(() -> delegate.forAdmin(lifetime));
   }
 
   /** Makes a link into a group or channel, and into its network. */

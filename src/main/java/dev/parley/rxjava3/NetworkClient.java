@@ -62,9 +62,14 @@ public final class NetworkClient {
     return single(() -> delegate.add(address, role));
   }
 
-  /** Removes a person or a node. */
+  /** Removes a person or a node, and ends the link that they came by. */
   public Single<Receipt> remove(Address address) {
     return single(() -> delegate.remove(address));
+  }
+
+  /** The same, but the link that a person came by stays, and so do all other nodes. */
+  public Single<Receipt> removeAlone(Address address) {
+    return single(() -> delegate.removeAlone(address));
   }
 
   /** Removes a lost key and those that have followed it, and makes a link for its owner. */
@@ -72,12 +77,12 @@ public final class NetworkClient {
     return single(() -> delegate.replace(old));
   }
 
-  /** The people who are in through a person, node or link. */
+  /** The people whom an admin, a node or a link has let in. */
   public Single<List<Address>> letInBy(Address address) {
     return single(() -> delegate.letInBy(address));
   }
 
-  /** Removes a person, node or link, and the people who are in through it, whom it returns. */
+  /** Removes a person, node or link, and the people whom it has let in. Returns these. */
   public Single<List<Address>> throwOut(Address address) {
     return single(() -> delegate.throwOut(address));
   }

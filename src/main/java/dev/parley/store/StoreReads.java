@@ -223,7 +223,7 @@ public final class StoreReads {
         last = user;
         byte[] value = rows.value();
         if (MemberRow.isMember(value)
-            && !(chat.equals(rosterRows.id()) && rosterRows.retired().contains(user))) {
+            && !(chat.equals(rosterRows.id()) && rosterRows.retired().isLockedOut(user))) {
           page.put(user, MemberRow.decode(value));
         } else {
           former++;

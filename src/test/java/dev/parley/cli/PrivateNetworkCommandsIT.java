@@ -93,11 +93,11 @@ class PrivateNetworkCommandsIT {
             directory, Map.of("PARLEY_HTTP_URL", PUBLIC_URL), "--data", "data", "--private")) {
       url = node.url().toString();
       assertThat(ok(network("set", "--name", "Riverside", "--quota", "2GB"))).contains("2.0 GB");
-      assertThat(failure(chat("Ada", "inbox"))).contains("Ask a member for a link");
+      assertThat(failure(chat("Ada", "inbox"))).contains("Ask one of its admins");
 
       // The node publishes its URL in the background.
       await().until(() -> ok(network("status")).contains(PUBLIC_URL));
-      String first = ok(network("invite", "--expires", "2h"));
+      String first = ok(network("invite", "--admin", "--expires", "2h"));
       assertThat(first).matches(PUBLIC_URL + "/#join=\\S+");
       assertThat(ok(chat("Nobody", "join", first, "--look"))).contains("\"Riverside\"");
       assertThat(ok(join("Ada", first))).isEqualTo("You joined the network \"Riverside\".");
@@ -105,7 +105,6 @@ class PrivateNetworkCommandsIT {
       assertThat(failure(join("Ada", first))).contains("you are in the network already");
       assertThat(failure(join("Eve", first.substring(0, first.length() - 3))))
           .contains("copy all of it");
-      ok(network("add", ada, "--admin"));
 
       String group = ok(chat("Ada", "group", "create", "Rowing"));
       String link = ok(chat("Ada", "group", "link", group, "--uses", "5"));
@@ -119,6 +118,8 @@ class PrivateNetworkCommandsIT {
       ok(chat("Ada", "group", "link", group, "--revoke", link));
       assertThat(failure(join("Eve", link))).contains("turned off. Ask Ada");
 
+      assertThat(failure(chat("Mara", "link"))).contains("only an admin");
+      ok(network("add", "Mara", "--admin"));
       ok(join("Eve", ok(chat("Mara", "link"))));
       assertThat(ok(network("members"))).contains("by " + mara + "  \"Eve\"");
       assertThat(ok(network("links"))).contains("joined: " + eve + "  \"Eve\"");
@@ -146,11 +147,16 @@ class PrivateNetworkCommandsIT {
           .contains("this node  " + PUBLIC_URL, ada + "  admin  \"Ada\"");
 
       await().until(() -> !ok(network("status")).contains("\"Mara\""));
-      Result back = chat("Mara", "join", ok(network("invite")));
-      assertThat(back.err()).doesNotContain("keys publish");
-      assertThat(ok(network("members"))).contains("\"Mara\"");
+      assertThat(failure(chat("Mara", "join", ok(network("invite"))))).contains("add you again");
+      ok(network("add", mara));
+      ok(chat("Mara", "inbox"));
       for (String wrong :
-          List.of("invite --expires soon", "invite --uses 0", "set --quota much", "purge")) {
+          List.of(
+              "invite --expires soon",
+              "invite --uses 0",
+              "invite --admin --uses 2",
+              "set --quota much",
+              "purge")) {
         assertThat(network(wrong.split(" ")).code()).as(wrong).isEqualTo(2);
       }
     }

@@ -53,8 +53,6 @@ public final class TestNode implements AutoCloseable {
   public final SigningKey key;
 
   /** Is told of joins. */
-  public volatile JoinListener joins = JoinListener.NONE;
-
   public final PrometheusMeterRegistry meters =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -249,8 +247,7 @@ public final class TestNode implements AutoCloseable {
     NodeDescription node = new NodeDescription(id, "test", Map.of());
     InstantSource clock = () -> time.instant().plus(later.get());
     EntranceOptions entrance =
-        new EntranceOptions(
-            key, (link, newcomer) -> joins.joined(link, newcomer), PeerAcceptor.NONE, Pool.NONE);
+        new EntranceOptions(key, JoinListener.NONE, PeerAcceptor.NONE, Pool.NONE);
     return await(HttpService.open(vertx, options, node, operators, entrance, clock, registry));
   }
 

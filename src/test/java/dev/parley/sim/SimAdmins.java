@@ -75,7 +75,7 @@ final class SimAdmins {
     }
     switch (random.nextInt(links.isEmpty() ? 14 : 21)) {
       case 0 -> links.makeAsAdmin(machine, anyAdmin());
-      case 1 -> links.makeAsMember(machine);
+      case 1 -> links.makeAsNode(machine);
       case 2 -> changeMember(machine);
       case 3, 4, 5 -> purge(machine);
       case 6 -> dismiss(machine);

@@ -67,17 +67,20 @@ final class SimLinks {
         add -> links.add(new Link(key, add.key(), false, null, null)));
   }
 
-  void makeAsMember(SimMachine machine) {
+  /** Honest nodes refuse such a link and its joins, so these come as from a hostile node. */
+  void makeAsNode(SimMachine machine) {
     SimUser key = roster.newKey();
-    addByNode(
-        machine,
-        users.anybody(),
-        key,
-        anyTerms(),
-        add -> links.add(new Link(key, add.key(), true, null, null)));
+    SimUser node = machine.signer();
+    Terms terms = anyTerms().with(Term.INVITER, users.anybody().address());
+    Draft add = Draft.add(node, key.address(), Role.INVITATION).with(terms);
+    ((Roster) machine.store().answer(new Query.CurrentRoster()))
+        .nodes().stream()
+            .filter(one -> one.address().equals(node.address()))
+            .map(own -> roster.push(machine, add, List.of(own.add())))
+            .forEach(op -> links.add(new Link(key, op.key(), true, null, null)));
   }
 
-  /** The group's creator adds the link there, and the node or an admin adds it to the roster. */
+  /** The group's creator adds the link there, and an admin adds it to the roster. */
   void makeForGroup(SimMachine machine, Holder admin) {
     withGroup(machine, group -> makeForGroup(machine, admin, group));
   }
@@ -86,17 +89,14 @@ final class SimLinks {
     SimUser key = roster.newKey();
     SimUser maker = group.admin().user();
     Terms terms = anyTerms();
-    boolean isOfNode = random.nextBoolean();
     roster.sendAfterAll(
         machine,
         Draft.add(maker, key.address(), Role.INVITATION).with(terms).in(group.chat()),
         inGroup -> {
           Terms leading = terms.with(Term.GROUP, group.chat());
           Consumer<MemberOp> made =
-              add -> links.add(new Link(key, add.key(), isOfNode, group, inGroup.key()));
-          if (isOfNode) {
-            addByNode(machine, maker, key, leading, made);
-          } else if (machine.isUp()) {
+              add -> links.add(new Link(key, add.key(), false, group, inGroup.key()));
+          if (machine.isUp()) {
             addByAdmin(machine, admin, key, leading, made);
           }
         });
@@ -136,22 +136,6 @@ final class SimLinks {
         machine, Draft.add(admin.user(), key.address(), Role.INVITATION).with(terms), stored);
   }
 
-  /** The node signs the add with its own key, and names the member. */
-  private void addByNode(
-      SimMachine machine, SimUser member, SimUser key, Terms terms, Consumer<MemberOp> stored) {
-    if (!machine.isUp()) {
-      return;
-    }
-    SimUser node = machine.signer();
-    Draft add =
-        Draft.add(node, key.address(), Role.INVITATION)
-            .with(terms.with(Term.INVITER, member.address()));
-    ((Roster) machine.store().answer(new Query.CurrentRoster()))
-        .nodes().stream()
-            .filter(one -> one.address().equals(node.address()))
-            .forEach(own -> roster.send(machine, add, List.of(own.add()), Source.LOCAL, stored));
-  }
-
   /** At several nodes at once, which may be on both sides of a partition. */
   void join() {
     Link link = world.oneOf(links);
@@ -164,9 +148,12 @@ final class SimLinks {
   /** The op for the group follows only if the newcomer is then in the network. */
   private void join(SimMachine machine, Link link, Address newcomer) {
     Draft join = Draft.add(link.key(), newcomer, Role.MEMBER);
-    String kind = link.isOfNode() ? "join by a node's link" : "join";
+    if (link.isOfNode()) {
+      roster.push(machine, join, List.of(link.add()));
+      return;
+    }
     roster
-        .send(machine, join, List.of(link.add()), Source.LOCAL, op -> roster.count(kind, op))
+        .send(machine, join, List.of(link.add()), Source.LOCAL, op -> roster.count("join", op))
         .onSuccess(
             outcome -> {
               if (link.group() != null && outcome.status() != Outcome.Status.REFUSED) {
@@ -187,7 +174,6 @@ final class SimLinks {
     Hash chat = inGroup ? link.group().chat() : null;
     Hash add = inGroup ? link.groupAdd() : link.add();
     Holder by = inGroup ? link.group().admin() : admin;
-    // A maker who is no admin revokes with the link's own key.
     boolean isByItself = link.isOfNode() && !inGroup && random.nextBoolean();
     Draft removal =
         Draft.remove(isByItself ? link.key() : by.user(), link.key().address(), Role.INVITATION)

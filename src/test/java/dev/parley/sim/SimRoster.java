@@ -167,10 +167,11 @@ final class SimRoster {
   }
 
   /** Signs an op that no honest node would accept from a client, and pushes it as a peer does. */
-  void push(SimMachine machine, Draft draft, List<Hash> prev) {
+  MemberOp push(SimMachine machine, Draft draft, List<Hash> prev) {
     MemberOp op = sign(draft, prev, machine.name(), world.wallClock());
     machine.records().submit(List.of(stamped(op)));
     count("late op", op);
+    return op;
   }
 
   void count(String kind, MemberOp op) {

@@ -26,8 +26,8 @@ public final class LinkFormat {
     return "%s %s, until %s."
         .formatted(
             made.membersOnly()
-                ? "You may not invite new people, so only members of the network can join with this link:"
-                : "Anyone with this link can join:",
+                ? "Only admins can invite new people, so only members of the network can join with this link:"
+                : "Anyone with this link can join" + (made.forAdmin() ? " as an admin:" : ":"),
             made.uses() == 1 ? "once" : made.uses() + " times",
             TimeText.date(made.expires()));
   }
@@ -38,7 +38,8 @@ public final class LinkFormat {
         .put("address", made.link().key().address().toString())
         .put("expires", made.expires())
         .put("uses", made.uses())
-        .put("members_only", made.membersOnly());
+        .put("members_only", made.membersOnly())
+        .put("admin", made.forAdmin());
   }
 
   /**

@@ -14,12 +14,14 @@ final class AddCommand extends Command implements Runnable {
 
   private final NetworkCommand parent;
   private final Argument<List<String>> who =
-      parameters("ADDRESS", String.class, "The address of a person, or the peer id of a node.");
+      parameters("WHO", String.class, "A person's name or address, or the peer id of a node.");
   private final Argument<Boolean> admin =
       flag("--admin", "As an admin. Without it, an admin becomes an ordinary member.");
 
   AddCommand(NetworkCommand parent) {
-    super("Add a person or a node without a link, or change a person's role.");
+    super(
+        "Add a person or a node without a link, or change a person's role.",
+        "Somebody who was removed comes back only in this way.");
     this.parent = parent;
   }
 
@@ -28,18 +30,22 @@ final class AddCommand extends Command implements Runnable {
     if (who.get().stream().anyMatch(text -> text.contains("#"))) {
       throw wrongUsage("a link can't be added: `parley chat join` joins by it");
     }
-    List<Target> targets = who.get().stream().map(Target::parse).toList();
-    if (admin.get() && targets.stream().anyMatch(Target::isPeerId)) {
+    if (admin.get() && who.get().stream().anyMatch(Target::isPeerId)) {
       throw wrongUsage("a node can't be an admin");
     }
-    parent.run(this, session -> targets.forEach(target -> add(session, target)));
+    parent.run(
+        this,
+        session -> {
+          List<Target> targets = who.get().stream().map(new People(session)::target).toList();
+          targets.forEach(target -> add(session, target));
+        });
   }
 
   private void add(Session session, Target target) {
     if (target.address().equals(session.network().root())) {
       throw new Failure("this is the root key, whose role can't be changed");
     }
-    Role role = target.isPeerId() ? Role.NODE : admin.get() ? Role.ADMIN : Role.MEMBER;
+    Role role = target.isNode() ? Role.NODE : admin.get() ? Role.ADMIN : Role.MEMBER;
     session
         .links(false)
         .confirmingJoins(client -> NetworkClient.of(client).add(target.address(), role));

@@ -1,6 +1,7 @@
 package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkLimits;
+import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.LinkOptions;
 import dev.parley.client.network.NewLink;
@@ -14,6 +15,8 @@ final class InviteCommand extends Command implements Runnable {
   private final LinkLimits limits = new LinkLimits(this, "1", "7d; for a node 1d");
   private final Argument<Boolean> forNode =
       flag("--for-node", "A link for `parley node --join`, and not for people.");
+  private final Argument<Boolean> admin =
+      flag("--admin", "A link for one new person, who becomes an admin.");
 
   InviteCommand(NetworkCommand parent) {
     super("Make a link that lets a person or a node into the network, and print it.");
@@ -23,15 +26,17 @@ final class InviteCommand extends Command implements Runnable {
   @Override
   public void run() {
     LinkOptions options = limits.over(forNode.get() ? LinkOptions.NODE : LinkOptions.PERSON);
-    parent.run(
-        this,
-        session -> {
-          LinkClient links = LinkClient.of(session.link().client());
-          NewLink made =
-              session
-                  .link()
-                  .await(forNode.get() ? links.forNode(options) : links.forPerson(options));
-          session.links(false).print(made);
-        });
+    if (admin.get() && (forNode.get() || options.uses() > 1)) {
+      throw wrongUsage("a link with --admin is for one person");
+    }
+    parent.run(this, session -> parent.print(session, make(session, options)));
+  }
+
+  private NewLink make(Session session, LinkOptions options) {
+    LinkClient links = LinkClient.of(session.link().client());
+    if (admin.get()) {
+      return session.link().await(links.forAdmin(options.lifetime()));
+    }
+    return session.link().await(forNode.get() ? links.forNode(options) : links.forPerson(options));
   }
 }

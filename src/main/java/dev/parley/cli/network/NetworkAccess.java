@@ -64,6 +64,11 @@ final class NetworkAccess {
     return BlockingClient.blocking(options(user), file.storage(user));
   }
 
+  /** Whether the node has the key that signs, and so can act for it later. */
+  boolean usesKeyOfNode() {
+    return key.get() == null && rootKey.get() == null;
+  }
+
   private ClientOptions options(SigningKey signer) {
     try {
       return ClientOptions.of(url(), signer);

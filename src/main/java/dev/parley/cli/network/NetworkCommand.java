@@ -4,6 +4,7 @@ import dev.parley.cli.link.LinkActions;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
+import dev.parley.client.network.NewLink;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -60,6 +61,16 @@ public final class NetworkCommand extends Command {
     subcommand("status", () -> new StatusCommand(this));
     subcommand("set", () -> new SetCommand(this));
     subcommand("purge", () -> new PurgeCommand(this));
+  }
+
+  void print(Session session, NewLink made) {
+    session.links(false).print(made);
+    if (made.forAdmin() && !access.usesKeyOfNode()) {
+      session
+          .command()
+          .err()
+          .println("When they have joined, appoint them: parley network add NAME --admin");
+    }
   }
 
   /** Runs a subcommand. An admin then also revokes the links that have ended. */

@@ -28,8 +28,7 @@ final class NetworkFormat {
         "message days    " + days(it.messageDays()),
         "file days       " + days(it.fileDays()),
         "quota           " + limit(it.quota()),
-        "largest file    " + limit(it.largestFile()),
-        "members invite  " + (it.membersInvite() ? "yes" : "no"));
+        "largest file    " + limit(it.largestFile()));
   }
 
   private static String days(long days) {
@@ -90,8 +89,7 @@ final class NetworkFormat {
             .put("message_days", it.messageDays())
             .put("file_days", it.fileDays())
             .put("quota", it.quota())
-            .put("largest_file", it.largestFile())
-            .put("members_invite", it.membersInvite());
+            .put("largest_file", it.largestFile());
     return new JsonObject()
         .put("id", network.id().toHex())
         .put("name", network.name())

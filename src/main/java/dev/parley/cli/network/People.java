@@ -3,6 +3,7 @@ package dev.parley.cli.network;
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
 import dev.parley.client.network.Colleague;
+import dev.parley.client.network.NetworkNode;
 import dev.parley.protocol.Address;
 import dev.parley.shell.Failure;
 import dev.parley.shell.Printable;
@@ -10,9 +11,15 @@ import dev.parley.shell.TimeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
-/** Finds the people of a network by name. Anybody can choose any name, so it must be unique. */
+/**
+ * Finds the people and nodes of a network by name. Anybody can choose any name, so it must be
+ * unique.
+ */
 final class People {
+
+  private static final String NODE = "node";
 
   private record Person(Address address, String name, String standing) {}
 
@@ -25,11 +32,16 @@ final class People {
     this.session = session;
   }
 
-  /** The address for what the user typed: a name, or anything that {@link Target} reads. */
+  /** Finds what the user typed: a name, or anything that {@link Target} reads. */
+  Target target(String text) {
+    return Target.isName(text) ? named(text) : Target.parse(text);
+  }
+
   Address resolve(String text) {
-    if (!Target.isName(text)) {
-      return Target.parse(text).address();
-    }
+    return target(text).address();
+  }
+
+  private Target named(String text) {
     List<Person> found = all().stream().filter(person -> matches(person.name(), text)).toList();
     if (found.isEmpty()) {
       throw new Failure(
@@ -39,7 +51,7 @@ final class People {
     if (found.size() > 1) {
       throw new Failure(found.size() + " people have this name: give the address of one of them");
     }
-    return found.get(0).address();
+    return new Target(found.get(0).address(), found.get(0).standing().equals(NODE));
   }
 
   /** Compares the names as they are shown, with or without the quotes. */
@@ -60,6 +72,9 @@ final class People {
       for (Colleague one : session.link().await(session.admin().colleagues())) {
         String standing = one.role() + " since " + TimeText.date(one.since());
         all.add(new Person(one.address(), one.name(), standing));
+      }
+      for (NetworkNode node : session.network().nodes()) {
+        all.add(new Person(node.address(), Objects.requireNonNullElse(node.name(), ""), NODE));
       }
       if (session.network().isAdmin()) {
         Map<Address, String> former = session.link().await(session.admin().formerNames());

@@ -29,15 +29,18 @@ final class RemoveCommand extends Command implements Runnable {
       parameter(
           "WHO",
           String.class,
-          "A person's name, or the address of a person, node or link.",
+          "The name or address of a person or node, or the address of a link.",
           "A peer id or a whole link works too.");
   private final Argument<Boolean> throwOut =
-      flag("--throw-out", "Also remove everybody whom it has let in, and whom these have let in.");
+      flag("--throw-out", "Also remove everybody whom this admin, node or link has let in.");
+  private final Argument<Boolean> alone =
+      flag("--alone", "Keep the link that a person came by, or the other nodes of a node's link.");
   private final Argument<Boolean> yes = flag("--yes", "Don't ask.");
 
   RemoveCommand(NetworkCommand parent) {
     super(
         "Remove a person or a node, or revoke a link.",
+        "The link that they came by stops working, and other nodes that came by it go too.",
         "With --key, people are also removed from the groups in which you are an admin.",
         "What they have written stays; `parley network purge` deletes it.");
     this.parent = parent;
@@ -45,6 +48,9 @@ final class RemoveCommand extends Command implements Runnable {
 
   @Override
   public void run() {
+    if (throwOut.get() && alone.get()) {
+      throw wrongUsage("give either --throw-out or --alone");
+    }
     parent.run(this, session -> run(session, new People(session).resolve(who.get())));
   }
 
@@ -62,8 +68,12 @@ final class RemoveCommand extends Command implements Runnable {
     Set<Address> removed = new HashSet<>();
     boolean isPerson = session.link().await(session.admin().isPerson(target));
     if (isPerson || network.hasNode(target)) {
-      confirmIfAsked(network, target);
-      removed.addAll(remove(session, target));
+      List<Address> along =
+          alone.get() ? List.of() : session.link().await(session.admin().takenAlong(target));
+      if (!isPerson && !yes.get()) {
+        confirmNodes(network, target, along);
+      }
+      removed.addAll(remove(session, target, along));
     } else {
       removed.addAll(revoke(session, target));
     }
@@ -79,31 +89,45 @@ final class RemoveCommand extends Command implements Runnable {
     return key.equals(session.link().client().address());
   }
 
-  private void confirmIfAsked(Network network, Address node) {
+  private void confirmNodes(Network network, Address target, List<Address> along) {
+    for (NetworkNode node : network.nodes()) {
+      if (along.contains(node.address())) {
+        err().println("came by the same link: " + LinkFormat.user(node.address(), node.name()));
+      }
+    }
+    if (!along.isEmpty()) {
+      confirm("The node could have let these nodes in. Remove them too? --alone keeps them.");
+    }
     boolean isAsked =
         network.nodes().stream()
             .filter(NetworkNode::isThis)
-            .anyMatch(one -> one.address().equals(node));
-    if (isAsked && !yes.get()) {
+            .anyMatch(one -> one.address().equals(target) || along.contains(one.address()));
+    if (isAsked) {
       confirm(
           "This is the node that you are connected to. It will stop serving the network. Remove it?");
     }
   }
 
   /** Removes a person or a node; returns the people who were removed with it. */
-  private List<Address> remove(Session session, Address target) {
-    if (throwOut.get()) {
-      List<Address> letIn = throwOut(session, target);
-      printRemoved(session, target);
-      return letIn;
+  private List<Address> remove(Session session, Address target, List<Address> along) {
+    List<Address> letIn = throwOut.get() ? throwOut(session, target) : List.of();
+    if (!throwOut.get()) {
+      session
+          .links(yes.get())
+          .confirmingJoins(
+              client ->
+                  alone.get()
+                      ? NetworkClient.of(client).removeAlone(target)
+                      : NetworkClient.of(client).remove(target));
     }
-    session.links(yes.get()).confirmingJoins(client -> NetworkClient.of(client).remove(target));
-    printRemoved(session, target);
-    if (!isSelf(session, target)) {
+    print(session, "removed", target);
+    along.forEach(
+        key -> print(session, session.network().hasNode(target) ? "removed" : "revoked", key));
+    if (!throwOut.get() && !isSelf(session, target)) {
       showWhoStays(session, target);
       warnOfSharedLinks(session);
     }
-    return List.of();
+    return letIn;
   }
 
   /** The same for a link, and for a person, node or link that is gone already. */
@@ -130,8 +154,11 @@ final class RemoveCommand extends Command implements Runnable {
         confirm("Remove " + count(letIn) + " too?");
       }
     }
-    List<Address> removed = session.link().await(session.admin().throwOut(target));
-    removed.forEach(person -> printRemoved(session, person));
+    List<Address> removed =
+        session
+            .links(yes.get())
+            .confirmingJoins(client -> NetworkClient.of(client).throwOut(target));
+    removed.forEach(person -> print(session, "removed", person));
     return removed;
   }
 
@@ -184,7 +211,7 @@ final class RemoveCommand extends Command implements Runnable {
     }
   }
 
-  private static void printRemoved(Session session, Address target) {
-    session.print("removed " + target, new JsonObject().put("removed", target.toString()));
+  private static void print(Session session, String what, Address key) {
+    session.print(what + " " + key, new JsonObject().put(what, key.toString()));
   }
 }

@@ -37,7 +37,8 @@ final class ReplaceCommand extends Command implements Runnable {
   ReplaceCommand(NetworkCommand parent) {
     super(
         "Lock out a lost or stolen key and its successors, and print a link for its owner.",
-        "Everybody is told that you have confirmed the key that joins by it: give it to nobody else.");
+        "Everybody is told that you have confirmed the key that joins by it: give it to nobody else.",
+        "The new key of an admin becomes an admin.");
     this.parent = parent;
   }
 
@@ -56,7 +57,7 @@ final class ReplaceCommand extends Command implements Runnable {
     }
     NewLink made =
         session.links(yes.get()).confirmingJoins(client -> NetworkClient.of(client).replace(old));
-    session.links(false).print(made);
+    parent.print(session, made);
     List<Colleague> invited = invited(session, old);
     long fromMs =
         stolenFor == null ? Long.MAX_VALUE : session.link().client().nowMs() - stolenFor.toMillis();
@@ -64,7 +65,7 @@ final class ReplaceCommand extends Command implements Runnable {
       if (one.since() >= fromMs) {
         session
             .links(yes.get())
-            .confirmingJoins(client -> NetworkClient.of(client).remove(one.address()));
+            .confirmingJoins(client -> NetworkClient.of(client).removeAlone(one.address()));
       }
       String state = one.since() >= fromMs ? "removed: " : "still in, through the old key: ";
       err()
@@ -75,8 +76,7 @@ final class ReplaceCommand extends Command implements Runnable {
                   + TimeText.date(one.since()));
     }
     if (invited.stream().anyMatch(one -> one.since() < fromMs)) {
-      err()
-          .println("If a thief has invited one of them: parley network remove --throw-out ADDRESS");
+      err().println("If a thief has invited one of them: parley network remove ADDRESS");
     }
   }
 

@@ -32,13 +32,6 @@ final class SetCommand extends Command implements Runnable {
   private final Argument<Long> largestFile =
       option("--largest-file", "SIZE", Long.class, "The largest file, such as 50MB; 0 is no limit.")
           .parsedBy(Sizes::parse);
-  private final Argument<String> membersInvite =
-      option(
-              "--members-invite",
-              "yes|no",
-              String.class,
-              "Whether all members may invite people, or only admins.")
-          .parsedBy(SetCommand::yesOrNo);
 
   SetCommand(NetworkCommand parent) {
     super("Change the name or settings for all nodes, and show them.");
@@ -50,13 +43,6 @@ final class SetCommand extends Command implements Runnable {
       throw new Malformed("write a number of days");
     }
     return Long.parseLong(text);
-  }
-
-  private static String yesOrNo(String text) {
-    if (!text.equals("yes") && !text.equals("no")) {
-      throw new Malformed("write yes or no");
-    }
-    return text;
   }
 
   @Override
@@ -71,10 +57,7 @@ final class SetCommand extends Command implements Runnable {
             requireNonNullElse(messageDays.get(), before.messageDays()),
             requireNonNullElse(fileDays.get(), before.fileDays()),
             requireNonNullElse(quota.get(), before.quota()),
-            requireNonNullElse(largestFile.get(), before.largestFile()),
-            membersInvite.get() == null
-                ? before.membersInvite()
-                : membersInvite.get().equals("yes"));
+            requireNonNullElse(largestFile.get(), before.largestFile()));
     if (name.get() != null) {
       session.link().await(session.admin().rename(name.get()));
     }

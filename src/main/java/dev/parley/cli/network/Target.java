@@ -9,9 +9,9 @@ import dev.parley.protocol.NodeId;
 /**
  * A person, node or link that the user has named.
  *
- * @param isPeerId whether it was named by a peer id, and so is a node
+ * @param isNode whether it was named by the peer id or the name of a node
  */
-record Target(Address address, boolean isPeerId) {
+record Target(Address address, boolean isNode) {
 
   static Target parse(String text) {
     if (isAddressOrLink(text)) {
@@ -27,6 +27,10 @@ record Target(Address address, boolean isPeerId) {
   /** What looks like an address is never a name, so nobody can pose as another by a name. */
   static boolean isName(String text) {
     return !isAddressOrLink(text) && nodeAddress(text) == null;
+  }
+
+  static boolean isPeerId(String text) {
+    return nodeAddress(text) != null;
   }
 
   private static boolean isAddressOrLink(String text) {

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -110,18 +111,21 @@ public final class KeyChanges {
     return successors.containsKey(key)
         || replacements.containsKey(key)
             && state.membership(key).grants().stream()
-                .noneMatch(
-                    grant -> grant.isOpen() && !state.limitedOps().contains(grant.place().op()));
+                .noneMatch(grant -> grant.isOpen() && !isJoin(grant));
   }
 
   /** Whether signed ops show that a key is no longer in. A key that they don't name is not out. */
   public boolean isOut(Address key) {
-    Membership its = state.membership(key);
-    return isRetired(key) || countsRemovals && !its.grants().isEmpty() && !its.isMember();
+    return isRetired(key) || countsRemovals && wasIn(key) && !isIn(key);
   }
 
   public boolean isIn(Address key) {
-    return state.membership(key).isMember() && !isRetired(key);
+    Membership its = state.membership(key);
+    return its.isMember() && !isRetired(key) && !its.isRemoved(this::isJoin);
+  }
+
+  private boolean isJoin(Grant grant) {
+    return state.limitedOps().contains(grant.place().op());
   }
 
   /** Whether a key has been a member. */
@@ -129,9 +133,18 @@ public final class KeyChanges {
     return !state.membership(key).grants().isEmpty();
   }
 
-  /** Whether a key has an add that nothing has taken back. It may be retired all the same. */
+  /** Whether a key has an add that nothing has taken back. It may be out all the same. */
   boolean isListed(Address key) {
     return state.membership(key).isMember();
+  }
+
+  /** Whether a key is an admin, or was one when it went out. */
+  boolean wasAdmin(Address key) {
+    return state.membership(key).standings().stream()
+            .map(Membership.Standing::role)
+            .filter(Objects::nonNull)
+            .reduce(Role.MEMBER, (earlier, later) -> later)
+        == Role.ADMIN;
   }
 
   /** All keys that have a new one, ordered by address. */

@@ -13,7 +13,7 @@ import java.util.Locale;
  * @param address of the link's key. It names the link, and is no secret.
  * @param chat the group or the network in whose list it is
  * @param add the op that made it
- * @param author who signed that op: the maker, or a node that the maker asked
+ * @param author who signed that op: the maker, or a node that let a successor in
  * @param expires {@link #NO_LIMIT} if it never does
  * @param uses how many may join by it, or {@link #NO_LIMIT}
  * @param group in the network's list, the group that the link leads to; otherwise null

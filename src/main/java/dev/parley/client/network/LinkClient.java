@@ -8,7 +8,10 @@ import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -62,25 +65,38 @@ public final class LinkClient {
 
   /**
    * Makes a link into the private network, which leads to a dialog with the user. That of the root
-   * key leads to the network alone. Fails with {@link NotPrivateException} at other nodes.
+   * key leads to the network alone. It is for admins. Fails with {@link NotPrivateException} at
+   * other nodes.
    */
   public Future<NewLink> forPerson(LinkOptions options) {
-    return maker.forPerson(options);
+    return maker.forPerson(options, Terms.NONE);
   }
 
-  /** Makes a link into a group or channel of which the user is an admin, and into its network. */
+  /**
+   * Makes a link for one person who is to become an admin. The node that has the root key appoints
+   * those whom that key has invited, and the web page those whom its user has. Otherwise call
+   * {@link NetworkClient#add} after the join.
+   */
+  public Future<NewLink> forAdmin(Duration lifetime) {
+    return maker.forPerson(new LinkOptions(1, lifetime), Terms.NONE.with(Term.ADMIN));
+  }
+
+  /**
+   * Makes a link into a group or channel of which the user is an admin. If the user is an admin of
+   * the private network, it leads into that too.
+   */
   public Future<NewLink> forGroup(Hash group, LinkOptions options) {
     return maker.forGroup(group, options);
   }
 
-  /** Makes a link into the private network alone. */
+  /** Makes a link into the private network alone. It is for admins. */
   public Future<NewLink> forNetwork(LinkOptions options) {
-    return maker.forNetwork(options);
+    return maker.forNetwork(options, Terms.NONE);
   }
 
   /** Makes a link by which another node joins the private network. It is for admins. */
   public Future<NewLink> forNode(LinkOptions options) {
-    return maker.forNode(options);
+    return maker.forNetwork(options, Terms.NONE.with(Term.FOR_NODES));
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.parley.client.network;
 
-import dev.parley.client.ApiException;
+import dev.parley.base.Malformed;
 import dev.parley.client.Change;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
@@ -12,7 +12,6 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.Objects;
@@ -35,44 +34,38 @@ final class LinkMaker {
     this.lists = lists;
   }
 
-  Future<NewLink> forPerson(LinkOptions options) {
+  Future<NewLink> forPerson(LinkOptions options, Terms more) {
+    return asAdmin().compose(network -> forPerson(network, options, more));
+  }
+
+  /** The root key is nobody to talk to, so its link leads to the network alone. */
+  Future<NewLink> forPerson(Network network, LinkOptions options, Terms more) {
+    return network.root().equals(client.address())
+        ? intoNetwork(network, Form.NETWORK, network.id(), options, more)
+        : intoNetwork(network, Form.PERSON, client.address(), options, more);
+  }
+
+  Future<NewLink> forNetwork(LinkOptions options, Terms more) {
+    return asAdmin()
+        .compose(network -> intoNetwork(network, Form.NETWORK, network.id(), options, more));
+  }
+
+  private Future<Network> asAdmin() {
     return lists
         .requireNetwork()
-        .compose(
-            network ->
-                network.root().equals(client.address())
-                    ? intoNetwork(network, Form.NETWORK, network.id(), options)
-                    : intoNetwork(network, Form.PERSON, client.address(), options));
-  }
-
-  Future<NewLink> forNetwork(LinkOptions options) {
-    return lists
-        .requireNetwork()
-        .compose(network -> intoNetwork(network, Form.NETWORK, network.id(), options));
-  }
-
-  private Future<NewLink> intoNetwork(Network network, Form form, Bytes to, LinkOptions options) {
-    NewLink made = derive(network, form, to, options);
-    return addToRoster(network, made, null).map(made);
-  }
-
-  /** A link for the owner of a key that is out. */
-  Future<NewLink> replacing(Network network, Address old) {
-    NewLink made =
-        network.root().equals(client.address())
-            ? derive(network, Form.NETWORK, network.id(), LinkOptions.PERSON)
-            : derive(network, Form.PERSON, client.address(), LinkOptions.PERSON);
-    return add(network.id(), made, terms(made).with(Term.REPLACES, old)).map(made);
-  }
-
-  Future<NewLink> forNode(LinkOptions options) {
-    return lists
-        .requireNetwork()
-        .compose(
+        .map(
             network -> {
-              NewLink made = derive(network, Form.NETWORK, network.id(), options);
-              return add(network.id(), made, terms(made).with(Term.FOR_NODES)).map(made);
+              if (!network.isAdmin()) {
+                throw new Malformed("only an admin of the network can invite people into it");
+              }
+              return network;
             });
+  }
+
+  private Future<NewLink> intoNetwork(
+      Network network, Form form, Bytes to, LinkOptions options, Terms more) {
+    NewLink made = derive(network, form, to, options, more);
+    return add(network.id(), made, more).map(made);
   }
 
   Future<NewLink> forGroup(Hash group, LinkOptions options) {
@@ -80,58 +73,32 @@ final class LinkMaker {
         .network()
         .compose(
             network -> {
-              NewLink made = derive(network.orElse(null), Form.GROUP, group, options);
-              return add(group, made, terms(made))
+              NewLink made = derive(network.orElse(null), Form.GROUP, group, options, Terms.NONE);
+              return add(group, made, Terms.NONE)
                   .compose(
                       added ->
-                          network.isEmpty()
-                              ? Future.succeededFuture(made)
-                              : openToNewcomers(network.get(), group, made));
+                          network.isPresent() && network.get().isAdmin()
+                              ? openToNewcomers(network.get(), group, made)
+                              : Future.succeededFuture(made));
             });
   }
 
   private Future<NewLink> openToNewcomers(Network network, Hash group, NewLink made) {
-    return addToRoster(network, made, group)
+    return add(network.id(), made, Terms.NONE.with(Term.GROUP, group))
         .map(made)
+        // The user gets no link, so none must be left in the group.
         .recover(
-            failure -> {
-              if (failure instanceof ApiException refusal && refusal.code().equals("not_admin")) {
-                return Future.succeededFuture(
-                    new NewLink(made.link(), made.expires(), made.uses(), true));
-              }
-              // The user gets no link, so none must be left in the group.
-              return client
-                  .groups()
-                  .sender()
-                  .send(group, Change.remove(address(made), Role.INVITATION))
-                  .transform(revoked -> Future.failedFuture(failure));
-            });
+            failure ->
+                client
+                    .groups()
+                    .sender()
+                    .send(group, Change.remove(address(made), Role.INVITATION))
+                    .transform(revoked -> Future.failedFuture(failure)));
   }
 
-  /**
-   * An admin signs the add; another member asks the node to.
-   *
-   * @param group null unless the link leads to one
-   */
-  private Future<?> addToRoster(Network network, NewLink made, Hash group) {
-    if (network.isAdmin()) {
-      Terms terms = terms(made);
-      return add(network.id(), made, group == null ? terms : terms.with(Term.GROUP, group));
-    }
-    JsonObject body = new JsonObject().put("address", address(made).toString());
-    body.put("expires", made.expires()).put("uses", made.uses());
-    if (group != null) {
-      body.put("group", group.toHex());
-    }
-    return client.requests().query("/network/invitations", body, json -> json);
-  }
-
-  private Future<?> add(Hash chat, NewLink made, Terms terms) {
+  private Future<?> add(Hash chat, NewLink made, Terms more) {
+    Terms terms = more.with(Term.EXPIRES, made.expires()).with(Term.USES, made.uses());
     return client.groups().sender().send(chat, Change.invite(address(made), terms));
-  }
-
-  private static Terms terms(NewLink made) {
-    return Terms.NONE.with(Term.EXPIRES, made.expires()).with(Term.USES, made.uses());
   }
 
   private static Address address(NewLink made) {
@@ -139,9 +106,11 @@ final class LinkMaker {
   }
 
   /** No two links of a client expire in the same millisecond, since they would be one link. */
-  private NewLink derive(Network network, Form form, Bytes to, LinkOptions options) {
+  private NewLink derive(Network network, Form form, Bytes to, LinkOptions options, Terms more) {
     long expires = client.requests().nextTs() + options.lifetime().toMillis();
-    return new NewLink(derive(network, form, to, expires), expires, options.uses(), false);
+    JoinLink link = derive(network, form, to, expires);
+    boolean membersOnly = network != null && !network.isAdmin();
+    return new NewLink(link, expires, options.uses(), membersOnly, more.has(Term.ADMIN));
   }
 
   private JoinLink derive(Network network, Form form, Bytes to, long expires) {

@@ -5,8 +5,7 @@ import dev.parley.base.Stable;
 import java.time.Duration;
 
 /**
- * The limits of a new link. A member who is no admin of a private network can't go beyond the
- * defaults.
+ * The limits of a new link.
  *
  * @param uses how many may join by it
  * @param lifetime at most ten years

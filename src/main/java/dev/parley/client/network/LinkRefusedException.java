@@ -17,11 +17,11 @@ public final class LinkRefusedException extends RuntimeException {
     INVITER_LEFT(
         "This link no longer works, because %s is no longer a member. Ask another member for a new one."),
     /** An admin has removed the user since the link was made. */
-    REMOVED("An admin removed you after this link was made. Ask %s for a new one."),
+    REMOVED("An admin removed you, so this link does not work for you. Ask %s to add you again."),
     GROUP_FULL("This group is full. Ask %s to make room."),
     /** The link leads into a group, but not into the private network that the group is in. */
     MEMBERS_ONLY(
-        "This link is only for people who are in the network already. Ask %s for a link to the network."),
+        "This link is only for people who are in the network already. Ask %s which admin can invite you."),
     /** A person tried to join by a link for nodes. */
     FOR_NODES("This link is for a node, not for a person. Ask %s for a link for people."),
     /** A node tried to join by a link for people. */

@@ -1,13 +1,10 @@
 package dev.parley.client.network;
 
-import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
 import dev.parley.client.Change;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.OpSender;
 import dev.parley.client.ParleyClient;
-import dev.parley.crypto.JoinLink;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
@@ -30,12 +27,10 @@ final class LinkRevoker {
 
   private final ParleyClient client;
   private final Lists lists;
-  private final LinkMaker maker;
 
   LinkRevoker(ParleyClient client, Lists lists) {
     this.client = client;
     this.lists = lists;
-    this.maker = new LinkMaker(client, lists);
   }
 
   /**
@@ -51,28 +46,25 @@ final class LinkRevoker {
               }
               Network known = network.get();
               return link.chat().equals(known.id())
-                  ? fromRoster(known, link, throwOut)
+                  ? fromRoster(link, throwOut)
                   : fromGroup(known, link, throwOut);
             });
   }
 
+  /** In the roster the link ends with that in its group, also if the user is no admin there. */
   private Future<Void> fromGroup(Network network, Link link, boolean throwOut) {
     return asAdmin(link, throwOut)
-        .compose(done -> twins(network.id(), link))
-        .compose(twins -> Lists.forEach(twins, twin -> inRoster(network, twin, throwOut)));
+        .compose(done -> revokeTwins(network.isAdmin() ? network.id() : null, link, throwOut));
   }
 
-  private Future<Void> fromRoster(Network network, Link link, boolean throwOut) {
-    if (throwOut && !network.isAdmin()) {
-      throw new Malformed("only an admin of the network can throw people out of it");
-    }
-    return inRoster(network, link, throwOut)
-        .compose(
-            done ->
-                link.group() == null
-                    ? Future.succeededFuture(List.of())
-                    : twins(link.group(), link))
-        .compose(twins -> Lists.forEach(twins, twin -> asAdmin(twin, throwOut)));
+  private Future<Void> fromRoster(Link link, boolean throwOut) {
+    return asAdmin(link, throwOut).compose(done -> revokeTwins(link.group(), link, throwOut));
+  }
+
+  private Future<Void> revokeTwins(Hash chat, Link link, boolean throwOut) {
+    return chat == null
+        ? Future.succeededFuture()
+        : twins(chat, link).compose(twins -> Lists.forEach(twins, twin -> asAdmin(twin, throwOut)));
   }
 
   /** The entries of the same link in another chat, as far as the user may see them. */
@@ -84,25 +76,6 @@ final class LinkRevoker {
                 failure instanceof ApiException refusal && NOT_IN_GROUP.contains(refusal.code())
                     ? Future.succeededFuture(List.of())
                     : Future.failedFuture(failure));
-  }
-
-  private Future<Void> inRoster(Network network, Link link, boolean throwOut) {
-    if (network.isAdmin()) {
-      return asAdmin(link, throwOut);
-    }
-    if (link.state() == Link.State.REVOKED) {
-      return Future.succeededFuture();
-    }
-    JoinLink own =
-        maker
-            .recover(network, link)
-            .orElseThrow(() -> new Malformed("only an admin of the network can revoke this link"));
-    return client
-        .signedBy(own.key())
-        .groups()
-        .sender()
-        .sendAfter(link.chat(), ChatKind.NETWORK, List.of(link.add()), removal(link), false)
-        .mapEmpty();
   }
 
   /** Revokes a link in the chat of its list only. */

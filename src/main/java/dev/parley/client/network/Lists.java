@@ -125,6 +125,19 @@ final class Lists {
             });
   }
 
+  /** Who has signed the add that gives a user the present role; empty if the user has none. */
+  Future<Optional<Address>> addedBy(Hash chat, Address user) {
+    return client
+        .groups()
+        .members(chat, 1, cursorBefore(user))
+        .map(
+            page ->
+                page.members().stream()
+                    .filter(member -> member.address().equals(user))
+                    .map(Member::addedBy)
+                    .findAny());
+  }
+
   private static String cursorBefore(Address address) {
     BigInteger number = new BigInteger(address.toString().substring(2), 16);
     return number.signum() == 0 ? null : "0x%040x".formatted(number.subtract(BigInteger.ONE));

@@ -123,8 +123,7 @@ final class NetworkAnswers {
             settings.getLong("message_days"),
             settings.getLong("file_days"),
             settings.getLong("quota"),
-            settings.getLong("largest_file"),
-            settings.getBoolean("members_invite")),
+            settings.getLong("largest_file")),
         nodes(json));
   }
 

@@ -33,9 +33,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads the private network that a node is in, and lets its admins change it. Only {@link
- * #replace}, {@link #letInBy} and {@link #throwOut} read the roster's ops, so the rest is not
- * slowed down by a roster that somebody has flooded. Thread-safe.
+ * Reads the private network that a node is in, and lets its admins change it. Thread-safe.
  *
  * <p>At a local or open node, all methods but {@link #find} and {@link #storage} fail with {@link
  * NotPrivateException}.
@@ -171,32 +169,44 @@ public final class NetworkClient {
   }
 
   /**
-   * Removes a person or a node, and so ends their links. Those who came by these links stay. If the
-   * person has named a successor, that key is removed. It may fail with {@link ManyJoinsException}.
+   * Removes a person or a node, who then comes back only by {@link #add}. It ends the links that
+   * they made or came by; people who came by these links stay. With a node go the other nodes that
+   * came by its link. If the person has named a successor, that key is removed. It may fail with
+   * {@link ManyJoinsException}.
    */
   public Future<Receipt> remove(Address address) {
-    return get().compose(network -> new Removal(client, network, address).alone());
+    return removal(address).compose(Removal::withLink);
+  }
+
+  /** The same, but the link that a person came by stays, and so do all other nodes. */
+  public Future<Receipt> removeAlone(Address address) {
+    return removal(address).compose(Removal::alone);
+  }
+
+  /** What {@link #remove} would take along: the links of a person, or the other nodes of a node. */
+  @Internal
+  public Future<List<Address>> takenAlong(Address address) {
+    return removal(address).compose(Removal::takenAlong);
+  }
+
+  private Future<Removal> removal(Address address) {
+    return get().map(network -> new Removal(client, network, address));
   }
 
   /**
    * Helps somebody whose key is lost or stolen; it is for admins. It removes the old key and the
    * keys that have followed it, which a thief may have made. Whoever joins by the link is announced
-   * as the same person, on the word of this user. See {@link #letInBy} for whom a thief may have
-   * invited.
+   * as the same person, on the word of this user. For the key of an admin it is a link as that of
+   * {@link LinkClient#forAdmin}. See {@link #letInBy} for whom a thief may have invited.
    */
   public Future<NewLink> replace(Address old) {
-    return get()
-        .compose(
-            network ->
-                new Removal(client, network, old)
-                    .withFollowers()
-                    .compose(done -> new LinkMaker(client, lists).replacing(network, old)));
+    return removal(old).compose(Removal::replace);
   }
 
   /** The people who are in as successors of a key, or of its successors. */
   @Internal
   public Future<Set<Address>> successorsOf(Address old) {
-    return get().compose(network -> new Removal(client, network, old).successors());
+    return removal(old).compose(Removal::successors);
   }
 
   /** The verified leaves that name a successor. The list of the roster's ops may lack some. */
@@ -206,17 +216,16 @@ public final class NetworkClient {
   }
 
   /**
-   * The people who are in through a person, node or link: those whom it let in, those whom these
-   * let in, and so on. Former members and revoked links count as steps. The user, and those who are
-   * in through the user, are left out.
+   * The people whom an admin, a node or a link has let in, under the keys that they have now. The
+   * user is left out.
    */
   public Future<List<Address>> letInBy(Address address) {
-    return get().compose(network -> new Removal(client, network, address).letIn());
+    return removal(address).compose(Removal::letIn);
   }
 
   /** Removes a person, node or link, and the people of {@link #letInBy}, whom it returns. */
   public Future<List<Address>> throwOut(Address address) {
-    return get().compose(network -> new Removal(client, network, address).throwOut());
+    return removal(address).compose(Removal::throwOut);
   }
 
   /** Gives the network another name. */
@@ -245,9 +254,7 @@ public final class NetworkClient {
 
   /** In the order of {@link NetworkSettings#TERMS}. */
   private static long[] values(NetworkSettings it) {
-    return new long[] {
-      it.messageDays(), it.fileDays(), it.quota(), it.largestFile(), it.membersInvite() ? 1 : 0
-    };
+    return new long[] {it.messageDays(), it.fileDays(), it.quota(), it.largestFile()};
   }
 
   private Future<Receipt> send(Function<Network, Change> change) {

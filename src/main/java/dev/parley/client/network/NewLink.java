@@ -9,7 +9,9 @@ import dev.parley.crypto.JoinLink;
  * @param link its {@link JoinLink#url} is what the user passes on
  * @param expires in Unix milliseconds
  * @param membersOnly whether it leads into a group only those who are in the private network
- *     already, because the user may not invite new people
+ *     already, because the user is no admin of the network
+ * @param forAdmin whether the newcomer is to become an admin
  */
 @Stable
-public record NewLink(JoinLink link, long expires, int uses, boolean membersOnly) {}
+public record NewLink(
+    JoinLink link, long expires, int uses, boolean membersOnly, boolean forAdmin) {}

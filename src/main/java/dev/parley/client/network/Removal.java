@@ -9,19 +9,33 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Grant;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Removes a person, a node or a link from the roster, alone or with all who are in through it. For
- * one use only.
- */
+/** Removes a person, a node or a link from the roster, and what must go with it. */
 final class Removal {
   private static final int ROUNDS = 3;
 
@@ -32,12 +46,6 @@ final class Removal {
   private final LinkRevoker revoker;
   private final OpSender sender;
 
-  /** The target and all who came through it, also those who are gone. */
-  private final Set<Address> branch = new LinkedHashSet<>();
-
-  /** The people of the branch who were in the network at one of the readings. */
-  private final Set<Address> people = new LinkedHashSet<>();
-
   Removal(ParleyClient client, Network network, Address target) {
     this.client = client;
     this.network = network;
@@ -45,15 +53,73 @@ final class Removal {
     this.lists = new Lists(client);
     this.revoker = new LinkRevoker(client, lists);
     this.sender = client.groups().sender();
-    branch.add(target);
   }
 
-  /** Removes only the target, a person or a node. */
+  /** Removes only the target. A node's link ends too, since the node keeps its key. */
   Future<Receipt> alone() {
     return network.hasNode(target)
-        ? revokeLinksOfNode()
-            .compose(done -> sender.send(network.id(), Change.remove(target, Role.NODE)))
+        ? revokeOwnLinks().compose(done -> removeNode(target))
         : successors().compose(this::removeInPlaceOfTarget);
+  }
+
+  Future<Receipt> withLink() {
+    return revokeOwnLinks()
+        .compose(done -> otherNodes())
+        .compose(
+            others ->
+                alone().compose(receipt -> Lists.forEach(others, this::removeNode).map(receipt)));
+  }
+
+  Future<List<Address>> takenAlong() {
+    return network.hasNode(target)
+        ? otherNodes()
+        : ownLinks().map(links -> links.stream().map(Link::address).toList());
+  }
+
+  private Future<Void> revokeOwnLinks() {
+    return ownLinks().compose(links -> Lists.forEach(links, link -> revoker.revoke(link, false)));
+  }
+
+  /** The links that the target came by, and that it could use again. Who leaves ends none. */
+  private Future<List<Link>> ownLinks() {
+    if (network.hasNode(target)) {
+      return links(link -> link.forNodes() && link.joined().contains(target));
+    } else if (isSelf()) {
+      return Future.succeededFuture(List.of());
+    }
+    Future<Optional<Address>> addedBy = lists.addedBy(network.id(), target);
+    Future<KeyChanges> changes = keyChanges();
+    // A link lists only some of its joins, and the list of members has only the present role.
+    Predicate<Link> cameBy =
+        link ->
+            link.joined().contains(target)
+                || changes.result().followers(link.joined()).contains(target)
+                || addedBy.result().equals(Optional.of(link.address()));
+    return Future.all(addedBy, changes)
+        .compose(read -> links(cameBy.and(link -> link.state() == Link.State.LIVE)));
+  }
+
+  /** The nodes that are in only by a link of the target, which may have signed their joins. */
+  private Future<List<Address>> otherNodes() {
+    return network.hasNode(target)
+        ? orNoneIfFlooded(fromRoster(this::otherNodes))
+        : Future.succeededFuture(List.of());
+  }
+
+  private List<Address> otherNodes(List<MemberOp> ops, GroupState roster) {
+    Map<Address, Set<Address>> addedBy = new TreeMap<>();
+    Set<Address> links = new HashSet<>();
+    for (LimitedAdd add : roster.limited().values()) {
+      if (add.key().equals(target) && roster.limitedOps().contains(add.id())) {
+        links.add(add.author());
+      }
+      if (add.role() == Role.NODE && add.isOpen()) {
+        addedBy.computeIfAbsent(add.key(), key -> new HashSet<>()).add(add.author());
+      }
+    }
+    return addedBy.keySet().stream()
+        .filter(node -> !node.equals(target) && links.containsAll(addedBy.get(node)))
+        .toList();
   }
 
   /** A key that has named a successor is out already. */
@@ -67,48 +133,64 @@ final class Removal {
    * The target's successors who are in now. It needs only their leaves, and not the whole roster.
    */
   Future<Set<Address>> successors() {
-    return orNoneIfFlooded(lists.successors(network.id()))
-        .compose(leaves -> client.compute(() -> KeyChanges.of(leaves).followers(List.of(target))))
-        .compose(keys -> lists.membersAmong(network.id(), new TreeSet<>(keys)));
+    return keyChanges()
+        .map(changes -> new TreeSet<>(changes.followers(List.of(target))))
+        .compose(keys -> lists.membersAmong(network.id(), keys));
   }
 
-  /** Removes the target, if it is still listed, and all keys that have followed it. */
-  Future<Void> withFollowers() {
-    if (target.equals(network.root()) || target.equals(client.address())) {
+  private Future<KeyChanges> keyChanges() {
+    return orNoneIfFlooded(lists.successors(network.id()))
+        .compose(leaves -> client.compute(() -> KeyChanges.of(leaves)));
+  }
+
+  /** Removes the target and all keys that have followed it, and makes a link for its owner. */
+  Future<NewLink> replace() {
+    if (target.equals(network.root()) || isSelf()) {
       return Future.failedFuture(
           new Malformed("neither your own key nor the root key can be replaced by a link"));
     }
-    return withFollowers(ROUNDS);
+    Terms terms = Terms.NONE.with(Term.REPLACES, target);
+    return lockOut(ROUNDS)
+        .map(changes -> changes.wasAdmin(target) ? terms.with(Term.ADMIN) : terms)
+        .compose(all -> new LinkMaker(client, lists).forPerson(network, LinkOptions.PERSON, all));
   }
 
   /** A thief can name a successor between the reading and the removal, so it reads again. */
-  private Future<Void> withFollowers(int rounds) {
+  private Future<KeyChanges> lockOut(int rounds) {
+    return fromRoster(KeyChanges::of)
+        .compose(
+            changes -> {
+              List<Address> keys = listedKeys(changes);
+              if (keys.isEmpty()) {
+                return Future.succeededFuture(changes);
+              } else if (rounds == 0) {
+                throw new Malformed(keys.get(0) + " is still in the network: try again");
+              }
+              return Lists.forEach(keys, this::removeIfIn).compose(done -> lockOut(rounds - 1));
+            });
+  }
+
+  private List<Address> listedKeys(KeyChanges changes) {
+    if (!changes.wasIn(target)) {
+      throw new Malformed(target + " has never been in this network");
+    }
+    return withFollowers(List.of(target), changes).filter(changes::isListed).toList();
+  }
+
+  /** These keys and those that have followed them, without the user and the root key. */
+  private Stream<Address> withFollowers(Collection<Address> keys, KeyChanges changes) {
+    return Stream.concat(keys.stream(), changes.followers(keys).stream())
+        .filter(key -> !key.equals(client.address()) && !key.equals(network.root()));
+  }
+
+  /** Computes something from the verified ops of the roster. */
+  private <T> Future<T> fromRoster(BiFunction<List<MemberOp>, GroupState, T> compute) {
     return client
         .groups()
         .history(network.id(), History.NONE)
         .compose(history -> lists.successors(network.id()).map(history::with))
-        .compose(history -> client.compute(() -> listedKeys(history)))
-        .compose(
-            keys -> {
-              if (keys.isEmpty()) {
-                return Future.succeededFuture();
-              } else if (rounds == 0) {
-                return Future.failedFuture(
-                    new Malformed(keys.get(0) + " is still in the network: try again"));
-              }
-              return Lists.forEach(keys, this::removeIfIn)
-                  .compose(done -> withFollowers(rounds - 1));
-            });
-  }
-
-  private List<Address> listedKeys(History roster) {
-    KeyChanges changes = KeyChanges.of(roster.requireComplete().ops());
-    if (!changes.wasIn(target)) {
-      throw new Malformed(target + " has never been in this network");
-    }
-    return Stream.concat(Stream.of(target), changes.followers(List.of(target)).stream())
-        .filter(key -> changes.isListed(key) && !key.equals(client.address()))
-        .toList();
+        .map(history -> history.requireComplete().ops())
+        .compose(ops -> client.compute(() -> compute.apply(ops, GroupState.of(ops))));
   }
 
   private Future<?> removeIfIn(Address key) {
@@ -120,31 +202,39 @@ final class Removal {
                     : Future.failedFuture(failure));
   }
 
-  /** A node keeps the key of the link that it came by, and could sign in another node with it. */
-  private Future<Void> revokeLinksOfNode() {
-    return links(link -> link.forNodes() && link.joined().contains(target))
-        .compose(links -> Lists.forEach(links, link -> revoker.asAdmin(link, false)));
-  }
-
-  /** Reads the roster, and returns the people of the branch who are in now, without the target. */
+  /** The people whom the target has let in, and their new keys. */
   Future<List<Address>> letIn() {
-    return client
-        .groups()
-        .history(network.id(), History.NONE)
-        .compose(history -> client.compute(() -> extendBranch(history)));
+    return fromRoster(this::letIn);
   }
 
-  private List<Address> extendBranch(History roster) {
-    List<Address> spared = List.of(network.root(), client.address());
-    InviteTree tree = new InviteTree(roster.requireComplete().ops(), spared);
-    branch.addAll(tree.from(branch));
-    List<Address> present = tree.present(branch).stream().filter(this::isNotTarget).toList();
-    people.addAll(present);
-    return present;
+  private List<Address> letIn(List<MemberOp> ops, GroupState roster) {
+    KeyChanges changes = KeyChanges.of(ops, roster);
+    Set<Address> inviters = new HashSet<>(Set.of(target));
+    withFollowers(List.of(target), changes).forEach(inviters::add);
+    Map<Hash, MemberOp> byId = new HashMap<>();
+    ops.forEach(op -> byId.put(op.key(), op));
+    Predicate<Grant> isByInviter =
+        grant -> {
+          MemberOp add = byId.get(grant.place().op());
+          return inviters.contains(add.author())
+              || roster.limitedOps().contains(add.key())
+                  && !Collections.disjoint(
+                      roster.limited().get(add.prev().get(0)).makers(), inviters);
+        };
+    List<Address> guests =
+        roster.users().keySet().stream()
+            .filter(key -> entries(roster.membership(key)).stream().anyMatch(isByInviter))
+            .toList();
+    return withFollowers(guests, changes)
+        .filter(key -> !key.equals(target) && changes.isIn(key))
+        // Admins are last: removing one may be refused.
+        .sorted(Comparator.comparing(key -> roster.membership(key).isAdmin()))
+        .toList();
   }
 
-  private boolean isNotTarget(Address key) {
-    return !key.equals(target);
+  /** Adding somebody who is in already is no invitation, so only a member's origin counts. */
+  private static List<Grant> entries(Membership user) {
+    return user.isMember() ? List.of(user.origin()) : user.grants();
   }
 
   /**
@@ -155,53 +245,49 @@ final class Removal {
    * @return the people who were removed with the target
    */
   Future<List<Address>> throwOut() {
+    Set<Address> people = new LinkedHashSet<>();
     return orNoneIfFlooded(letIn())
-        .compose(before -> network.hasNode(target) ? removeNode() : Future.succeededFuture())
-        .compose(done -> links(this::isOfBranch))
-        .compose(links -> Lists.forEach(links, this::voidJoins))
-        .compose(done -> removePeople())
+        .map(people::addAll)
+        .compose(read -> revokeOwnLinks())
+        .compose(done -> network.hasNode(target) ? voidNodes() : Future.succeededFuture())
+        .compose(done -> links(this::isOfTarget))
+        .compose(links -> Lists.forEach(links, link -> revoker.revoke(link, true)))
+        // The target goes first, so that it lets nobody else in. A user who leaves can only go
+        // last.
+        .compose(done -> isSelf() ? Future.succeededFuture() : removeIfIn(target))
+        .compose(done -> letIn().map(people::addAll))
+        .compose(read -> lists.membersAmong(network.id(), new TreeSet<>(people)))
+        .compose(in -> Lists.forEach(people.stream().filter(in::contains).toList(), this::remove))
+        .compose(done -> isSelf() ? remove(target) : Future.succeededFuture())
         .map(done -> List.copyOf(people));
   }
 
-  private boolean isOfBranch(Link link) {
-    return link.address().equals(target)
-        || branch.contains(link.maker())
-        || branch.contains(link.author());
+  private boolean isSelf() {
+    return target.equals(client.address());
   }
 
-  /** Nodes that the target's guests have let in stay: other people depend on them. */
-  private Future<Void> voidJoins(Link link) {
-    if (link.address().equals(target)) {
-      return revoker.revoke(link, true);
-    }
-    return revoker.asAdmin(link, !link.forNodes() || link.maker().equals(target));
+  private boolean isOfTarget(Link link) {
+    return List.of(link.address(), link.maker(), link.author()).contains(target);
   }
 
-  /** The target goes first, so that it lets nobody else in. A user who leaves can only go last. */
-  private Future<?> removePeople() {
-    return target.equals(client.address())
-        ? removeRest().compose(done -> remove(target))
-        : lists
-            .members(network.id(), member -> member.address().equals(target))
-            .compose(found -> Lists.forEach(found, member -> remove(target)))
-            .compose(done -> removeRest());
+  private Future<Void> voidNodes() {
+    return otherNodes()
+        .compose(others -> voidNode(target).compose(done -> Lists.forEach(others, this::voidNode)));
   }
 
-  private Future<Void> removeRest() {
-    return letIn().compose(rest -> Lists.forEach(rest, this::remove));
-  }
-
-  /** The removal must be after the node's own join. Revoking its link makes the heads so. */
-  private Future<?> removeNode() {
-    return revokeLinksOfNode()
-        .compose(done -> sender.sendVoiding(network.id(), Change.remove(target, Role.NODE)))
+  /**
+   * The removal must be after the node's own join. The revocation of its link makes the heads so.
+   */
+  private Future<?> voidNode(Address node) {
+    return sender
+        .sendVoiding(network.id(), Change.remove(node, Role.NODE))
         .compose(done -> lists.requireNetwork())
         // It has a further add that the heads were not after.
-        .compose(
-            after ->
-                after.hasNode(target)
-                    ? sender.send(network.id(), Change.remove(target, Role.NODE))
-                    : Future.succeededFuture());
+        .compose(after -> after.hasNode(node) ? removeNode(node) : Future.succeededFuture());
+  }
+
+  private Future<Receipt> removeNode(Address node) {
+    return sender.send(network.id(), Change.remove(node, Role.NODE));
   }
 
   private Future<List<Link>> links(Predicate<Link> wanted) {

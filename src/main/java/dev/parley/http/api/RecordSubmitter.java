@@ -7,7 +7,6 @@ import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.http.server.Wait;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Submits verified records to the writer, and responds with the outcome. */
 public final class RecordSubmitter {
@@ -105,19 +103,6 @@ public final class RecordSubmitter {
    * @param fields writes the fields of the response before its status
    */
   void answer(HttpCall call, SignedRecord record, Outcome outcome, Consumer<JsonWriter> fields) {
-    respond(call, () -> replication.storedCopy(record, outcome), outcome, fields);
-  }
-
-  /** The same for a repeated request, whose op is stored already. */
-  public void answerKnown(HttpCall call, Hash op, Consumer<JsonWriter> fields) {
-    respond(call, () -> replication.storedCopy(Domain.MEMBERS, op), Outcome.known(op, 0), fields);
-  }
-
-  private void respond(
-      HttpCall call,
-      Supplier<Future<SignedRecord>> storedCopy,
-      Outcome outcome,
-      Consumer<JsonWriter> fields) {
     Wait wait = call.query().waitUntil();
     JsonWriter json = new JsonWriter(320).object();
     fields.accept(json);
@@ -127,7 +112,7 @@ public final class RecordSubmitter {
           call.answer(status.code(), json.field("status", status.word()).end());
         };
     if (wait == Wait.REPLICATED) {
-      call.then(replication.await(List.of(storedCopy.get())), send);
+      call.then(replication.await(List.of(replication.storedCopy(record, outcome))), send);
     } else {
       send.accept(Set.of());
     }

@@ -6,7 +6,6 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.bus.WriterClient;
 import dev.parley.bus.confirm.ConfirmRequest;
 import dev.parley.bus.confirm.ConfirmResult;
-import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Future;
@@ -58,11 +57,7 @@ public final class ReplicationWaiter {
   Future<SignedRecord> storedCopy(SignedRecord written, Outcome outcome) {
     return outcome.status() == Outcome.Status.STORED
         ? Future.succeededFuture(written.stamped(outcome.hlc()))
-        : storedCopy(written.domain(), outcome.key());
-  }
-
-  Future<SignedRecord> storedCopy(Domain domain, Hash key) {
-    return reader.record(domain, key);
+        : reader.record(written.domain(), outcome.key());
   }
 
   /** The keys of the records that a sibling has confirmed. Fails if this node's store fails. */

@@ -17,7 +17,6 @@ import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,23 +112,15 @@ public final class JoinApi {
           found -> {
             Standing standing = found.get(0);
             if (standing.isPerson()) {
-              call.then(tellListener(), told -> joinGroup());
+              call.then(
+                  body.roster() == null ? Future.succeededFuture() : listener.joined(),
+                  told -> joinGroup());
             } else if (standing == Standing.NODE && body.group() == null) {
               answer();
             } else {
               refuseOutsider();
             }
           });
-    }
-
-    /** A member who merely holds the link has not come by it. */
-    private Future<Void> tellListener() {
-      boolean cameByLink =
-          body.roster() != null
-              && body.roster().role() == Role.MEMBER
-              && (results.get(0).isNew()
-                  || offer.network().invitation().joined().contains(newcomer));
-      return cameByLink ? listener.joined(body.link(), newcomer) : Future.succeededFuture();
     }
 
     private void refuseOutsider() {

@@ -1,12 +1,8 @@
 package dev.parley.http.network;
 
-import dev.parley.base.Malformed;
-import dev.parley.bus.Invitation;
-import dev.parley.bus.Invitation.Destination;
-import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.RosterQuery;
-import dev.parley.http.api.OpsBody;
+import dev.parley.bus.Standing;
 import dev.parley.http.operator.Operators;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
@@ -15,10 +11,6 @@ import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Domain;
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.OpType;
-import dev.parley.protocol.Role;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -60,13 +52,15 @@ public final class PrivateEntrance implements Entrance {
   public void enter(HttpCall call, Consumer<HttpCall> endpoint) {
     Address user = call.credentials().user();
     call.exchange().onError(code -> penalize(call, code));
-    if (members.hasNode() && members.isCached(user)) {
+    if (members.hasNode() && members.isCached(user) && !call.endpoint().isForOperators()) {
       endpoint.accept(call);
       return;
     }
     authenticator.verifyOnly(call, endpoint);
     if (isForOperators(call.endpoint()) && operators.contains(call.credentials())) {
       admitOperator(call, endpoint);
+    } else if (call.endpoint().isForOperators()) {
+      admitAdmin(call, endpoint);
     } else if (members.hasNode()) {
       lookUp(call, endpoint);
     } else {
@@ -105,6 +99,22 @@ public final class PrivateEntrance implements Entrance {
         retiring -> {
           if (!retiring.isEmpty()) {
             throw notInvited();
+          }
+          endpoint.accept(call);
+        });
+  }
+
+  /** The admins of the network operate all its nodes. */
+  private void admitAdmin(HttpCall call, Consumer<HttpCall> endpoint) {
+    call.then(
+        reader.standings(List.of(call.credentials().user())),
+        found -> {
+          if (!found.get(0).isPerson()) {
+            refuseOutsider(call);
+            return;
+          }
+          if (found.get(0) == Standing.ADMIN && !call.credentials().isForSibling()) {
+            call.exchange().markAsOperator();
           }
           endpoint.accept(call);
         });
@@ -157,8 +167,6 @@ public final class PrivateEntrance implements Entrance {
     }
     if (checksLink) {
       endpoint.accept(call);
-    } else if (call.endpoint() == Endpoint.OPS) {
-      admitRevocation(call, endpoint);
     } else if (!guests.serve(call)) {
       refuseOutsider(call);
     }
@@ -178,54 +186,9 @@ public final class PrivateEntrance implements Entrance {
         });
   }
 
-  /** The key of a link may send one op, once: its own removal. */
-  private void admitRevocation(HttpCall call, Consumer<HttpCall> endpoint) {
-    MemberOp op = revocation(call);
-    call.then(
-        reader.invitationOf(new Query.InvitationOf(op.author(), op.chat())),
-        offer -> {
-          Destination where =
-              op.chat().equals(members.roster().id()) ? offer.network() : offer.group();
-          if (where == null || !op.prev().equals(List.of(where.invitation().op()))) {
-            throw notInvited();
-          }
-          if (where.invitation().state() != Invitation.State.REVOKED) {
-            endpoint.accept(call);
-            return;
-          }
-          call.then(
-              reader.record(Domain.MEMBERS, op.key()),
-              stored -> {
-                if (stored == null) {
-                  LinkRefusal.REVOKED.refuse(call);
-                } else {
-                  endpoint.accept(call);
-                }
-              });
-        });
-  }
-
-  /** The only op of a request, by which its author removes itself as an invitation. */
-  private static MemberOp revocation(HttpCall call) {
-    Address key = call.credentials().user();
-    OpsBody body;
-    try {
-      body = OpsBody.read(call.body(), call.chatParameter(), key, call.credentials().node());
-    } catch (HttpError | Malformed invalid) {
-      throw notInvited();
-    }
-    MemberOp op = body.ops().get(0);
-    boolean removesLink = op.type() == OpType.REMOVE && op.role() == Role.INVITATION;
-    boolean isPlain = body.ops().size() == 1 && !body.undo() && op.terms().isEmpty();
-    if (!removesLink || !isPlain || !op.target().equals(key)) {
-      throw notInvited();
-    }
-    return op;
-  }
-
   static HttpError notInvited() {
     return HttpError.because(
-        ErrorCode.NOT_INVITED, "you are not in this network: ask a member for a link");
+        ErrorCode.NOT_INVITED, "you are not in this network: ask one of its admins");
   }
 
   static HttpError nodeRemoved() {

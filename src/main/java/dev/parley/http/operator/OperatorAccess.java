@@ -55,7 +55,7 @@ public final class OperatorAccess {
 
   private boolean isOperator(HttpCall call) {
     call.query();
-    if (operators.contains(call.credentials().user())) {
+    if (call.exchange().isOfOperator() || operators.contains(call.credentials().user())) {
       return true;
     }
     boolean open = operators.isOpen();
@@ -64,7 +64,8 @@ public final class OperatorAccess {
             ErrorCode.NOT_OPERATOR,
             open
                 ? "enter the code that the node printed when it started"
-                : "ask an operator to add your address to the setting `operators`");
+                : "this is for the admins of a private network, and for the addresses in the setting"
+                    + " `operators`");
     JsonWriter json = error.open().field("claimable", open).end();
     call.refuse(error, json);
     return false;

@@ -12,16 +12,10 @@ import java.util.List;
  * @param file where that user is saved; null if nobody can enter a code
  * @param machine the operator address derived from the node's key; null for none
  * @param log changes the log level; null if operators cannot
- * @param offersCode whether the node makes a one-time code if it has no operator
  * @param blockedFile where the blocked users are saved; null to keep them in memory only
  */
 public record OperatorOptions(
-    List<Address> named,
-    Path file,
-    Address machine,
-    LogControl log,
-    boolean offersCode,
-    Path blockedFile) {
+    List<Address> named, Path file, Address machine, LogControl log, Path blockedFile) {
 
   /** No operators. */
   public static final OperatorOptions NONE = new OperatorOptions(List.of(), null, null, null);
@@ -31,15 +25,10 @@ public record OperatorOptions(
   }
 
   public OperatorOptions(List<Address> named, Path file, Address machine, LogControl log) {
-    this(named, file, machine, log, true, null);
+    this(named, file, machine, log, null);
   }
 
   public OperatorOptions withBlockedFile(Path blockedFile) {
-    return new OperatorOptions(named, file, machine, log, offersCode, blockedFile);
-  }
-
-  /** For a new network, whose first admin becomes the operator. */
-  public OperatorOptions withoutCode() {
-    return new OperatorOptions(named, file, machine, log, false, blockedFile);
+    return new OperatorOptions(named, file, machine, log, blockedFile);
   }
 }

@@ -19,7 +19,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The set of operators, and the one-time code that appoints the first one. Thread-safe. */
+/**
+ * The operators that the node knows by itself, and the one-time code that appoints the first one. A
+ * private node has no code: its entrance lets the admins of the network in as operators.
+ * Thread-safe.
+ */
 public final class Operators {
 
   /** Wrong codes that one IP address may enter until the node is restarted. */
@@ -49,7 +53,7 @@ public final class Operators {
     if (options.named().isEmpty() && options.file() != null) {
       if (Files.exists(options.file())) {
         loaded.operators.addAll(read(options.file()));
-      } else if (options.offersCode()) {
+      } else {
         loaded.code = OneTimeCode.random(new SecureRandom());
       }
     }
@@ -140,23 +144,6 @@ public final class Operators {
     LOG.info("{} has entered the code and is the operator now", user);
   }
 
-  /**
-   * Makes a user the saved operator, in place of an earlier one. Does nothing if the settings name
-   * the operators. Blocks on the disk, without a lock.
-   */
-  public void appoint(Address user) throws IOException {
-    if (!options.named().isEmpty() || options.file() == null || contains(user)) {
-      return;
-    }
-    SecretFile.replace(options.file(), (user + "\n").getBytes(StandardCharsets.UTF_8));
-    synchronized (this) {
-      operators.removeIf(earlier -> !earlier.equals(options.machine()));
-      operators.add(user);
-      code = null;
-    }
-    LOG.info("{} is the operator now", user);
-  }
-
   /** Makes the code valid again, after saving the operator has failed. */
   synchronized void giveBack(OneTimeCode redeemed) {
     code = redeemed;
@@ -165,6 +152,6 @@ public final class Operators {
   private static HttpError taken() {
     return HttpError.because(
         ErrorCode.EXISTS,
-        "this node has an operator: ask them to add your address to the setting `operators`");
+        "this node takes no code: ask its operator to add your address to the setting `operators`");
   }
 }

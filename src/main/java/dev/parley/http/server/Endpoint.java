@@ -45,7 +45,6 @@ public enum Endpoint {
   STORAGE(HttpMethod.GET, "/network/storage", Access.REQUEST, "limit", "standing"),
   UNUSED_GROUPS(
       HttpMethod.GET, "/network/unused-groups/{address}", Access.REQUEST, "limit", "after"),
-  INVITE(HttpMethod.POST, "/network/invitations", Access.REQUEST, "wait"),
   SUCCESSORS(HttpMethod.GET, "/network/successors", Access.REQUEST, "limit", "after"),
   SUCCEED(HttpMethod.POST, "/network/successors", Access.REQUEST),
   INVITATION(HttpMethod.GET, "/invitation", Access.REQUEST, "group"),

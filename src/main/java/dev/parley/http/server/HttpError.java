@@ -114,11 +114,12 @@ public final class HttpError extends RuntimeException {
       case INVITATION_REVOKED -> because(ErrorCode.INVITATION_ENDED, "the link was revoked");
       case INVITER_LEFT -> because(ErrorCode.INVITATION_ENDED, "the link's maker is no longer in");
       case NEWCOMER_REMOVED ->
-          because(ErrorCode.INVITATION_ENDED, "an admin has removed you since the link was made");
+          because(ErrorCode.INVITATION_ENDED, "an admin has removed you: ask one to add you again");
       case GROUP_FULL -> because(ErrorCode.INVITATION_ENDED, "the group is full");
       case TOO_MANY_INVITATIONS ->
           because(
-              ErrorCode.TOO_MANY_INVITATIONS, "revoke some of your links, or try again tomorrow");
+              ErrorCode.TOO_MANY_INVITATIONS,
+              "too many attempts: ask an admin to replace your key");
       case KEY_IN_USE ->
           because(
               ErrorCode.EXISTS,

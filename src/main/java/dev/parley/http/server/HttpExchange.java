@@ -41,6 +41,7 @@ public final class HttpExchange {
   private Consumer<SignedRecord> onWrite = record -> {};
   private Hash bodyHash;
   private boolean verifiesOnly;
+  private boolean isOfOperator;
   private boolean ended;
 
   public HttpExchange(
@@ -150,6 +151,15 @@ public final class HttpExchange {
 
   void bodyHash(Hash hash) {
     this.bodyHash = hash;
+  }
+
+  /** Whether the entrance has found that an operator signed the request. */
+  public boolean isOfOperator() {
+    return isOfOperator;
+  }
+
+  public void markAsOperator() {
+    isOfOperator = true;
   }
 
   /** See {@link Authenticator#verifyOnly}. */

@@ -1,7 +1,6 @@
 package dev.parley.node.network;
 
 import dev.parley.bus.Refusal;
-import dev.parley.protocol.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -81,11 +80,11 @@ public final class MembershipClient {
         .map(answer -> NodeMembership.fromJson(answer.body()));
   }
 
-  /** Reports a join. Completes when a newcomer who used the first link is an admin. */
-  public Future<Void> joined(Address link, Address newcomer) {
+  /** Reports a join. Completes when a newcomer who was invited as an admin is one. */
+  public Future<Void> joined() {
     return node.vertx()
         .eventBus()
-        .request(joins(node), link + " " + newcomer)
+        .request(joins(node), null)
         .<Void>mapEmpty()
         .recover(
             failure ->

@@ -6,15 +6,12 @@ import dev.parley.bus.RosterWatch;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.crypto.JoinLink;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.eventbus.Message;
 import java.net.URI;
 import java.util.List;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +25,14 @@ public final class MembershipVerticle extends VerticleBase {
 
   private final ThisNode node;
   private final NetworkFile file;
-  private final FirstLink firstLink;
+  private final AdminLinks adminLinks;
   private RetiredAdmins retiredAdmins;
   private RosterWatch watch;
 
-  public MembershipVerticle(
-      ThisNode node, NetworkFile file, Function<Address, Future<Void>> appointOperator) {
+  public MembershipVerticle(ThisNode node, NetworkFile file) {
     this.node = node;
     this.file = file;
-    this.firstLink = new FirstLink(node, file, appointOperator);
+    this.adminLinks = new AdminLinks(node, file);
   }
 
   @Override
@@ -46,7 +42,7 @@ public final class MembershipVerticle extends VerticleBase {
       watch = new RosterWatch(vertx, node.addresses(), this::rosterChanged);
       revokeLater(new EndedLinks(node, file.membership().network()));
     }
-    return storeFounding().compose(stored -> listen());
+    return storeFounding().onSuccess(stored -> appointAdmins()).compose(stored -> listen());
   }
 
   @Override
@@ -56,14 +52,15 @@ public final class MembershipVerticle extends VerticleBase {
 
   private void rosterChanged(Roster roster) {
     retiredAdmins.check();
-    if (roster.nodes().size() > 1) {
-      firstLink.check().onFailure(MembershipVerticle::warnOfFirstAdmin);
-    }
+    appointAdmins();
   }
 
-  private static void warnOfFirstAdmin(Throwable failure) {
-    LOG.warn(
-        "cannot appoint the first admin; the next start tries again: {}", failure.getMessage());
+  /** Never fails: the next change of the roster tries again. */
+  private Future<Void> appointAdmins() {
+    return adminLinks
+        .check()
+        .onFailure(e -> LOG.warn("cannot appoint a new admin: {}", e.getMessage()))
+        .otherwiseEmpty();
   }
 
   private Future<?> listen() {
@@ -72,7 +69,10 @@ public final class MembershipVerticle extends VerticleBase {
             .eventBus()
             .consumer(MembershipClient.query(node), ask -> ask.reply(file.membership().toJson()))
             .completion(),
-        vertx.eventBus().consumer(MembershipClient.joins(node), this::joined).completion());
+        vertx
+            .eventBus()
+            .consumer(MembershipClient.joins(node), join -> appointAdmins().onSuccess(join::reply))
+            .completion());
   }
 
   /** A failure is only logged: a node with a full disk must still start. */
@@ -91,18 +91,6 @@ public final class MembershipVerticle extends VerticleBase {
     return outcome;
   }
 
-  private void joined(Message<String> join) {
-    String[] addresses = join.body().split(" ");
-    firstLink
-        .joined(Address.parse(addresses[0]), Address.parse(addresses[1]))
-        .onSuccess(join::reply)
-        .onFailure(
-            failure -> {
-              warnOfFirstAdmin(failure);
-              join.fail(-1, failure.getMessage());
-            });
-  }
-
   private void revokeLater(EndedLinks links) {
     vertx.setTimer(
         EndedLinks.INTERVAL.toMillis(),
@@ -115,21 +103,21 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /**
-   * Makes a new first link, unless one has been used. Never fails.
+   * Makes a new first link, unless a link has made an admin. Never fails.
    *
    * @param url where people reach the node
    */
   public Future<Void> renewFirstLink(URI url) {
     Promise<Void> renewed = Promise.promise();
-    context.runOnContext(turn -> firstLink.renew(url).onComplete(renewed));
+    context.runOnContext(turn -> adminLinks.renewFirst(url).onComplete(renewed));
     return renewed
         .future()
         .onFailure(e -> LOG.warn("cannot make a link for the first admin: {}", e.getMessage()))
         .otherwiseEmpty();
   }
 
-  /** Null if it has been used, or if this node did not found the network. */
+  /** Null if a link has made an admin, or if this node did not found the network. */
   public JoinLink firstLink() {
-    return firstLink.current();
+    return adminLinks.first();
   }
 }

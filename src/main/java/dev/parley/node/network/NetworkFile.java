@@ -34,7 +34,7 @@ public record NetworkFile(
   enum Stage {
     /** The node has asked to join, and has not seen the answer. */
     JOINING,
-    /** Nobody has used a first link yet. */
+    /** No link has made an admin yet. */
     AWAITING_ADMIN,
     DONE
   }
@@ -125,7 +125,7 @@ public record NetworkFile(
     return stage == Stage.DONE ? json : json.put("stage", stage.name());
   }
 
-  /** Whether the node has founded a network, and nobody has used a first link yet. */
+  /** Whether the node has founded a network, and no link has made an admin yet. */
   public boolean awaitsAdmin() {
     return stage == Stage.AWAITING_ADMIN;
   }

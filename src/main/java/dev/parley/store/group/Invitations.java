@@ -62,22 +62,7 @@ public final class Invitations {
     return status(chat, add).state();
   }
 
-  /**
-   * If a member's request for a link reaches several nodes at once, each signs an add. They are one
-   * link: their uses add up, and the revocation of one is that of all.
-   */
-  private LimitedAdd withCopies(Hash chat, LimitedAdd add) {
-    if (add.inviter() == null) {
-      return add;
-    }
-    return rows.limited(chat, add.key())
-        .filter(other -> add.inviter().equals(other.inviter()) && !other.id().equals(add.id()))
-        .limit(Invitation.MAX_JOINED)
-        .reduce(add, LimitedAdd::withCopy);
-  }
-
-  private Status status(Hash chat, LimitedAdd stored) {
-    LimitedAdd add = withCopies(chat, stored);
+  private Status status(Hash chat, LimitedAdd add) {
     Address gone =
         add.makers().stream()
             .sorted()
@@ -99,17 +84,11 @@ public final class Invitations {
           State.INVITER_LEFT,
           Hlc.physicalMs(Math.max(add.from(), rows.member(chat, gone).removedAt())));
     }
-    if (!mayInvite(chat, add.inviter())) {
+    if (rows.role(chat, add.author()) != Role.ADMIN) {
+      // A node has signed it. Only the successor for whom it did so may join.
       return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
     }
     return add.group() == null ? new Status(State.LIVE, 0) : inGroup(add);
-  }
-
-  /** A link that a node has signed for a member is live only while members may invite. */
-  private boolean mayInvite(Hash chat, Address inviter) {
-    return inviter == null
-        || roster.current().settings().membersInvite()
-        || rows.role(chat, inviter) == Role.ADMIN;
   }
 
   /** The status of a roster's invitation in the group that its link leads to. */
@@ -123,7 +102,7 @@ public final class Invitations {
   }
 
   private boolean isIn(Hash chat, LimitedAdd add, Address maker) {
-    return rows.role(chat, maker) != null && !roster.retired().contains(maker)
+    return rows.role(chat, maker) != null && !roster.retired().isLockedOut(maker)
         || !maker.equals(add.inviter()) && isNode(chat, maker);
   }
 

@@ -7,14 +7,11 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.Term;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.RosterRows;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -25,12 +22,6 @@ final class LimitedPermissions {
 
   /** The most members of a group whose messages can be encrypted. */
   private static final int MAX_MEMBERS_BY_LINK = 256;
-
-  /** How many live invitations a member may have from nodes. */
-  private static final int MAX_LIVE_LINKS = 10;
-
-  /** How many invitations a member may get from nodes in a day. */
-  private static final int MAX_LINKS_A_DAY = 20;
 
   private final GroupRows rows;
   private final Invitations invitations;
@@ -93,7 +84,7 @@ final class LimitedPermissions {
     if (state != State.LIVE) {
       return state.refusal();
     }
-    if (wasRemovedAfter(where, link.from()) || roster.retired().contains(op.target())) {
+    if (isRemoved(where, link)) {
       return Refusal.NEWCOMER_REMOVED;
     }
     GroupRow group = rows.row(where);
@@ -106,34 +97,19 @@ final class LimitedPermissions {
     return isLast ? null : joinRefusal(next, invitations.best(next, link.key()));
   }
 
-  private boolean wasRemovedAfter(Hash where, long time) {
+  /** A newer link brings a removed user back into a group, but no link into the network. */
+  private boolean isRemoved(Hash where, LimitedAdd link) {
+    Address newcomer = op.target();
     return op.role() == Role.NODE
-        ? rows.limited(where, op.target())
-            .anyMatch(add -> add.role() == Role.NODE && add.ended() && add.until() > time)
-        : rows.member(where, op.target()).wasRemovedAfter(time);
+        ? rows.limited(where, newcomer).anyMatch(add -> add.role() == Role.NODE && add.ended())
+        : roster.retired().isLockedOut(newcomer)
+            || rows.member(where, newcomer).wasRemovedAfter(link.from());
   }
 
+  /** A node invites only successors. */
   private Refusal invitationRefusal(LimitedAdd node) {
-    if (node.isOpen() && op.replaces() != null && chat.equals(roster.id())) {
-      return new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op);
-    }
-    Address inviter = op.terms().address(Term.INVITER);
-    if (!node.isOpen() || inviter == null || rows.role(chat, inviter) == null) {
-      return Refusal.NOT_MEMBER;
-    }
-    if (!roster.settings().membersInvite()) {
-      return Refusal.NOT_ADMIN;
-    }
-    List<LimitedAdd> made =
-        rows.madeBy(chat, inviter).filter(add -> add.inviter() != null).toList();
-    long dayAgoMs = Hlc.physicalMs(op.hlc()) - Hlc.DAY_MS;
-    long recent = made.stream().filter(add -> Hlc.physicalMs(add.from()) > dayAgoMs).count();
-    long live =
-        made.stream()
-            .filter(add -> add.isOpen() && invitations.state(chat, add) == State.LIVE)
-            .count();
-    return recent >= MAX_LINKS_A_DAY || live >= MAX_LIVE_LINKS
-        ? Refusal.TOO_MANY_INVITATIONS
-        : null;
+    return node.isOpen() && op.replaces() != null && chat.equals(roster.id())
+        ? new SuccessorPermissions(rows, roster).invitationRefusal(op.replaces(), op)
+        : Refusal.NOT_ADMIN;
   }
 }

@@ -132,7 +132,7 @@ public final class MemberWrites {
     }
     inbox.accept(stamped);
     store(stamped);
-    noteRetirement(stamped);
+    noteLockOut(stamped);
     update(stamped);
     Outcome stored = Outcome.stored(stamped.key(), stamped.hlc());
     return source != Source.REPLICA && postponed.containsKey(op.chat())
@@ -308,14 +308,10 @@ public final class MemberWrites {
     return true;
   }
 
-  /** These ops can retire a key though it loses no role, so the entrances must look again. */
-  private void noteRetirement(MemberOp op) {
+  /** These ops can lock a key out though it loses no role, so the entrances must look again. */
+  private void noteLockOut(MemberOp op) {
     GroupOp it = GroupOp.of(op);
-    boolean removesReplaced =
-        it.isRevoking()
-            && op.chat().equals(rosterRows.id())
-            && rosterRows.retired().isReplaced(op.target());
-    if (it.successor() != null || it.replaces() != null || removesReplaced) {
+    if (it.successor() != null || it.replaces() != null || op.type() == OpType.REMOVE) {
       roster.changed(op.chat(), true);
     }
   }
@@ -323,7 +319,7 @@ public final class MemberWrites {
   /** Applies one op. If it gives a key power, adds that key's stored ops to {@code released}. */
   private boolean updateRows(MemberOp op, Set<MemberOp> released) throws RocksDBException {
     Hash chat = op.chat();
-    noteRetirement(op);
+    noteLockOut(op);
     GroupChange change = new GroupChange(database, batch, inbox, roster, chat);
     GroupUpdate update = new GroupUpdate(groups, change, chat, GroupOp.of(op));
     if (!update.run()) {

@@ -4,9 +4,11 @@ import dev.parley.bus.RosterQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Seniority;
+import dev.parley.protocol.Term;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
@@ -65,6 +67,8 @@ public final class RosterHistory {
       return new RosterQuery.Ops(leaves(asked));
     } else if (query instanceof RosterQuery.LeavesWithoutEnd) {
       return new RosterQuery.Ops(leavesWithoutEnd(roster));
+    } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
+      return new RosterQuery.Ops(joinsOfNewAdmins(roster));
     }
     return new RosterQuery.Ops(roster.heads());
   }
@@ -83,6 +87,23 @@ public final class RosterHistory {
         .flatMap(key -> retired.leavesOf(key).stream())
         .filter(leave -> place(leave) != null)
         .toList();
+  }
+
+  /** A link with a second join appoints nobody: its holder may have signed that at any time. */
+  private List<Hash> joinsOfNewAdmins(GroupRow roster) {
+    return groups
+        .madeBy(id, groups.op(id, roster.created()).author())
+        .filter(link -> link.used() == 1 && groups.op(id, link.id()).terms().has(Term.ADMIN))
+        .filter(link -> link.inviter() == null)
+        .flatMap(link -> groups.addedBy(id, link.id()))
+        .filter(join -> hasOnlyJoined(join.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private boolean hasOnlyJoined(Address key) {
+    Membership its = groups.member(id, key).membership();
+    return its != null && its.grants().size() == 1 && its.isMember() && !retired.contains(key);
   }
 
   /** Null outside the trunk. */

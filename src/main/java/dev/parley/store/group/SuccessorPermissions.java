@@ -69,7 +69,6 @@ final class SuccessorPermissions {
     return isTooSoon ? Refusal.SUCCESSOR_TOO_SOON : null;
   }
 
-  /** An add as invitation is no obstacle: any member can get one for somebody else's future key. */
   private boolean isNew(Address key) {
     return !wasMember(key) && roster.standing(key) != Standing.NODE && !retired.contains(key);
   }

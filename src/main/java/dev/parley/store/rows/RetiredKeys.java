@@ -30,6 +30,12 @@ public final class RetiredKeys {
     return retiredBy(key) != null;
   }
 
+  /** Whether a key is out whatever joins it has: it is retired, or an admin has removed it. */
+  public boolean isLockedOut(Address key) {
+    Membership its = roster == null ? null : groups.member(roster, key).membership();
+    return its != null && its.isRemoved(grant -> linkOf(grant) != null) || contains(key);
+  }
+
   /** An op that retires a key; null if it is not retired. */
   public Hash retiredBy(Address key) {
     if (roster == null) {

@@ -103,7 +103,7 @@ public final class RosterRows {
       return Standing.STRANGER;
     }
     Role role = groups.role(id, key);
-    if (role != null && !retired.contains(key)) {
+    if (role != null && !retired.isLockedOut(key)) {
       return role == Role.ADMIN ? Standing.ADMIN : Standing.MEMBER;
     }
     if (!groups.hasAdd(id, key)) {

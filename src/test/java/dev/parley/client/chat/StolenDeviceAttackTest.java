@@ -102,6 +102,7 @@ class StolenDeviceAttackTest {
   @Test
   void a_thief_who_is_first_and_has_helpers_is_undone_by_an_admin() {
     Hash rowing = group(ben, "Rowing", dora);
+    await(ada.network().add(dora.address(), Role.ADMIN));
     ChatClient stolen = club.chat(doraKey, Club.storage());
     ChatClient helper = changeKey(invite(stolen));
     ChatClient thief = changeKey(stolen);
@@ -195,7 +196,7 @@ class StolenDeviceAttackTest {
     for (int i = 0; i < 8; i++) {
       group(dora, "Hers", ben);
     }
-    await(ada.network().configure(new NetworkSettings(365, 30, 1, 0, true)));
+    await(ada.network().configure(new NetworkSettings(365, 30, 1, 0)));
     for (int size : new int[] {4_000, 1}) {
       assertThatThrownBy(
               () -> {

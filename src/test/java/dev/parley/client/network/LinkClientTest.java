@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.parley.client.ApiException;
 import dev.parley.client.ManyJoinsException;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.MessageFilter;
@@ -18,7 +17,6 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.Role;
 import java.net.URI;
 import java.nio.file.Path;
@@ -102,8 +100,8 @@ class LinkClientTest {
   }
 
   @Test
-  void a_member_invites_a_person_and_the_next_one_is_told_whom_to_ask() {
-    ChatClient ben = club.person("Ben", Role.MEMBER);
+  void an_admin_invites_a_person_and_the_next_one_is_told_whom_to_ask() {
+    ChatClient ben = club.person("Ben", Role.ADMIN);
     JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
     ChatClient mara = club.stranger();
 
@@ -118,8 +116,8 @@ class LinkClientTest {
   }
 
   @Test
-  void a_member_sees_a_link_again_and_revokes_it_with_its_own_key() {
-    ChatClient ben = club.person("Ben", Role.MEMBER);
+  void only_its_maker_sees_a_link_again() {
+    ChatClient ben = club.person("Ben", Role.ADMIN);
     JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
     Link listed = listed(ben, club.network.id(), link);
 
@@ -146,26 +144,16 @@ class LinkClientTest {
   }
 
   @Test
-  void without_the_right_to_invite_a_link_to_a_group_is_for_colleagues_only() {
-    await(ada.network().configure(new NetworkSettings(365, 30, 0, 0, false)));
+  void a_member_invites_nobody_and_her_link_to_a_group_is_for_colleagues_only() {
     ChatClient ben = club.person("Ben", Role.MEMBER);
 
     NewLink made = await(ben.links().forGroup(groupOf(ben), LinkOptions.GROUP));
 
+    assertThatThrownBy(() -> await(ben.links().forPerson(LinkOptions.PERSON)))
+        .hasMessageContaining("only an admin");
     assertThat(made.membersOnly()).isTrue();
     assertThat(refusal(club.stranger(), made.link()).reason()).isEqualTo(Reason.MEMBERS_ONLY);
     assertThat(await(ada.links().join(made.link())).network()).isNull();
-  }
-
-  @Test
-  void a_link_that_the_network_refuses_is_not_left_in_the_group() {
-    ChatClient ben = club.person("Ben", Role.MEMBER);
-    Hash own = groupOf(ben);
-
-    assertThatThrownBy(() -> await(ben.links().forGroup(own, LinkOptions.GROUP.withUses(5_000))))
-        .hasCauseInstanceOf(ApiException.class);
-
-    assertThat(await(ben.links().list(own))).isEmpty();
   }
 
   @Test
@@ -228,6 +216,7 @@ class LinkClientTest {
     ChatClient eve = club.stranger();
     await(eve.links().join(link));
     await(ada.groups().add(group, eve.address(), Role.ADMIN));
+    await(ada.network().add(eve.address(), Role.ADMIN));
     club.join(await(eve.links().forGroup(group, LinkOptions.GROUP)).link(), 2);
 
     await(ada.groups().send(await(ada.groups().prepareUndo(group, eve.address()))));

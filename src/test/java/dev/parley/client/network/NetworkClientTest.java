@@ -28,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class NetworkClientTest {
@@ -51,6 +53,7 @@ class NetworkClientTest {
   }
 
   private Address guestOfBen() {
+    await(admin.add(ben.address(), Role.ADMIN));
     return club.join(await(ben.links().forPerson(LinkOptions.PERSON)).link(), 1).get(0);
   }
 
@@ -87,14 +90,13 @@ class NetworkClientTest {
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), guest);
     assertThat(await(admin.letInBy(ben.address()))).containsExactly(guest);
     assertThat(await(ended))
-        .hasMessageContaining("Ask a member for a link")
+        .hasMessageContaining("Ask one of its admins")
         .matches(failure -> !Retries.isTemporary(failure));
   }
 
   @Test
   void throwing_a_person_out_also_removes_joins_that_an_admin_has_confirmed() {
-    JoinLink link = await(ben.links().forPerson(LinkOptions.PERSON)).link();
-    club.join(link, 1);
+    guestOfBen();
     await(ada.links().revoke(await(ben.links().list(club.network.id())).get(0)));
     guestOfBen();
 
@@ -103,50 +105,66 @@ class NetworkClientTest {
     assertThat(club.people()).containsExactly(ada.address());
   }
 
-  private ChatClient guestOf(ChatClient inviter) {
-    ChatClient guest = club.stranger();
-    await(guest.links().join(await(inviter.links().forPerson(LinkOptions.PERSON)).link()));
-    return guest;
-  }
+  @Test
+  void a_removal_ends_the_link_that_the_person_came_by_unless_it_is_kept() {
+    JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+    List<Address> guests = club.join(link, 2);
 
-  private void revokeAllLinks() {
-    await(ada.links().list(club.network.id())).forEach(link -> await(ada.links().revoke(link)));
+    await(admin.removeAlone(guests.get(0)));
+    Address later = club.join(link, 1).get(0);
+    await(admin.remove(guests.get(1)));
+
+    assertThatThrownBy(() -> club.join(link, 1)).hasMessageContaining("turned off");
+    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address(), later);
   }
 
   @Test
-  void throwing_out_follows_inviters_through_former_members_and_revoked_links() {
-    ChatClient first = guestOf(ben);
-    ChatClient second = guestOf(first);
-    await(admin.remove(first.address()));
-    revokeAllLinks();
-    ChatClient third = guestOf(second);
-    ChatClient fourth = guestOf(third);
-    ChatClient other = guestOf(ada);
+  void a_new_key_neither_escapes_a_throw_out_nor_saves_the_link_of_the_old_one() {
+    JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+    ChatClient eve = club.stranger();
+    await(eve.links().join(link));
+    SigningKey next = SigningKey.random();
+    await(eve.keyChanges().lockOut(next, Club.storage()));
 
-    assertThat(await(admin.throwOut(ben.address())))
-        .containsExactlyInAnyOrder(second.address(), third.address(), fourth.address());
-
-    assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), other.address());
-  }
-
-  @Test
-  void throwing_out_a_link_also_removes_whom_its_guests_let_in() {
-    ChatClient first = guestOf(ben);
-    Address link = await(ben.links().list(club.network.id())).get(0).address();
-    guestOf(first);
-
-    await(admin.throwOut(link));
+    assertThat(await(admin.takenAlong(next.address()))).containsExactly(link.key().address());
+    await(admin.throwOut(link.key().address()));
 
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), ben.address());
   }
 
   @Test
-  void a_node_has_let_in_those_who_came_by_its_revoked_links() {
-    Address guest = guestOfBen();
-    revokeAllLinks();
+  void the_new_key_of_the_only_admin_is_an_admin_and_that_of_a_member_is_not() {
+    NetworkClient root = NetworkClient.of(club.root());
 
-    assertThat(await(admin.letInBy(Signatures.addressOf(club.network.first().peerId()))))
-        .containsExactly(guest);
+    Address newAda = club.join(await(root.replace(ada.address())).link(), 1).get(0);
+    Address newBen = club.join(await(root.replace(ben.address())).link(), 1).get(0);
+
+    assertThat(await(root.colleagues()))
+        .extracting(Colleague::address, Colleague::role)
+        .containsExactlyInAnyOrder(tuple(newAda, Role.ADMIN), tuple(newBen, Role.MEMBER));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_removed_node_takes_along_the_nodes_that_came_by_its_link(boolean throwOut) {
+    JoinLink link = await(ada.links().forNode(LinkOptions.NODE.withUses(3))).link();
+    Address[] nodes = {joinAsNode(link), joinAsNode(link), joinAsNode(link)};
+    Address other = joinAsNode(await(ada.links().forNode(LinkOptions.NODE)).link());
+    await(admin.add(nodes[2], Role.NODE));
+    await(ada.links().list(club.network.id())).forEach(one -> await(ada.links().revoke(one)));
+
+    await(throwOut ? admin.throwOut(nodes[0]).mapEmpty() : admin.remove(nodes[0]).mapEmpty());
+
+    assertThat(await(admin.get()).nodes())
+        .extracting(NetworkNode::address)
+        .hasSize(3)
+        .contains(nodes[2], other);
+  }
+
+  private Address joinAsNode(JoinLink link) {
+    SigningKey key = SigningKey.random();
+    await(LinkClient.of(club.root().signedBy(key)).joinAsNode(link));
+    return key.address();
   }
 
   @Test
@@ -181,7 +199,7 @@ class NetworkClientTest {
 
   @Test
   void only_an_admin_changes_the_name_and_the_settings() {
-    NetworkSettings wanted = new NetworkSettings(0, 30, 5_000, 100L << 20, true);
+    NetworkSettings wanted = new NetworkSettings(0, 30, 5_000, 100L << 20);
 
     await(admin.rename("Riverside"));
     await(admin.configure(wanted));
@@ -198,7 +216,7 @@ class NetworkClientTest {
   @Test
   void above_the_quota_a_large_message_is_refused_for_good_and_a_short_one_is_sent() {
     Recipient toAda = new Recipient.Peer(ada.address());
-    await(admin.configure(new NetworkSettings(365, 30, 1, 0, true)));
+    await(admin.configure(new NetworkSettings(365, 30, 1, 0)));
 
     await()
         .untilAsserted(

@@ -10,12 +10,14 @@ import static dev.parley.http.network.PrivateNode.members;
 import static dev.parley.http.network.PrivateNode.op;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Addresses;
+import dev.parley.bus.confirm.ConfirmRequest;
+import dev.parley.bus.confirm.ConfirmResult;
 import dev.parley.http.TestNode;
 import dev.parley.http.TestUser;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.network.PrivateNode.Chat;
 import dev.parley.http.network.PrivateNode.Link;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -23,7 +25,7 @@ import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
-import io.vertx.core.Future;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -211,17 +213,22 @@ class JoinTest {
   }
 
   @Test
-  void the_node_is_told_only_of_who_came_by_the_link() {
-    List<Address> told = new CopyOnWriteArrayList<>();
-    network.node.joins = (key, newcomer) -> Future.succeededFuture(told.add(newcomer)).mapEmpty();
+  void a_join_waits_for_a_second_node_if_asked() {
+    mara.wait = "replicated";
+    ConfirmRequest.Answer confirmed = new ConfirmRequest.Answer(List.of(ConfirmResult.REPLICATED));
     Link link = link(network.root, network.roster, network.stranger(), ONCE);
     assertThat(look(link).json().getJsonObject("inviter")).isNull();
-
-    join(mara, link);
-    join(mara, link);
-    assertThat(join(network.member(), link).status()).isEqualTo(200);
-
-    assertThat(told).containsExactly(mara.address(), mara.address());
+    MessageConsumer<ConfirmRequest> sibling =
+        network
+            .node
+            .vertx()
+            .eventBus()
+            .consumer(Addresses.of(network.node.id).confirm(), asked -> asked.reply(confirmed));
+    try {
+      assertThat(join(mara, link).body()).contains("\"replicated\"");
+    } finally {
+      sibling.unregister();
+    }
   }
 
   @Test
@@ -249,21 +256,6 @@ class JoinTest {
     assertThat(refused.getJsonArray("results").getJsonObject(0).getJsonArray("unseen"))
         .containsExactly(joined);
     assertThat(mara.leave(leave).json().getJsonArray("unseen")).containsExactly(joined);
-  }
-
-  @Test
-  void the_key_of_a_link_removes_itself_once() {
-    for (Link link :
-        List.of(network.link(ONCE), link(admin, group(admin), network.stranger(), ONCE))) {
-      JsonObject revocation = link.revocation();
-
-      assertThat(link.key().ops(link.chat().id(), revocation).status()).isEqualTo(202);
-
-      assertThat(link.key().ops(link.chat().id(), revocation).status()).isEqualTo(200);
-      assertThat(link.key().ops(link.chat().id(), link.revocation()).code())
-          .isEqualTo("invitation_ended");
-      assertEnded(look(link), "revoked");
-    }
   }
 
   @Test

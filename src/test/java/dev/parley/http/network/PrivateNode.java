@@ -56,11 +56,6 @@ final class PrivateNode implements AutoCloseable {
       List.of("op", "target").forEach(json::remove);
       return json;
     }
-
-    JsonObject revocation() {
-      return key.json(
-          op(key, chat, OpType.REMOVE, key.address(), Role.INVITATION, Terms.NONE, List.of(add)));
-    }
   }
 
   final TestNode node;

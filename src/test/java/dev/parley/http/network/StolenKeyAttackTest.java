@@ -16,7 +16,6 @@ import dev.parley.http.network.PrivateNode.Link;
 import dev.parley.http.push.PushOptions;
 import dev.parley.http.server.RateLimit;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
@@ -106,9 +105,20 @@ class StolenKeyAttackTest {
   }
 
   @Test
-  void a_key_that_came_back_after_its_removal_is_locked_out_when_it_is_replaced() {
+  void a_removed_key_stays_out_though_another_node_takes_its_join() {
     Link known = network.link(Terms.NONE);
     network.remove(dora);
+
+    joinElsewhere(dora, known);
+
+    assertThat(status(dora)).isEqualTo(403);
+  }
+
+  @Test
+  void a_key_that_left_and_came_back_is_locked_out_when_it_is_replaced() {
+    Link known = network.link(Terms.NONE);
+    network.send(dora, network.leave(dora, Terms.NONE));
+    awaitRefusal(dora);
     MemberOp replacing =
         PrivateNode.op(
             network.admin,
@@ -191,10 +201,6 @@ class StolenKeyAttackTest {
   void nobody_burns_the_future_key_of_somebody_else() {
     TestUser future = network.stranger();
     TestUser mallory = network.member();
-    JsonObject link = new JsonObject().put("address", future.address().toString()).put("uses", 1);
-    link.put("expires", System.currentTimeMillis() + Hlc.DAY_MS);
-    assertThat(mallory.now().signed("POST", "/network/invitations", link.encode()).status())
-        .isEqualTo(202);
     Terms bare = Terms.NONE.with(Term.SUCCESSOR, future.address());
     network.receive(List.of(signed(mallory, network.leave(mallory, bare))));
     assertThat(succeed(future, mallory).code()).isEqualTo("not_invited");

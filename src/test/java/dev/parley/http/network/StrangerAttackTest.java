@@ -188,8 +188,6 @@ class StrangerAttackTest {
     assertThat(stranger.ops(own, stranger.create(own, nonce, ChatKind.GROUP, "mine")).code())
         .isEqualTo("not_invited");
     assertThat(stranger.ops(chat.id(), stranger.json(leave)).code()).isEqualTo("not_invited");
-    assertThat(stranger.ops(chat.id(), new Link(stranger, chat, heads.get(0)).revocation()).code())
-        .isEqualTo("not_invited");
     assertThat(network.storedBy(stranger)).isZero();
   }
 

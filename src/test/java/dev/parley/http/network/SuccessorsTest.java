@@ -56,8 +56,7 @@ class SuccessorsTest {
   }
 
   @Test
-  void the_successor_comes_in_though_members_may_not_invite_and_the_old_key_loses_everything() {
-    change(OpType.CONFIGURE, network.admin, Role.MEMBER, Terms.NONE.with(Term.MEMBERS_INVITE, 0));
+  void the_successor_comes_in_and_the_old_key_loses_everything() {
     dora.signed("POST", "/push", "{\"endpoint\":\"https://fcm.googleapis.com/x\"}");
     try (TestStream stream = TestStream.open(dora, null)) {
       assertThat(stream.next().kind()).isEqualTo("ready");

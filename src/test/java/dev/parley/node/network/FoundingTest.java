@@ -5,11 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.bus.MembersPage.Member;
-import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
-import dev.parley.bus.Submission;
-import dev.parley.bus.Submission.Source;
-import dev.parley.client.Author;
 import dev.parley.client.ParleyClient;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.Signatures;
@@ -18,13 +14,9 @@ import dev.parley.node.Parley;
 import dev.parley.node.TestNetwork;
 import dev.parley.protocol.Access;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
-import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import io.vertx.core.Vertx;
@@ -97,29 +89,16 @@ class FoundingTest {
     assertIsFirstAdmin(network.join(node, node.firstLink()));
   }
 
-  /** Stores a join as the HTTP server does, without what follows it. */
-  private SigningKey joinUnnoticed(JoinLink link) {
-    SigningKey newcomer = SigningKey.random();
-    Query.InvitationOf query = new Query.InvitationOf(link.key().address(), null);
-    List<Hash> add = List.of(await(reader().invitationOf(query)).network().invitation().op());
-    MemberOp join =
-        new Author(link.key(), SigningString.PLAIN, network.first().peerId())
-            .record(
-                System.currentTimeMillis(),
-                signed ->
-                    MemberOp.of(
-                        network.id(),
-                        newcomer.address(),
-                        OpType.ADD,
-                        Role.MEMBER,
-                        ChatKind.NETWORK,
-                        Bytes.EMPTY,
-                        "",
-                        add,
-                        signed));
-    Submission submission = new Submission(List.of(join), Source.LOCAL, true);
-    await(vertx.eventBus().request(network.first().addresses().writer(), submission));
-    return newcomer;
+  /** Without the root key, the node stops where a crash after the join would stop it. */
+  private SigningKey joinUnnoticed(JoinLink link) throws IOException {
+    Files.move(data.resolve("root.key"), directory.resolve("safe"));
+    return network.join(network.first(), link);
+  }
+
+  private void restartWithRootKey() throws IOException {
+    network.stop("first");
+    Files.move(directory.resolve("safe"), data.resolve("root.key"));
+    network.start("first");
   }
 
   @Test
@@ -147,6 +126,47 @@ class FoundingTest {
 
     assertThat(admins()).containsExactly(network.root().address());
     assertCanBeFinished();
+  }
+
+  @Test
+  void a_link_for_an_admin_works_at_any_time_and_ends_the_first_link() {
+    JoinLink first = network.first().firstLink();
+
+    SigningKey ada = network.join(network.first(), network.link(Terms.NONE.with(Term.ADMIN)));
+    assertIsFirstAdmin(ada);
+    assertThatThrownBy(() -> network.join(network.first(), first))
+        .hasMessageContaining("turned off");
+
+    SigningKey ben = network.join(network.first(), network.link(Terms.NONE.with(Term.ADMIN)));
+    assertThat(admins()).contains(ada.address(), ben.address());
+  }
+
+  @Test
+  void an_admin_is_appointed_when_the_root_key_is_back_and_only_once() throws IOException {
+    SigningKey ada = joinUnnoticed(network.link(Terms.NONE.with(Term.ADMIN)));
+    assertThat(admins()).doesNotContain(ada.address());
+
+    restartWithRootKey();
+    await().until(() -> admins().contains(ada.address()));
+
+    network.byRoot(OpType.ADD, ada.address(), Role.MEMBER, Terms.NONE);
+    network.join(network.first(), network.link(Terms.NONE));
+    assertThat(admins()).doesNotContain(ada.address());
+  }
+
+  @Test
+  void an_admin_operates_every_node_until_she_is_demoted_and_no_node_has_a_code() {
+    Parley second = network.addNode("second");
+    SigningKey ada = network.addPerson(Role.ADMIN);
+    network.converged();
+    ParleyClient client = network.client(second, ada);
+
+    assertThat(second.operatorCode()).isNull();
+    assertThat(await(client.overview()).getString("state")).isNotNull();
+
+    network.byRoot(OpType.ADD, ada.address(), Role.MEMBER, Terms.NONE);
+    network.converged();
+    assertThatThrownBy(() -> await(client.overview())).hasMessageContaining("not_operator");
   }
 
   @Test
@@ -193,23 +213,24 @@ class FoundingTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_crash_after_the_join_is_finished(boolean wasMadeAdmin) {
+  void a_crash_after_the_join_is_finished(boolean wasMadeAdmin) throws IOException {
     SigningKey ada = joinUnnoticed(network.first().firstLink());
     if (wasMadeAdmin) {
       network.byRoot(OpType.ADD, ada.address(), Role.ADMIN, Terms.NONE);
     }
 
-    restart();
+    restartWithRootKey();
 
     assertIsFirstAdmin(ada);
   }
 
   @Test
-  void a_restart_does_not_appoint_somebody_who_has_been_removed_since_the_join() {
+  void a_restart_does_not_appoint_somebody_who_has_been_removed_since_the_join()
+      throws IOException {
     SigningKey thief = joinUnnoticed(network.first().firstLink());
     network.byRoot(OpType.REMOVE, thief.address(), Role.MEMBER, Terms.NONE);
 
-    restart();
+    restartWithRootKey();
 
     assertCanBeFinished();
   }

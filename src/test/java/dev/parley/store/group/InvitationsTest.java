@@ -17,12 +17,12 @@ import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Query;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Roster;
+import dev.parley.bus.RosterQuery;
 import dev.parley.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.OpType;
@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the store accepts from its own clients, and answers, about links and the roster. */
 class InvitationsTest {
@@ -195,9 +196,11 @@ class InvitationsTest {
   }
 
   @Test
-  void a_node_invites_for_a_member_until_the_member_leaves() {
-    MemberOp add = roster.accepted(memberLink(addNodeAndBen(), link));
-    roster.accepted(roster.join(add, cem));
+  void who_came_by_the_link_of_a_node_stays_and_has_its_inviter() {
+    MemberOp add = memberLink(addNodeAndBen(), link);
+    roster.replica(add);
+    roster.replica(roster.join(add, cem));
+
     assertThat(roster.invitations(ben)).singleElement().returns(ben, Invitation::maker);
     assertThat(roster.invitations(cem)).isEmpty();
     MembersPage members =
@@ -207,83 +210,86 @@ class InvitationsTest {
         .singleElement()
         .returns(cem, MembersPage.Member::address)
         .returns(ben, MembersPage.Member::inviter);
-
-    roster.accepted(roster.remove(ben, ben, MEMBER, List.of()));
-    assertThat(store.local(roster.join(add, user(9))).refusal()).isEqualTo(Refusal.INVITER_LEFT);
   }
 
   @Test
-  void the_adds_of_several_nodes_for_one_link_share_its_uses() {
-    List<MemberOp> adds = signedByTwoNodes();
+  void a_node_neither_signs_nor_honours_a_link_for_a_member() {
+    MemberOp add = memberLink(addNodeAndBen(), link);
 
-    roster.accepted(roster.join(adds.get(0), cem));
-
-    assertThat(store.local(roster.join(adds.get(1), user(9))).refusal())
-        .isEqualTo(Invitation.State.USED_UP.refusal());
-  }
-
-  @Test
-  void revoking_one_of_those_adds_revokes_the_link() {
-    List<MemberOp> adds = signedByTwoNodes();
-    List<Hash> first = List.of(adds.get(0).key());
-
-    roster.accepted(roster.op(link, OpType.REMOVE, link, INVITATION, NONE, first));
-
-    assertThat(store.local(roster.join(adds.get(1), cem)).refusal())
-        .isEqualTo(Refusal.INVITATION_REVOKED);
-  }
-
-  /** Ben's request for a link with one use has reached two nodes at once. */
-  private List<MemberOp> signedByTwoNodes() {
-    Terms terms = NONE.with(Term.USES, 1).with(Term.INVITER, ben);
-    List<MemberOp> adds = new ArrayList<>();
-    for (MemberOp nodeAdd :
-        List.of(addNodeAndBen(), roster.accepted(roster.add(root, user(7), NODE, NONE)))) {
-      adds.add(roster.join(nodeAdd, link, INVITATION, terms));
-    }
-    adds.forEach(roster::replica);
-    return adds;
-  }
-
-  @Test
-  void a_member_gets_10_live_links_and_20_a_day() {
-    MemberOp nodeAdd = addNodeAndBen();
-    for (int round = 0; round < 2; round++) {
-      List<MemberOp> links = new ArrayList<>();
-      for (int i = 0; i < 10; i++) {
-        links.add(roster.accepted(memberLink(nodeAdd, user(100 + 10 * round + i))));
-      }
-      assertThat(store.local(memberLink(nodeAdd, link)).refusal())
-          .isEqualTo(Refusal.TOO_MANY_INVITATIONS);
-      links.forEach(
-          add ->
-              roster.accepted(
-                  roster.op(
-                      add.target(),
-                      OpType.REMOVE,
-                      add.target(),
-                      INVITATION,
-                      NONE,
-                      List.of(add.key()))));
-    }
-    assertThat(store.local(memberLink(nodeAdd, link)).refusal())
-        .isEqualTo(Refusal.TOO_MANY_INVITATIONS);
-    store.nowMs += Hlc.DAY_MS;
-    roster.accepted(memberLink(nodeAdd, link));
-  }
-
-  @Test
-  void members_get_no_links_if_the_settings_say_so() {
-    MemberOp nodeAdd = addNodeAndBen();
-    roster.accepted(configure(NONE.with(Term.MEMBERS_INVITE, 0)));
-    assertThat(store.local(memberLink(nodeAdd, link)).refusal()).isEqualTo(Refusal.NOT_ADMIN);
-  }
-
-  @Test
-  void the_links_of_members_end_when_members_may_no_longer_invite() {
-    MemberOp add = roster.accepted(memberLink(addNodeAndBen(), link));
-    roster.accepted(configure(NONE.with(Term.MEMBERS_INVITE, 0)));
+    assertThat(store.local(add).refusal()).isEqualTo(Refusal.NOT_ADMIN);
+    roster.replica(add);
     assertThat(store.local(roster.join(add, cem)).refusal()).isEqualTo(Refusal.INVITATION_REVOKED);
+  }
+
+  @Test
+  void no_link_brings_a_removed_key_back_but_an_admins_add_does() {
+    roster.accepted(roster.add(ada, ben, MEMBER, NONE));
+    roster.accepted(roster.remove(ada, ben, MEMBER, List.of()));
+    store.nowMs += 1_000;
+    MemberOp newer = link(roster, NONE);
+
+    assertThat(store.local(roster.join(newer, ben)).refusal()).isEqualTo(Refusal.NEWCOMER_REMOVED);
+
+    roster.accepted(roster.add(ada, ben, MEMBER, NONE));
+    assertThat(standings(ben)).containsExactly(Standing.MEMBER);
+    roster.accepted(roster.remove(ben, ben, MEMBER, List.of()));
+    roster.accepted(roster.join(newer, ben));
+    assertThat(standings(ben)).containsExactly(Standing.MEMBER);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_hostile_node_does_not_bring_a_removed_key_back(boolean backdatesLeave) {
+    MemberOp nodeAdd = addNodeAndBen();
+    MemberOp leave = roster.remove(ben, ben, MEMBER, List.of());
+    store.nowMs += 1_000;
+    roster.accepted(roster.remove(ada, ben, MEMBER, List.of()));
+    MemberOp add = roster.join(nodeAdd, link, INVITATION, NONE);
+
+    if (backdatesLeave) {
+      roster.replica(leave);
+    }
+    roster.replica(add);
+    roster.replica(roster.join(add, ben));
+
+    assertThat(roster.role(ben)).isEqualTo(MEMBER);
+    assertThat(standings(ben)).containsExactly(Standing.FORMER);
+    assertThat(store.members(ada, roster.id)).doesNotContainKey(ben);
+  }
+
+  @Test
+  void a_removal_from_the_network_ends_the_links_to_groups() {
+    MemberOp add = link(group, NONE);
+
+    roster.accepted(roster.remove(root, ada, MEMBER, List.of()));
+
+    assertThat(store.local(group.join(add, ben)).refusal()).isEqualTo(Refusal.INVITER_LEFT);
+  }
+
+  @Test
+  void a_link_for_an_admin_appoints_nobody_once_it_has_a_second_join() {
+    MemberOp add = roster.accepted(roster.add(root, link, INVITATION, NONE.with(Term.ADMIN)));
+    MemberOp join = roster.accepted(roster.join(add, ben));
+    assertThat(joinsOfNewAdmins()).containsExactly(join.key());
+
+    roster.replica(roster.join(add, cem));
+
+    assertThat(joinsOfNewAdmins()).isEmpty();
+  }
+
+  @Test
+  void only_the_root_keys_own_link_makes_it_appoint_an_admin() {
+    Terms terms = NONE.with(Term.ADMIN).with(Term.INVITER, root);
+    MemberOp ofNode = roster.join(addNodeAndBen(), user(7), INVITATION, terms);
+    roster.replica(ofNode);
+    roster.replica(roster.join(ofNode, user(8)));
+    roster.accepted(roster.join(link(roster, terms), cem));
+
+    assertThat(joinsOfNewAdmins()).isEmpty();
+  }
+
+  private List<Hash> joinsOfNewAdmins() {
+    return ((RosterQuery.Ops) store.reads.answer(new RosterQuery.JoinsOfNewAdmins())).ids();
   }
 
   @Test

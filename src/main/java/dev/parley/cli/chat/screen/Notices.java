@@ -11,7 +11,7 @@ public final class Notices {
 
   public static final String NOBODY_BLOCKED = "You have blocked nobody.";
 
-  static final String NOT_INVITED = "You are not in this private network. Ask a member for a link.";
+  static final String NOT_INVITED = "You are not in this private network. Ask one of its admins.";
 
   private Notices() {}
 

@@ -46,8 +46,10 @@ class PrivateChatWindowTest {
         window.sees("You joined with Ada's link.");
         findsColleagues(window);
         window.type("/link\r");
+        window.sees("only an admin of the network can invite");
+        await(ada.network().add(mara.address(), Role.ADMIN));
+        window.type("/link\r");
         window.sees("/#join=");
-        assertThat(await(mara.links().list(club.network.id()))).hasSize(1);
 
         await(ada.network().remove(mara.address()));
         window.sees("You are not in this private network.");

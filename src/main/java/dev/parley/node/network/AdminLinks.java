@@ -4,10 +4,13 @@ import dev.parley.base.SecretFile;
 import dev.parley.bus.Invitation;
 import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
+import dev.parley.bus.RosterQuery;
 import dev.parley.crypto.JoinLink;
 import dev.parley.node.FailureText;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
@@ -26,13 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The link that makes the first admin of a network. Its address is saved before the link exists,
- * and forgotten after the admin is appointed, so a start can finish what a crash interrupted. For
- * use on one context only.
+ * Appoints those who join by a link of the root key for admins, and offers the first such link
+ * until the network has an admin. The address of that link is saved before the link exists, and
+ * forgotten after the admin is appointed, so a start can finish what a crash interrupted. For use
+ * on one context only.
  */
-final class FirstLink {
+final class AdminLinks {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FirstLink.class);
+  private static final Logger LOG = LoggerFactory.getLogger(AdminLinks.class);
 
   /** Holds the link until it is used, for an operator who has missed it in the log. */
   private static final String FILE = "first-link";
@@ -42,55 +46,58 @@ final class FirstLink {
   private final ThisNode node;
   private final Hash network;
   private final ReaderClient reader;
-  private final Function<Address, Future<Void>> appointOperator;
   private NetworkFile file;
   private Future<?> last = Future.succeededFuture();
+  private Future<Void> nextCheck;
+  private boolean isCheckWaiting;
   private volatile JoinLink link;
 
-  FirstLink(ThisNode node, NetworkFile file, Function<Address, Future<Void>> appointOperator) {
+  AdminLinks(ThisNode node, NetworkFile file) {
     this.node = node;
     this.network = file.membership().network();
     this.reader = new ReaderClient(node.vertx(), node.addresses(), 1);
     this.file = file;
-    this.appointOperator = appointOperator;
   }
 
-  /** Null if it has been used, or if there is none. Any thread may call it. */
-  JoinLink current() {
+  /** The first link; null if there is none, or no need for it. Any thread may call it. */
+  JoinLink first() {
     return link;
   }
 
   /** Replaces the link of the last start; or, if that was used, appoints who joined by it. */
-  Future<Void> renew(URI url) {
+  Future<Void> renewFirst(URI url) {
     if (!file.awaitsAdmin()) {
       return Future.succeededFuture();
     }
     return inTurn(() -> withRoot(root -> revokeLast(root).compose(ended -> next(root, url))));
   }
 
-  /** Appoints the newcomer if the link is the first link. */
-  Future<Void> joined(Address by, Address newcomer) {
-    return inTurn(
-        () ->
-            by.equals(file.firstLink())
-                ? withRoot(root -> appoint(root, newcomer))
-                : Future.succeededFuture());
+  /** Appoints who has joined as an admin, at any node. Does nothing without the root key. */
+  Future<Void> check() {
+    if (!isCheckWaiting) {
+      isCheckWaiting = true;
+      nextCheck =
+          inTurn(
+              () -> {
+                isCheckWaiting = false;
+                return RootOps.load(node, network)
+                    .compose(root -> root == null ? Future.succeededFuture() : appointAll(root));
+              });
+    }
+    return nextCheck;
   }
 
-  /** Appoints a newcomer who has used the link at another node, as behind a load balancer. */
-  Future<Void> check() {
-    if (link == null) {
-      return Future.succeededFuture();
-    }
-    return inTurn(
-        () ->
-            saved()
-                .compose(this::newcomer)
-                .compose(
-                    newcomer ->
-                        newcomer == null
-                            ? Future.succeededFuture()
-                            : withRoot(root -> appoint(root, newcomer))));
+  private Future<Void> appointAll(RootOps root) {
+    return reader
+        .rosterOps(new RosterQuery.JoinsOfNewAdmins())
+        .compose(
+            joins ->
+                joins.isEmpty()
+                    ? Future.succeededFuture()
+                    : reader
+                        .record(Domain.MEMBERS, joins.get(0))
+                        .compose(join -> appoint(root, ((MemberOp) join).target()))
+                        .compose(appointed -> appointAll(root)));
   }
 
   private Future<Void> inTurn(Supplier<Future<Void>> step) {
@@ -154,7 +161,8 @@ final class FirstLink {
     Terms terms =
         Terms.NONE
             .with(Term.EXPIRES, node.clock().millis() + LIFETIME.toMillis())
-            .with(Term.USES, 1);
+            .with(Term.USES, 1)
+            .with(Term.ADMIN);
     return node.vertx()
         .executeBlocking(() -> created.key().address())
         .compose(address -> save(file.withFirstLink(address)))
@@ -164,12 +172,13 @@ final class FirstLink {
 
   private Future<Void> appoint(RootOps root, Address newcomer) {
     return root.add(newcomer, Role.ADMIN, Terms.NONE)
-        .compose(added -> appointOperator.apply(newcomer))
-        .compose(appointed -> save(file.done()))
-        .compose(saved -> publish(null))
         .onSuccess(
-            gone ->
-                LOG.info("{} has used the first link, and is the network's first admin", newcomer));
+            added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer))
+        .compose(added -> file.awaitsAdmin() ? endFirst(root) : Future.succeededFuture());
+  }
+
+  private Future<Void> endFirst(RootOps root) {
+    return revokeLast(root).compose(revoked -> save(file.done())).compose(saved -> publish(null));
   }
 
   private Future<Void> publish(JoinLink current) {
