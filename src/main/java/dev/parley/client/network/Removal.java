@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 final class Removal {
   private static final int ROUNDS = 3;
 
+  /** More people than this are a flood. */
+  private static final int FEW = 100;
+
   private final ParleyClient client;
   private final Network network;
   private final Address target;
@@ -238,28 +241,39 @@ final class Removal {
   }
 
   /**
-   * First voids the joins that no admin's op has named, at no cost however many they are. Only the
-   * people who are still in after that need an op each. The roster is read before too, since a void
-   * join no longer tells who invited whom.
+   * A few people are removed one by one, since only that keeps them from joining again. The joins
+   * of a flood are made void, at no cost however many they are. The roster is read before that,
+   * since a void join no longer tells who invited whom.
    *
    * @return the people who were removed with the target
    */
   Future<List<Address>> throwOut() {
     Set<Address> people = new LinkedHashSet<>();
     return orNoneIfFlooded(letIn())
-        .map(people::addAll)
-        .compose(read -> revokeOwnLinks())
-        .compose(done -> network.hasNode(target) ? voidNodes() : Future.succeededFuture())
-        .compose(done -> links(this::isOfTarget))
-        .compose(links -> Lists.forEach(links, link -> revoker.revoke(link, true)))
-        // The target goes first, so that it lets nobody else in. A user who leaves can only go
-        // last.
+        .compose(
+            found -> {
+              people.addAll(found);
+              // The list is also empty if a flood has made the roster unreadable.
+              boolean areFew = !found.isEmpty() && found.size() <= FEW;
+              return Lists.forEach(areFew ? found : List.of(), this::removeIfIn)
+                  .compose(done -> endLinks(!areFew));
+            })
         .compose(done -> isSelf() ? Future.succeededFuture() : removeIfIn(target))
         .compose(done -> letIn().map(people::addAll))
         .compose(read -> lists.membersAmong(network.id(), new TreeSet<>(people)))
         .compose(in -> Lists.forEach(people.stream().filter(in::contains).toList(), this::remove))
+        // A user who leaves can only go last.
         .compose(done -> isSelf() ? remove(target) : Future.succeededFuture())
         .map(done -> List.copyOf(people));
+  }
+
+  private Future<Void> endLinks(boolean voidJoins) {
+    return revokeOwnLinks()
+        .compose(done -> network.hasNode(target) ? voidNodes() : Future.succeededFuture())
+        .compose(done -> links(this::isOfTarget))
+        .compose(
+            links ->
+                Lists.forEach(links, link -> revoker.revoke(link, voidJoins || link.forNodes())));
   }
 
   private boolean isSelf() {

@@ -119,6 +119,18 @@ class NetworkClientTest {
   }
 
   @Test
+  void who_was_thrown_out_with_a_link_does_not_return_by_another_one() {
+    JoinLink leaked = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+    ChatClient eve = club.stranger();
+    await(eve.links().join(leaked));
+
+    await(admin.throwOut(leaked.key().address()));
+
+    JoinLink other = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+    assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("removed you");
+  }
+
+  @Test
   void a_new_key_neither_escapes_a_throw_out_nor_saves_the_link_of_the_old_one() {
     JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     ChatClient eve = club.stranger();
