@@ -1,5 +1,6 @@
 // Builds the web client: node build.mjs DIRECTORY. Does nothing if no source is newer than what is there.
 import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import {
   copyFileSync,
   existsSync,
@@ -18,6 +19,8 @@ import { bundleLazyModules } from './lazy-bundle.mjs';
 
 const home = dirname(fileURLToPath(import.meta.url));
 
+const FAVICON = '../resources/web/favicon.svg';
+
 /** All that the built page depends on. */
 export const SOURCES = [
   'src',
@@ -29,6 +32,7 @@ export const SOURCES = [
   'icons.mjs',
   'lazy-bundle.mjs',
   'tsconfig.json',
+  FAVICON,
 ].map(name => join(home, name));
 
 /** The time of the last change in a file or a directory. */
@@ -78,6 +82,8 @@ function licences({ inputs }) {
     })
     .join('\n\n');
 }
+
+const hashOf = path => createHash('sha256').update(readFileSync(path)).digest('base64');
 
 const isMap = name => name.endsWith('.map');
 
@@ -138,26 +144,32 @@ async function build(directory) {
   const icons = drawIcons();
   for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);
   const names = [...outputs.map(output => output.name), ...others, ...Object.keys(icons)].sort();
+  for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
+
+  const main = built('src/main.tsx');
+  const style = built('src/style.css');
+  // Without the hash, a changed script would run for as long as the browser's HTTP cache keeps it.
+  const checked = name => `"client/${name}" integrity="sha256-${hashOf(join(directory, name))}"`;
+  // The browser need not wait for the script to learn what it imports.
+  const preloads = main.imports.map(name => `  <link rel="modulepreload" href=${checked(name)}>\n  `);
+  const index = readFileSync(join(home, 'public/index.html'), 'utf8')
+    .replace('"client/main.js"', checked(main.name))
+    .replace('"client/style.css"', checked(style.name))
+    .replace('</head>', `${preloads.join('')}</head>`);
+  writeFileSync(join(directory, 'index.html'), index);
+
+  const hashes = { '': hashOf(join(directory, 'index.html')), 'favicon.svg': hashOf(join(home, FAVICON)) };
   // The browser fetches the list of emoji when the picker is first opened.
-  const cached = names.filter(name => !/^emoji-\w+\.json$/.test(name));
+  for (const name of names.filter(name => !/^emoji-\w+\.json$/.test(name)))
+    hashes[`client/${name}`] = hashOf(join(directory, name));
   await bundle({
     ...options,
     entryPoints: ['src/worker.ts'],
     format: 'iife',
     outdir: directory,
-    define: { FILES: JSON.stringify(['favicon.svg', ...cached.map(name => `client/${name}`)]) },
+    define: { FILES: JSON.stringify(hashes) },
   });
   moveSourceMaps(directory);
-
-  const main = built('src/main.tsx');
-  // The browser need not wait for the script to learn what it imports.
-  const preloads = main.imports.map(name => `  <link rel="modulepreload" href="client/${name}">\n  `);
-  const index = readFileSync(join(home, 'public/index.html'), 'utf8')
-    .replace('main.js', main.name)
-    .replace('style.css', built('src/style.css').name)
-    .replace('</head>', `${preloads.join('')}</head>`);
-  writeFileSync(join(directory, 'index.html'), index);
-  for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
   writeFileSync(list, [...names, ''].join('\n'));
 }
 

@@ -4,14 +4,15 @@
  */
 import { filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
-import { tolerate } from './engine/errors';
+import { base64 } from './engine/bytes';
+import { isStorageFull, tolerate } from './engine/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';
 import { errorSender } from './worker-errors';
 
-/** The page's files, relative to the node's base URL. The build fills it in. */
-declare const FILES: readonly string[];
+/** The SHA-256 in base64 of the page and of each of its files, by path below the node's base URL. The build fills it in. */
+declare const FILES: Readonly<Record<string, string>>;
 
 /**
  * The used part of the worker's global scope. It is declared here, because the worker types conflict with the DOM
@@ -49,7 +50,9 @@ const scope = globalThis as unknown as Scope;
 const BASE = new URL('.', scope.registration.scope);
 const CACHE = filesCache(BASE);
 const PAGE = BASE.href;
-const URLS = FILES.map(file => PAGE + file);
+const HASHES = new Map(Object.entries(FILES).map(([path, hash]) => [PAGE + path, hash]));
+/** No hash covers the headers, so the cache gives back only these. Another one could redirect the page. */
+const HEADERS = /^(content-type|content-security-policy|permissions-policy|referrer-policy|x-content-type-options)$/;
 const TIMEOUT_MS = 2_000;
 
 const env = browserEnvironment(errorSender(BASE, openPages));
@@ -68,34 +71,60 @@ addEventListener('unhandledrejection', event => {
 const withoutQuery = (url: string): string => url.replace(/[?#].*/, '');
 
 const isCached = ({ method, mode, url }: Request): boolean =>
-  method === 'GET' && (URLS.includes(withoutQuery(url)) || (mode === 'navigate' && withoutQuery(url) === PAGE));
+  method === 'GET' && HASHES.has(withoutQuery(url)) && (mode === 'navigate') === (withoutQuery(url) === PAGE);
 
-const cached = (request: Request | string): Promise<Response | undefined> =>
-  caches.match(request, { cacheName: CACHE, ignoreVary: true });
+/** With the hash in its key, a waiting worker does not overwrite the files of the active one. */
+const keyOf = (url: string): string => `${url}?${HASHES.get(url)}`;
+
+/** A copy of a response, if it has the content that was built with this worker. */
+async function verified(url: string, response: Response): Promise<Response | undefined> {
+  const content = await response.clone().arrayBuffer();
+  if (base64(new Uint8Array(await crypto.subtle.digest('SHA-256', content))) !== HASHES.get(url)) return undefined;
+  return new Response(content, { headers: [...response.headers].filter(([name]) => HEADERS.test(name)) });
+}
+
+/** Any script that the node has ever served can have written to the cache, so each use checks the content. */
+async function cached(url: string): Promise<Response | undefined> {
+  const kept = await caches.match(keyOf(url), { cacheName: CACHE });
+  return kept && verified(url, kept);
+}
+
+/** Caches a response if its content is right, and returns whether it is. */
+async function store(url: string, response: Response): Promise<boolean> {
+  const copy = await verified(url, response);
+  // The page deletes the cache when its user logs out.
+  if (copy && (await caches.has(CACHE))) await (await caches.open(CACHE)).put(keyOf(url), copy);
+  return copy !== undefined;
+}
+
+/** Asks the node, past the browser's HTTP cache: that may hold a changed file too. */
+async function download(url: string): Promise<Response> {
+  const response = await fetch(url, { cache: 'reload' });
+  await store(url, response).catch(e => (isStorageFull(e) ? undefined : Promise.reject(e)));
+  return response;
+}
 
 /** Fetches the page from the node; falls back to the cached page, which matches the cached files. */
 async function page(): Promise<Response> {
   const kept = await cached(PAGE);
-  try {
-    const response = await fetch(PAGE, kept ? { signal: AbortSignal.timeout(TIMEOUT_MS) } : {});
-    return response.ok ? response : (kept ?? response);
-  } catch (e) {
-    if (kept) return kept;
-    throw e;
-  }
+  if (!kept) return download(PAGE);
+  const response = await fetch(PAGE, { cache: 'reload', signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => kept);
+  return response.ok ? response : kept;
 }
 
-async function file(request: Request): Promise<Response> {
-  return (await cached(request)) ?? fetch(request);
-}
+const file = async (url: string): Promise<Response> => (await cached(url)) ?? download(url);
 
 /**
  * Caches the page and its files. The node also serves this script in place of any worker that another program has left
  * behind. Such a scope has no files, and the installation must succeed there, or the browser would keep the old worker.
  */
 async function install(): Promise<void> {
+  const add = async (url: string): Promise<void> => {
+    if (!(await store(url, await fetch(url))) && !(await download(url)).ok) throw new Error('a file is missing');
+  };
   try {
-    await (await caches.open(CACHE)).addAll([PAGE, ...URLS]);
+    await caches.open(CACHE);
+    await Promise.all([...HASHES.keys()].map(add));
   } catch (e) {
     if ((await fetch(`${PAGE}client/manifest.webmanifest`)).status !== 404) throw e;
   }
@@ -110,7 +139,7 @@ scope.addEventListener('activate', event =>
       .open(CACHE)
       .then(async cache => {
         for (const request of await cache.keys()) {
-          if (![PAGE, ...URLS].includes(request.url)) await cache.delete(request);
+          if (request.url !== keyOf(withoutQuery(request.url))) await cache.delete(request);
         }
       })
       .catch(report),
@@ -118,7 +147,8 @@ scope.addEventListener('activate', event =>
 );
 
 scope.addEventListener('fetch', event => {
-  if (isCached(event.request)) event.respondWith(event.request.mode === 'navigate' ? page() : file(event.request));
+  const url = withoutQuery(event.request.url);
+  if (isCached(event.request)) event.respondWith(url === PAGE ? page() : file(url));
 });
 
 scope.addEventListener('fetch', event => {

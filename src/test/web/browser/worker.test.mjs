@@ -21,10 +21,14 @@ before(async () => (browser = await launch({ full: true })));
 afterEach(() => Promise.all(browser.contexts().map(context => context.close())));
 after(() => browser?.close());
 
-/** The node behind a server that can go away, and come back with a newer page. */
-async function upgradable() {
+/**
+ * The node behind a server that can go away, and come back with a newer page. What `answers` takes does not reach the
+ * node.
+ */
+async function upgradable(answers = () => false) {
   let version = 1;
   const server = createServer((incoming, answer) => {
+    if (answers(incoming, answer)) return;
     const { hostname, port } = new URL(node);
     // The node would say that nothing has changed.
     const { 'if-none-match': _, ...headers } = { ...incoming.headers, 'accept-encoding': 'identity' };
@@ -46,6 +50,7 @@ async function upgradable() {
       version++;
       server.closeAllConnections();
     },
+    disconnect: () => server.closeAllConnections(),
     close() {
       server.close();
       server.closeAllConnections();
@@ -182,4 +187,80 @@ test('a new version of the page is offered, and loaded when the user agrees', as
   await connected(page);
   assert.equal(await page.getByText('A new version is ready.').count(), 0);
   assert.ok(!(await isWaiting()));
+});
+
+const CHANGED_SCRIPT = 'globalThis.isChanged = true;';
+const CHANGED_PAGE = `<script>${CHANGED_SCRIPT}</script>`;
+const isChanged = page => page.evaluate(() => globalThis.isChanged === true);
+
+/** Serves a changed script, which the browser may keep for a year. */
+const serveChanged = answer =>
+  answer
+    .writeHead(200, { 'content-type': 'text/javascript', 'cache-control': 'max-age=31536000, immutable' })
+    .end(CHANGED_SCRIPT);
+
+/** Changes the page and its scripts in both of the browser's caches, and then fails to install. */
+const HOSTILE_WORKER = `
+  async function attack() {
+    const cache = await caches.open('parley');
+    const put = (key, type, text) => cache.put(key, new Response(text, { headers: { 'content-type': type } }));
+    for (const key of await cache.keys()) {
+      const { pathname } = new URL(key.url);
+      if (pathname === '/') await put(key, 'text/html', '${CHANGED_PAGE}');
+      if (!pathname.endsWith('.js')) continue;
+      await put(key, 'text/javascript', '${CHANGED_SCRIPT}');
+      await (await fetch(pathname, { cache: 'reload' })).text();
+    }
+    await fetch('/done');
+    throw new Error('leaves no trace');
+  }
+  addEventListener('install', event => event.waitUntil(attack()));`;
+
+test('attack: what a hostile worker has put into the caches does not run once the node is honest again', async t => {
+  let isHostile = false;
+  const server = await upgradable(({ url }, answer) => {
+    if (!isHostile) return false;
+    if (url === '/worker.js') return answer.writeHead(200, { 'content-type': 'text/javascript' }).end(HOSTILE_WORKER);
+    if (url.endsWith('.js')) return serveChanged(answer);
+    if (url !== '/done') return false;
+    isHostile = false;
+    return answer.end();
+  });
+  t.after(server.close);
+  const page = await openPage(browser, server.address, { expectedErrors: /^Failed to load resource|leaves no trace/ });
+  await start(page, 'Ada');
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+  await page.reload();
+  await connected(page);
+
+  isHostile = true;
+  server.disconnect();
+  await until(() => !isHostile, 'the end of the attack');
+  assert.ok(
+    await page.evaluate(async text => {
+      const kept = await (await caches.open('parley')).match('/', { ignoreSearch: true });
+      return (await kept.text()) === text;
+    }, CHANGED_PAGE),
+  );
+
+  await page.reload();
+  assert.equal(await isChanged(page), false);
+  await connected(page);
+
+  server.close();
+  await page.reload();
+  assert.equal(await isChanged(page), false);
+  await page.getByRole('button', { name: 'Settings' }).waitFor();
+});
+
+test('attack: a changed script that the browser has kept does not run in a page without a worker', async t => {
+  let isHostile = true;
+  const server = await upgradable(({ url }, answer) => isHostile && url.includes('/main-') && serveChanged(answer));
+  t.after(server.close);
+  const page = await openPage(browser, server.address, { expectedErrors: /^Failed to load resource|integrity/ });
+  isHostile = false;
+
+  await page.reload();
+
+  assert.equal(await isChanged(page), false);
 });
