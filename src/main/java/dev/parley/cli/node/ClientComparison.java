@@ -20,12 +20,17 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.zip.GZIPInputStream;
 
 /**
  * Compares the web client that a node serves with that of this program: each file and the headers
- * that tell browsers what the page may do.
+ * that tell browsers what the page may do. It asks as a browser does, since a node could change its
+ * answers for browsers alone.
  */
 final class ClientComparison {
 
@@ -43,6 +48,30 @@ final class ClientComparison {
           "link",
           "set-cookie",
           "clear-site-data");
+
+  private static final String USER_AGENT =
+      "Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit/537.36 (KHTML, like Gecko)"
+          + " Chrome/150.0.0.0 Safari/537.36";
+
+  /** What a browser says about the purpose of a request. */
+  private record Purpose(String destination, String mode, String accept) {}
+
+  private static final Purpose PAGE =
+      new Purpose(
+          "document",
+          "navigate",
+          "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8");
+  private static final Purpose WORKER = new Purpose("serviceworker", "same-origin", "*/*");
+
+  /** A script's own request. The service worker fetches the page and its files in this way. */
+  private static final Purpose FETCH = new Purpose("empty", "cors", "*/*");
+
+  private static final Map<String, Purpose> BY_EXTENSION =
+      Map.of(
+          "js", new Purpose("script", "cors", "*/*"),
+          "css", new Purpose("style", "no-cors", "text/css,*/*;q=0.1"),
+          "png", new Purpose("image", "no-cors", "image/avif,image/webp,image/*,*/*;q=0.8"),
+          "webmanifest", new Purpose("manifest", "cors", "*/*"));
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -76,7 +105,13 @@ final class ClientComparison {
 
   private boolean run(URI own, String version) {
     List<String> paths = ClientFiles.paths();
-    paths.forEach(path -> compare(path, get(own.resolve(path)), get(BaseUrl.resolve(node, path))));
+    for (String path : paths) {
+      Set<String> found = new LinkedHashSet<>();
+      for (Purpose purpose : purposesOf(path)) {
+        compare(get(own.resolve(path), purpose), get(BaseUrl.resolve(node, path), purpose), found);
+      }
+      found.forEach(difference -> print(path, difference));
+    }
     if (json) {
       JsonObject line = new JsonObject().put("files", paths.size());
       line.put("differences", differences).put("version", version);
@@ -96,25 +131,33 @@ final class ClientComparison {
     return differences == 0;
   }
 
-  private void compare(String path, Answer own, Answer served) {
+  private static List<Purpose> purposesOf(String path) {
+    if (path.equals(ClientFiles.WORKER)) {
+      return List.of(WORKER);
+    }
+    Purpose ofPage =
+        path.equals("/") ? PAGE : BY_EXTENSION.get(path.substring(path.lastIndexOf('.') + 1));
+    return ofPage == null ? List.of(FETCH) : List.of(ofPage, FETCH);
+  }
+
+  private static void compare(Answer own, Answer served, Set<String> found) {
     if (served.status() != own.status()) {
       String where = served.headers().firstValue("location").map(to -> ", to " + to).orElse("");
-      found(path, "the node answers with status " + served.status() + where);
+      found.add("the node answers with status " + served.status() + where);
       return;
     }
     if (!Arrays.equals(own.body(), served.body())) {
-      found(path, "has other content");
+      found.add("has other content");
     }
     for (String header : HEADERS) {
-      List<String> expected = own.headers().allValues(header);
-      List<String> found = served.headers().allValues(header);
-      if (!expected.equals(found)) {
-        found(path, "has another header " + header + ": " + String.join(", ", found));
+      List<String> values = served.headers().allValues(header);
+      if (!values.equals(own.headers().allValues(header))) {
+        found.add("has another header " + header + ": " + String.join(", ", values));
       }
     }
   }
 
-  private void found(String path, String difference) {
+  private void print(String path, String difference) {
     differences++;
     out.accept(
         json
@@ -124,14 +167,37 @@ final class ClientComparison {
 
   private record Answer(int status, HttpHeaders headers, byte[] body) {}
 
-  private Answer get(URI file) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(file).timeout(TIMEOUT);
-    if (file.getPath().endsWith(ClientFiles.WORKER)) {
+  private static HttpRequest request(URI file, Purpose purpose) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(file)
+            .timeout(TIMEOUT)
+            .header("User-Agent", USER_AGENT)
+            .header("Accept", purpose.accept())
+            .header("Accept-Encoding", "gzip")
+            .header("Accept-Language", "en-US,en;q=0.9")
+            .header("Sec-Fetch-Dest", purpose.destination())
+            .header("Sec-Fetch-Mode", purpose.mode())
+            .header("Sec-Fetch-Site", purpose == PAGE ? "none" : "same-origin");
+    if (purpose == PAGE) {
+      request.header("Sec-Fetch-User", "?1").header("Upgrade-Insecure-Requests", "1");
+    }
+    if (purpose == WORKER) {
       request.header("Service-Worker", "script");
     }
+    // No browser offers HTTP/2 without TLS.
+    if (file.getScheme().equals("http")) {
+      request.version(HttpClient.Version.HTTP_1_1);
+    }
+    return request.build();
+  }
+
+  private Answer get(URI file, Purpose purpose) {
     try {
-      HttpResponse<InputStream> answer = http.send(request.build(), BodyHandlers.ofInputStream());
-      try (InputStream body = answer.body()) {
+      HttpResponse<InputStream> answer =
+          http.send(request(file, purpose), BodyHandlers.ofInputStream());
+      boolean isGzip = answer.headers().allValues("content-encoding").contains("gzip");
+      try (InputStream sent = answer.body();
+          InputStream body = isGzip ? new GZIPInputStream(sent) : sent) {
         return new Answer(answer.statusCode(), answer.headers(), body.readNBytes(MAX_BYTES));
       }
     } catch (IOException e) {

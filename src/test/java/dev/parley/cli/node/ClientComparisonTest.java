@@ -21,6 +21,8 @@ import java.net.URI;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node that serves the web client of this program, and may change something on the way. */
 class ClientComparisonTest {
@@ -39,7 +41,8 @@ class ClientComparisonTest {
   }
 
   /** Compares with a node that may change the headers and the content of each file. */
-  private Result verify(BiFunction<String, HttpServerResponse, String> change, String... more) {
+  private Result verify(
+      BiFunction<HttpServerRequest, HttpServerResponse, String> change, String... more) {
     await(vertx.deployVerticle(honest));
     int port =
         await(
@@ -57,7 +60,7 @@ class ClientComparisonTest {
   }
 
   private void serve(
-      HttpServerRequest request, BiFunction<String, HttpServerResponse, String> change) {
+      HttpServerRequest request, BiFunction<HttpServerRequest, HttpServerResponse, String> change) {
     HttpServerResponse response = request.response();
     if (request.path().equals("/node")) {
       JsonObject node = new JsonObject().put("peer_id", NODE.toString()).put("version", version);
@@ -74,7 +77,7 @@ class ClientComparisonTest {
             })
         .onSuccess(
             body -> {
-              String added = change.apply(request.path(), response);
+              String added = change.apply(request, response);
               Buffer content = body.copy().appendString(added);
               response.headers().remove("content-length");
               response.end(content);
@@ -83,7 +86,7 @@ class ClientComparisonTest {
 
   @Test
   void an_honest_node_serves_the_same_web_client() {
-    Result result = verify((path, response) -> "");
+    Result result = verify((request, response) -> "");
 
     assertThat(result.code()).as(result.out() + result.err()).isZero();
     assertThat(result.lines()).singleElement().asString().startsWith("the same: all ");
@@ -93,12 +96,12 @@ class ClientComparisonTest {
   void a_changed_script_and_a_changed_policy_are_named() {
     Result result =
         verify(
-            (path, response) -> {
-              if (path.equals("/")) {
+            (request, response) -> {
+              if (request.path().equals("/")) {
                 response.putHeader("Content-Security-Policy", "script-src *");
                 response.putHeader("Refresh", "9; url=https://evil.example");
               }
-              return path.endsWith("worker.js") ? "evil()" : "";
+              return request.path().endsWith("worker.js") ? "evil()" : "";
             });
 
     assertThat(result.code()).isEqualTo(1);
@@ -110,11 +113,34 @@ class ClientComparisonTest {
             "not the same: 3 differences");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "/, Sec-Fetch-Dest, document",
+    "/, Sec-Fetch-Dest, empty",
+    "/, Accept, text/html",
+    "/worker.js, Sec-Fetch-Dest, serviceworker",
+    "/worker.js, User-Agent, Mozilla",
+    "/client/main-, Sec-Fetch-Dest, script",
+    "/client/main-, Accept-Encoding, gzip",
+    "/client/style-, Sec-Fetch-Dest, style"
+  })
+  void a_file_that_is_changed_only_for_browsers_is_named(String path, String header, String value) {
+    Result result =
+        verify(
+            (request, response) -> {
+              boolean isBrowser = String.valueOf(request.getHeader(header)).startsWith(value);
+              return isBrowser && request.path().startsWith(path) ? "evil()" : "";
+            });
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.lines().get(0)).startsWith(path).endsWith(" has other content");
+  }
+
   @Test
   void another_version_explains_a_difference() {
     version = "99.0";
 
-    Result text = verify((path, response) -> path.equals("/") ? "<!-- new -->" : "");
+    Result text = verify((request, response) -> request.path().equals("/") ? "<!-- new -->" : "");
 
     assertThat(text.code()).isEqualTo(1);
     assertThat(text.out()).contains("The node runs Parley 99.0 and this is " + Parley.version());
@@ -122,7 +148,7 @@ class ClientComparisonTest {
 
   @Test
   void scripts_read_the_result_as_json() {
-    Result result = verify((path, response) -> path.equals("/") ? " " : "", "--json");
+    Result result = verify((request, response) -> request.path().equals("/") ? " " : "", "--json");
 
     JsonObject difference = new JsonObject(result.lines().get(0));
     assertThat(difference.getString("path")).isEqualTo("/");
