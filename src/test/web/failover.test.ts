@@ -10,7 +10,6 @@ import { Api } from 'engine/node/api';
 import { addressOfPeer, configuredNodes } from 'engine/node/node-list';
 import { hlcAt, identityContent, messageContent, messageId, opContent, opId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
-import type { NodeList } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { env, random } from './environment';
 import { fileWith, loaded, messageWith, newFile, pattern, SLICE } from './files';
@@ -22,7 +21,6 @@ import {
   connected,
   databaseOf,
   dialog,
-  editDocuments,
   localNode,
   openGroup,
   say,
@@ -34,7 +32,6 @@ import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-no
 import { idle, until } from './wait.mjs';
 
 const SOME_PEER = '16Uiu2HAmThk9GkvY8L1QyD1pyzMUVdTGi9GTmyyA5cYNzbvD8yXr';
-const DAY = 86_400_000;
 
 after(closeAll);
 
@@ -233,7 +230,7 @@ describe('a private network of two nodes', () => {
     await Promise.all([say(atAda, 'two'), usesNode(rui, secondUrl)]);
     await messageWith(atRui, 'two');
     await say(atRui, 'three');
-    assert.equal(rui.connection.value.elsewhere!.move, undefined);
+    assert.equal(rui.connection.value.elsewhere!.isHomeRemoved, false);
     assert.ok((await rui.links.forPerson()).url!.startsWith(secondUrl));
     const operator = await rui.operate();
     await operator.refresh();
@@ -290,21 +287,6 @@ describe('a private network of two nodes', () => {
     await atRui.send({ text: 'the plan', files: [newFile(pattern(SLICE + 1))] });
 
     assert.deepEqual(await loaded(await fileWith(atAda, 'the plan')), pattern(SLICE + 1));
-  });
-
-  test('after three days without its node the page urges to move', async context => {
-    const { one, proxy } = await behindProxy(context, ada);
-    proxy.setConnected(false);
-    await usesNode(one, secondUrl);
-    await closeTabs(one);
-    await editDocuments(one, 'nodes', list => {
-      const { away } = list as NodeList;
-      return { ...list, away: { ...away, since: away!.since - 3 * DAY } };
-    });
-
-    const later = await browser(proxy.url, databaseOf(one));
-
-    await until(() => later.connection.value.elsewhere?.move === 'overdue', 'the advice to move');
   });
 
   test('attack: a node can neither add a node to the list, nor drop one, nor change its URL', async context => {
@@ -366,7 +348,7 @@ describe('a private network of two nodes', () => {
 
     await (await ada.admin()).removeNode(first.address);
 
-    await until(() => rui.connection.value.elsewhere?.move === 'removed', 'the advice to move');
+    await until(() => rui.connection.value.elsewhere?.isHomeRemoved, 'the advice to move');
     await usesNode(rui, secondUrl);
     await closeTabs(ida);
     await browser(secondUrl, databaseOf(ida));

@@ -256,8 +256,8 @@ export interface Elsewhere {
   /** The base URLs of the node in use, and of the one that has served the page. */
   readonly url: string;
   readonly home: string;
-  /** Why the user should move there for good: the page's own node has failed for days, or has left the network. */
-  readonly move?: 'overdue' | 'removed' | undefined;
+  /** Only then is the user urged to move. A mere outage could be the work of the node that would get the user's keys. */
+  readonly isHomeRemoved: boolean;
 }
 
 export interface Person {

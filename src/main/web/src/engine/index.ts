@@ -57,8 +57,7 @@ export async function openParley(
     connection: computed((): Connection => {
       const { state, catchingUp, equal, messageDays } = status.value;
       const { away, homeRemoved } = tables.nodes.get('current') ?? {};
-      const move = homeRemoved ? 'removed' : away?.isOverdue ? 'overdue' : undefined;
-      const elsewhere = away && ({ url: away.url, home: base.href, move } as const);
+      const elsewhere = away && { url: away.url, home: base.href, isHomeRemoved: homeRemoved === true };
       return { state, catchingUp, messageDays, nodes: 1 + equal.length, origin: originOf(base), elsewhere };
     }),
     conversations: computed(() => user()?.conversations.main.value ?? []),

@@ -12,7 +12,8 @@ const composer = page => page.getByRole('textbox', { name: 'Message', exact: tru
 
 /** Goes as far as the new tab, and returns that. */
 async function beginMove({ page }) {
-  await press(page, 'Move to this server');
+  await press(page, /^Move to this server/);
+  await page.getByText(/Whoever runs .c\.parley\.test.*take over your account/).waitFor();
   await page.getByText('Write down your recovery words first').waitFor();
   await page.locator('.main-pane').getByRole('button', { name: 'Save now' }).click();
   await press(page, 'Show words');
@@ -75,10 +76,12 @@ test('a page whose node is removed moves at once, with its draft', async () => {
   await ben.close();
 });
 
-test('after three days the other page urges too, and a third site that has its code and its tab gets nothing', async () => {
+test('days of an outage urge no move, and in a move on request a third site that has its code and its tab gets nothing', async () => {
   await moveClocks(3 * DAY);
   const page = await ada.restart();
-  await page.getByText('hasn’t responded for days').waitFor();
+  await page.getByText(/You’re connected through .c\.parley\.test/).waitFor();
+  assert.equal(await page.getByText('Move to this server').count(), 0);
+  await press(page, 'Settings');
   const tab = await beginMove(ada);
   const thief = await ada.context.newPage();
   await thief.goto(await tab.evaluate(() => history.state.route.link));
@@ -110,7 +113,8 @@ test('the page stays until its last message is sent', async () => {
     .locator('input[type=file]')
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('a') });
   await write(page, 'The last one');
-  await press(page, 'Move to this server');
+  await press(page, 'Settings');
+  await press(page, /^Move to this server/);
   const tab = await openTab(page);
   await press(tab, 'Continue');
   await page.getByText('Send or delete them to finish moving').waitFor();

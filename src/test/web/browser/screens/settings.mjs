@@ -23,7 +23,11 @@ const transfer = fields => page =>
 
 const loseServer = page =>
   page.evaluate(() => {
-    const elsewhere = { home: 'https://chat.riverside.example/', url: 'https://b.riverside.example/', move: 'overdue' };
+    const elsewhere = {
+      home: 'https://chat.riverside.example/',
+      url: 'https://b.riverside.example/',
+      isHomeRemoved: true,
+    };
     window.parley.connection.value = { ...window.parley.connection.value, elsewhere };
   });
 

@@ -7,7 +7,7 @@ import { type Cancel, timeoutSignal, within } from '../environment';
 import { reportIfUnexpected, tolerate } from '../errors';
 import type { NetworkState, WireNode } from '../network/state';
 import type { Session } from '../session';
-import type { Away, KnownNode, NodeList } from '../store/documents';
+import type { KnownNode, NodeList } from '../store/documents';
 import { Api, ApiError, type NodeInfo, Unreachable } from './api';
 import { Siblings } from './siblings';
 
@@ -18,8 +18,6 @@ const SLOW_WATCH_MS = 15_000;
 /** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
 const HEAD_START_MS = 2_500;
 const PROBE_MS = 10_000;
-/** After this time without the page's own node, the user should move. */
-const MOVE_AFTER_MS = 3 * 86_400_000;
 
 /** The nodes at which the page at `base` may go on. */
 export const othersIn = (list: NodeList | undefined, base: string): KnownNode[] =>
@@ -174,15 +172,11 @@ export class Failover {
     this.triedHome = this.session.env.now();
     const info = await this.probe(undefined, true).catch(tolerate(this.session.env));
     const away = this.list?.away;
-    if (!away) return;
-    if (info && !info.network.catching_up) return this.use(undefined, away);
-    const isOverdue = !info && this.session.env.now() - away.since >= MOVE_AFTER_MS;
-    if (isOverdue !== Boolean(away.isOverdue))
-      await this.table.change('current', old => (old?.away ? { ...old, away: { ...old.away, isOverdue } } : old));
+    if (away && info && !info.network.catching_up) await this.use(undefined, away);
   }
 
   /** Changes nothing if the page has left `from` meanwhile, or the roster has removed the node. */
-  private async use(node: KnownNode | undefined, from: Away | undefined): Promise<void> {
+  private async use(node: KnownNode | undefined, from: NodeList['away']): Promise<void> {
     if (!from) this.triedHome = this.session.env.now();
     await this.table.change('current', old =>
       old && old.away?.peer === from?.peer ? withNode(old, node, this.session.api.base, this.session.env.now()) : old,
@@ -235,5 +229,5 @@ export class Failover {
 function withNode(list: NodeList, node: KnownNode | undefined, base: string, switched: Time): NodeList {
   if (!node) return { ...list, away: undefined, switched };
   if (!othersIn(list, base).some(({ peer }) => peer === node.peer)) return list;
-  return { ...list, away: { since: switched, ...list.away, url: node.url, peer: node.peer }, switched };
+  return { ...list, away: { url: node.url, peer: node.peer }, switched };
 }

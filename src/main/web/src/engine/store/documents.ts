@@ -139,14 +139,6 @@ export interface KnownNode extends NodeAddress {
   readonly ts?: Time | undefined;
 }
 
-/** The node that is used in place of the page's own. */
-export interface Away extends NodeAddress {
-  /** When the page left its own node. */
-  readonly since: Time;
-  /** Whether that has failed for so long that the user should move. */
-  readonly isOverdue?: boolean | undefined;
-}
-
 /** The nodes at which the page may go on when its own node fails. */
 export interface NodeList {
   /** Absent in an open network. */
@@ -157,7 +149,8 @@ export interface NodeList {
   readonly nodes: readonly KnownNode[];
   /** The hash of what a node said about the nodes when they were verified. The same words need no second look. */
   readonly claim?: string | undefined;
-  readonly away?: Away | undefined;
+  /** The node that is used in place of the page's own. */
+  readonly away?: NodeAddress | undefined;
   /** When the page last went from one node to another. */
   readonly switched?: Time | undefined;
 }

@@ -20,13 +20,13 @@ export function AddNode({ onClose }: { onClose: () => void }): JSX.Element {
   const { value: link, problem } = useLoad(load, []);
   return (
     <Sheet title={t('add.title')} text={t('node.add.text')} onClose={onClose}>
+      <Strip>{t('node.add.risk')}</Strip>
       <ErrorMessage of={problem} />
       {link?.url && (
         <>
           <NodeCommand url={link.url} />
           <small class="centered">{t('node.add.once', { expiry: describeState(link) })}</small>
           {!opensElsewhere(link.url) && <Strip icon="info">{t('node.add.local')}</Strip>}
-          <Strip>{t('node.add.risk')}</Strip>
         </>
       )}
     </Sheet>

@@ -14,11 +14,11 @@ export function serverNames({ home, url }: Elsewhere): { home: string; other: st
   return { home: name(own), other: name(other) };
 }
 
-/** Says that the page uses another server than its own, and urges to move if its own is gone. */
+/** Says that the page uses another server than its own, and urges to move if an admin has removed its own. */
 export function ElsewhereStrip({ of }: { of: Elsewhere }): JSX.Element | null {
   const names = serverNames(of);
   if (useParley().devices.move.value) return null;
-  if (!of.move) return <Strip icon="refresh">{t('strip.elsewhere', names)}</Strip>;
+  if (!of.isHomeRemoved) return <Strip icon="refresh">{t('strip.elsewhere', names)}</Strip>;
   const actions = (
     <Button look="link" onClick={() => go({ at: 'settings', page: 'move' })}>
       {t('move')}
@@ -26,7 +26,7 @@ export function ElsewhereStrip({ of }: { of: Elsewhere }): JSX.Element | null {
   );
   return (
     <Strip urgent actions={actions}>
-      <b>{t(`move.${of.move}`, names)}</b> {t('move.why', names)}
+      <b>{t('move.removed', names)}</b> {t('move.why', names)}
     </Strip>
   );
 }

@@ -27,6 +27,7 @@ export function Move({ me }: { me: Me }): JSX.Element {
   return (
     <Page title={t('move')}>
       <p class="page-intro quiet">{t('move.text', names)}</p>
+      <Strip>{t('move.risk', names)}</Strip>
       {me.saved ? (
         <Offering key={elsewhere.url} purpose="move">
           {offer => <Way offer={offer} url={elsewhere.url} other={names.other} />}

@@ -9,6 +9,7 @@ import { Page } from '../components/page';
 import { Card, Row } from '../components/row';
 import { showInviteSheet } from '../links/show-sheets';
 import { LostDevice } from '../lost/lost-device';
+import { serverNames } from '../network/elsewhere';
 import { NetworkCard } from '../network/settings-card';
 import { InstallRow } from '../notifications/install-row';
 import { NotificationRows } from '../notifications/settings-rows';
@@ -50,6 +51,7 @@ export function Settings({ page }: { page?: SettingsPage }): JSX.Element | null 
 function Overview({ me }: { me: Me }): JSX.Element {
   const devices = useParley().devices.all.value.length;
   const blocked = useParley().blocked.value.length;
+  const { elsewhere } = useParley().connection.value;
   return (
     <Page title={t('settings')}>
       <Profile me={me} />
@@ -73,6 +75,7 @@ function Overview({ me }: { me: Me }): JSX.Element {
         <StorageRow />
         <BackupRow />
         <InstallRow />
+        {elsewhere && <PageRow page="move" icon="refresh" label={t('move')} detail={serverNames(elsewhere).other} />}
         <PageRow page="advanced" icon="sliders" label={t('advanced')} />
         <PageRow page="help" icon="help" label={t('help')} />
       </Card>
