@@ -231,7 +231,7 @@ describe('a private network of two nodes', () => {
     await messageWith(atRui, 'two');
     await say(atRui, 'three');
     assert.equal(rui.connection.value.elsewhere!.isHomeRemoved, false);
-    assert.ok((await rui.links.forPerson()).url!.startsWith(secondUrl));
+    assert.ok(rui.me.value!.invitation.startsWith(secondUrl));
     const operator = await rui.operate();
     await operator.refresh();
     assert.ok(operator.view.value.silentSince);

@@ -25,7 +25,7 @@ import {
   say,
   texts,
 } from './people';
-import { apiOf, codeOf, joinQuietly, newcomer } from './private-network';
+import { apiOf, codeOf, joinQuietly, newAdmin, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
@@ -171,7 +171,7 @@ test('the stolen device is locked out, and the owner goes on in all chats', asyn
 });
 
 test('a thief who is first is undone by an admin', async () => {
-  const eva = await colleague('Eva');
+  const eva = await newAdmin('Eva', ada);
   const old = addressOf(eva);
   const group = await ben.groups.create('group', 'Crew', [old]);
   await say(await openGroup(eva, group), 'Hello');
@@ -279,12 +279,6 @@ for (const [step, cutAt] of [
   });
 }
 
-async function newAdmin(name: string): Promise<Parley> {
-  const one = await colleague(name);
-  await admin.setRole(addressOf(one), 'admin');
-  return one;
-}
-
 /** What the node says about the roster. */
 async function roster() {
   const api = await apiOf(ada, node);
@@ -295,7 +289,7 @@ async function roster() {
 }
 
 test('replacing an admin undoes what the thief did, and keeps what the owner did before', async () => {
-  const jo = await newAdmin('Jo');
+  const jo = await newAdmin('Jo', ada);
   const thief = await secondDevice(jo);
   await until(() => thief.network.value?.role === 'admin', 'the role');
   const [old, stolen] = [addressOf(jo), await thief.admin()];
@@ -351,7 +345,7 @@ test('a new key does not escape a removal', async () => {
 });
 
 test('after a lock-out the owner sees whom the thief has let in', async () => {
-  const nia = await colleague('Nia');
+  const nia = await newAdmin('Nia', ada);
   const group = await nia.groups.create('group', 'Hers', []);
   const helper = await joinQuietly(await nia.links.forPerson());
   await nia.groups.add(group, [helper], 'admin');

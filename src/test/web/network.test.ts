@@ -22,7 +22,7 @@ import {
   say,
   texts,
 } from './people';
-import { apiOf, codeOf, isOutside, joinQuietly, newcomer } from './private-network';
+import { apiOf, codeOf, isOutside, joinQuietly, newAdmin, newcomer } from './private-network';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
@@ -75,11 +75,10 @@ test('the roster is no conversation, and its ops are never loaded', async contex
   assert.equal((await browser(proxy.url, databaseOf(ben))).network.value?.name, 'Riverside');
 });
 
-test('a member’s link brings a newcomer into the network and the group, until the member turns it off', async () => {
-  const cem = await colleague('Cem');
+test('an admin’s group link brings a newcomer into the network and the group, until the admin turns it off', async () => {
+  const cem = await newAdmin('Cem', ada);
   const id = await cem.groups.create('group', 'Eight', []);
-  const link = await cem.links.forGroup(id, { days: 30 });
-  assert.equal(Math.round((link.expires - link.created) / 86_400_000), 7);
+  const link = await cem.links.forGroup(id);
 
   const mara = await newcomer('Mara', link);
   await say(await openGroup(mara, id), 'Hello');
@@ -95,7 +94,7 @@ test('a member’s link brings a newcomer into the network and the group, until 
 });
 
 test('a personal link opens a dialog for both, also if its maker was away until the link was revoked', async () => {
-  const dora = await colleague('Dora');
+  const dora = await newAdmin('Dora', ada);
   const [first, second] = await Promise.all([dora.links.forPerson(), dora.links.forPerson()]);
   const peers = (one: Parley) => one.conversations.value.map(({ peer }) => peer?.name ?? '').sort();
 
@@ -168,16 +167,11 @@ test('a removed member keeps the history, and is let in again by a new link or b
   const gus = await colleague('Gus');
   const chat = await dialog(gus, ada);
   await say(chat, 'Before');
-  const own = await gus.links.forPerson();
 
   await admin.remove(addressOf(gus));
   await until(() => isOutside(gus).value, 'that he is out');
   assert.deepEqual([texts(chat), gus.network.value], [['Before'], undefined]);
   assert.deepEqual(gus.problems.value, [{ code: 'not_invited', removed: true }]);
-  await assert.rejects(
-    (await browser(privateNode)).joining.look(codeOf(own)),
-    ({ problem }: any) => problem.code === 'link_ended',
-  );
   const { first: words } = await gus.account.words();
   const restored = await browser(privateNode);
   await assert.rejects(restored.account.startWithWords(words!), /words_no_account/);
@@ -308,14 +302,14 @@ test('a node that is no longer in its network says so, until it is back', async 
   assert.deepEqual(rui.problems.value, []);
 });
 
-test('settings reach the members: a shorter time is announced, and without invites a link is for colleagues', async context => {
+test('a member is told of a shorter time, and her link works for colleagues only', async context => {
   const [ida, jon] = [await colleague('Ida'), await colleague('Jon')];
   const id = await ida.groups.create('group', 'Four', []);
-  context.after(() => admin.configure({ membersInvite: true, messageDays: 365 }));
+  context.after(() => admin.configure({ messageDays: 365 }));
 
-  await admin.configure({ membersInvite: false, messageDays: 90 });
+  await admin.configure({ messageDays: 90 });
 
-  await assert.rejects(ida.links.forPerson(), { problem: { code: 'invites_off' } });
+  await assert.rejects(ida.links.forPerson(), { problem: { code: 'not_admin' } });
   assert.deepEqual(ida.network.value!.shortened, { from: 365, to: 90 });
   ida.colleagues.dismissNotice();
   await until(() => !ida.network.value!.shortened, 'that the notice is gone');
@@ -323,18 +317,10 @@ test('settings reach the members: a shorter time is announced, and without invit
   await assert.rejects((await browser(privateNode)).joining.look(codeOf(link)), endedBy('members_only'));
   assert.equal(await jon.joining.join(codeOf(link)), id);
   assert.equal(rowOf(jon, id)!.role, 'member');
-});
-
-test('a member makes at most ten links, and turns one off with its own key', async () => {
-  const kim = await colleague('Kim');
-  const links = [];
-  for (let i = 0; i < 10; i++) links.push(await kim.links.forPerson());
-  await assert.rejects(kim.links.forPerson(), { problem: { code: 'too_many_links' } });
-
-  await kim.links.revoke(links[0]!);
-
-  await assert.rejects((await browser(privateNode)).joining.look(codeOf(links[0]!)), endedBy('revoked'));
-  await kim.links.forPerson();
+  await ida.links.revoke(link);
+  assert.deepEqual(await ida.links.list(id), []);
+  const { colleagues } = await ida.colleagues.find({ adminsOnly: true, limit: 10 });
+  assert.deepEqual([colleagues[0]!.person.name, colleagues.every(({ role }) => role === 'admin')], ['Ada', true]);
 });
 
 test('colleagues are found by name, and one who takes the name of another is marked', async () => {
@@ -395,7 +381,7 @@ test('10 000 colleagues are searched by unverified names, but a forged name is n
 });
 
 test('a reported message is purged, and so is all of a member who is removed with those he let in', async () => {
-  const [eve, max] = [await colleague('Eve'), await colleague('Max')];
+  const [eve, max] = [await newAdmin('Eve', ada), await colleague('Max')];
   const id = await eve.groups.create('channel', 'Offers', [addressOf(max)]);
   await say(await openGroup(eve, id), 'Buy now', 'Buy more');
   const chat = await openGroup(max, id);

@@ -9,6 +9,7 @@ import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { env, random } from './environment';
 import { browser, connected, signingKeyOf } from './people';
+import { until } from './wait.mjs';
 
 export const codeOf = (link: Pick<Link, 'url'>): string => codeIn(link.url!)!;
 
@@ -17,6 +18,14 @@ export async function newcomer(name: string, link: Pick<Link, 'url'>, node = lin
   const one = await browser(node);
   await one.joining.join(codeOf(link), name);
   await connected(one);
+  return one;
+}
+
+/** A newcomer whom an admin promotes. */
+export async function newAdmin(name: string, by: Parley): Promise<Parley> {
+  const one = await newcomer(name, await by.links.forNetwork());
+  await (await by.admin()).setRole(one.me.value!.address, 'admin');
+  await until(() => one.network.value?.role === 'admin', 'the new role');
   return one;
 }
 

@@ -208,8 +208,6 @@ export type Problem =
   | { readonly code: 'replaced_today' }
   /** The node itself is no longer in its private network. */
   | { readonly code: 'node_removed' }
-  /** Only admins may invite people into this network; or the user has made too many links. */
-  | { readonly code: 'invites_off' | 'too_many_links' }
   /** The action would keep `count` joins for good: ask, and call again with `confirmed`. */
   | { readonly code: 'many_joins'; readonly count: number }
   /** The user stores more than `limit` bytes on the nodes, so large messages are refused. */

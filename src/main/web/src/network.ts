@@ -9,7 +9,6 @@ export interface NetworkSettings {
   readonly fileDays: number;
   readonly quota: number;
   readonly largestFile: number;
-  readonly membersInvite: boolean;
 }
 
 /** The private network that the user is in. */
@@ -83,9 +82,9 @@ export interface LinkOptions {
 }
 
 export interface Links {
-  /** A link into the network that opens a dialog with the user. When it has been used, this device lists the dialog too. */
+  /** For the network's admins: a link that also opens a dialog with the user. Once it is used, this device lists that. */
   forPerson(): Promise<Link>;
-  /** For the group's admins. If the user may not invite new people into the network, it works for colleagues only. */
+  /** For the group's admins. Unless the user is an admin of the network too, it works for colleagues only. */
   forGroup(chat: ChatId, options?: LinkOptions): Promise<Link>;
   /** For the network's admins. */
   forNetwork(options?: LinkOptions): Promise<Link>;
@@ -111,6 +110,7 @@ export interface Colleague {
 
 export interface ColleagueQuery {
   readonly text?: string;
+  readonly adminsOnly?: boolean;
   readonly order?: 'name' | 'joined' | 'stored';
   readonly limit: number;
 }

@@ -134,7 +134,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
 
   const roster: SampleNetwork['roster'] = {
     enter: more => {
-      const settings = { messageDays: 365, fileDays: 30, quota: 500 * MB, largestFile: 100 * MB, membersInvite: true };
+      const settings = { messageDays: 365, fileDays: 30, quota: 500 * MB, largestFile: 100 * MB };
       access.value = 'private';
       people = colleaguesOf(more?.people ?? 42);
       network.value = { name: NAME, people: 42, role: 'member', settings, stored: 96 * MB, ...more };
@@ -247,13 +247,15 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       },
     },
     colleagues: {
-      find: async ({ text = '', order = 'name', limit }) => {
+      find: async ({ text = '', adminsOnly, order = 'name', limit }) => {
         const compare = {
           name: (a: Colleague, b: Colleague) => a.person.name.localeCompare(b.person.name),
           joined: (a: Colleague, b: Colleague) => b.since - a.since,
           stored: (a: Colleague, b: Colleague) => b.stored! - a.stored!,
         }[order];
-        const all = people.filter(({ person }) => person.name.toLowerCase().includes(text.toLowerCase())).sort(compare);
+        const all = people
+.filter(({ role }) => !adminsOnly || role === 'admin')
+.filter(({ person }) => person.name.toLowerCase().includes(text.toLowerCase())).sort(compare);
         return { colleagues: all.slice(0, limit), total: all.length };
       },
       report: async (_, message) => called('report', message),

@@ -306,7 +306,7 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
     case 'not_invited':
       return { code: e.code, ...(e.members['reason'] === 'replaced' && { replaced: true }) };
     case 'too_many_invitations':
-      return { code: 'too_many_links' };
+      return { code: 'replaced_today' };
     case 'quota_exceeded':
       return { code: e.code, limit: quota };
     case 'stale_prev':

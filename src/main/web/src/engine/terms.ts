@@ -16,7 +16,6 @@ export const Term = {
   fileDays: 17,
   quota: 18,
   largestFile: 19,
-  membersInvite: 20,
   records: 32,
   chats: 33,
   authors: 34,

@@ -97,13 +97,11 @@ test('settings apply at once, but a shorter time is confirmed first', () =>
     await confirm(page, 'Shorten the time');
     await page.getByLabel('Largest file').selectOption('No limit');
     await page.getByLabel('Storage per person').selectOption('No limit');
-    await page.getByRole('radio', { name: 'Admins' }).check();
     assert.deepEqual(await changes(page), [
       'configure {"messageDays":30}',
       'configure {"fileDays":7}',
       'configure {"largestFile":0}',
       'configure {"quota":0}',
-      'configure {"membersInvite":false}',
     ]);
   }));
 

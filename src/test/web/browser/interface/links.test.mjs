@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import {
   emptyGroup,
   friendJoins,
+  inviteAsMember,
   inviteFriend,
   groupLink,
   groupLinks,
@@ -198,12 +199,23 @@ test('an admin turns off another admin’s flooded link, and gets no link of the
     assert.deepEqual(changes, ['revoke confirmed', 'revoke throwOut']);
   }));
 
-test('a member of a network gets no long links, and removing somebody offers to turn off the links', () =>
+test('a member who wants to invite a friend gets no link, but the chat with an admin', () =>
+  visit('', {}, async page => {
+    await inviteAsMember(page);
+    await see('Only admins can invite people')(page);
+    assert.deepEqual(await calls(page), []);
+    assert.equal(await page.getByRole('dialog').locator('.row').count(), 2);
+    await page.getByRole('dialog').getByRole('button', { name: /Ada Ferreira/ }).click();
+    await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
+    assert.equal(await page.getByRole('dialog').count(), 0);
+  }));
+
+test('a member’s group link says whom it works for, and removing somebody offers to turn off the links', () =>
   visit('', {}, async page => {
     await inNetwork()(page);
     await groupLink(page);
-    await page.getByRole('radio', { name: '1 week' }).waitFor();
-    assert.equal(await page.getByRole('radio').count(), 2);
+    await see('only works for people who are already in')(page);
+    await see('Message an admin')(page);
     await page.keyboard.press('Escape');
     await page.locator('.details').getByRole('button', { name: 'Tom Becker' }).click();
     await press(/^Remove$/)(page);

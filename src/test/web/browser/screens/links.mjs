@@ -24,7 +24,9 @@ export const groupLinks = changes => page =>
     }));
   }, changes);
 
-export const inviteFriend = steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), see('Works once'));
+export const inviteFriend = steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite a friend'), see('Works once'));
+
+export const inviteAsMember = steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), see('Message an admin'));
 
 /** Ada uses the newest link, and the user comes back to the page. */
 export const friendJoins = page =>
@@ -44,7 +46,6 @@ export const emptyGroup = steps(
 
 const noChats = page => page.evaluate(() => (window.parley.conversations.value = []));
 const qr = page => page.locator('svg.qr').waitFor();
-const ADMINS_ONLY = { settings: { messageDays: 365, quota: 0, membersInvite: false } };
 
 export default [
   ['join a group', '?welcome#join=group', see('Join ')],
@@ -72,7 +73,8 @@ export default [
   ['invite a friend', '', inviteFriend],
   ['friend has joined', '', steps(inviteFriend, friendJoins, see('Open chat'))],
   ['empty group', '', emptyGroup],
-  ['only admins invite', '', steps(inNetwork(ADMINS_ONLY), goTo({ at: 'begin' }), press('Invite a friend'), dialog)],
+  ['only admins invite', '', inviteAsMember],
+  ['group link of a member', '', steps(inNetwork(), groupLink, qr, see('Message an admin'))],
   [
     'colleagues',
     '',

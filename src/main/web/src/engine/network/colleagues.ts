@@ -33,7 +33,7 @@ const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
   constructor(private readonly user: User) {}
 
-  find({ text = '', order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
+  find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
     return explained(this.user.session.env, async () => {
       const words = fold(text).split(/\s+/).filter(Boolean);
       const listing = await Directory.of(this.user).list(pages =>
@@ -56,7 +56,9 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       };
       const matches = (one: WireColleague) => (word: string) =>
         nameOf(one).includes(word) || (word.startsWith('0x') && one.address.startsWith(word));
-      const all = listing.members.filter(one => words.every(matches(one))).sort(orders[order]);
+      const all = listing.members
+        .filter(one => (!adminsOnly || one.role === 'admin') && words.every(matches(one)))
+        .sort(orders[order]);
       const shown = all.slice(0, limit);
       await this.verify(listing, shown);
       const colleagues = shown.map(one => ({ ...this.show(one), ...(stored && { stored: bytesOf(one) }) }));

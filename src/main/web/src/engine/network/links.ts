@@ -3,8 +3,6 @@ import { type Address, type ChatId, Refusal, type Time } from '../../model';
 import type { Link, LinkOptions, Links } from '../../network';
 import { uint, unhex } from '../bytes';
 import { tolerate } from '../errors';
-import { ApiError } from '../node/api';
-import { sendOps } from '../op-sender';
 import type { Roster } from '../store/documents';
 import { writeTerms } from '../terms';
 import type { User } from '../user';
@@ -14,7 +12,7 @@ import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, type
 import { type Form, JoinLink } from './link';
 
 const DAY = 86_400_000;
-/** The defaults. A node signs no link for a member that goes beyond them. */
+/** The defaults. */
 const DAYS = 7;
 const GROUP_USES = 100;
 /** A link without a time limit still has a date, since that makes its key unique. */
@@ -51,11 +49,11 @@ export class LinkActions implements Links {
     return this.user.network.roster;
   }
 
-  private async requireRoster(asAdmin: boolean): Promise<Roster> {
+  /** The roster, if the user is one of its admins. Nobody else makes links into the network. */
+  private async requireRoster(): Promise<Place> {
     const roster = await this.freshRoster();
-    if (!roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
-    if (asAdmin && roster.role !== 'admin') throw new Refusal({ code: 'not_admin' });
-    return roster;
+    if (roster?.role !== 'admin') throw new Refusal({ code: 'not_admin' });
+    return { id: roster.id, kind: 'network' };
   }
 
   private groupAt(id: ChatId): (Place & { readonly isAdmin: boolean }) | undefined {
@@ -72,9 +70,9 @@ export class LinkActions implements Links {
 
   forPerson(): Promise<Link> {
     return explained(this.session.env, async () => {
-      const roster = await this.requireRoster(false);
+      const roster = await this.requireRoster();
       const plan = this.plan('person', this.session.self, DAYS, 1);
-      await this.addToRoster(roster, plan);
+      await this.add(roster, plan);
       await awaitFriend(this.user, plan.link.address);
       return this.made(plan);
     });
@@ -82,9 +80,9 @@ export class LinkActions implements Links {
 
   /** A link for the owner of a lost key. */
   async replacing(old: Address): Promise<Link> {
-    const roster = await this.requireRoster(true);
+    const roster = await this.requireRoster();
     const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old };
-    await this.addToRoster(roster, plan);
+    await this.add(roster, plan);
     return this.made(plan);
   }
 
@@ -98,9 +96,9 @@ export class LinkActions implements Links {
 
   private forRoster(days: number, uses: number, forNodes: boolean): Promise<Link> {
     return explained(this.session.env, async () => {
-      const roster = await this.requireRoster(true);
+      const roster = await this.requireRoster();
       const plan = { ...this.plan('network', roster.id, days, uses), forNodes };
-      await this.addToRoster(roster, plan);
+      await this.add(roster, plan);
       return this.made(plan);
     });
   }
@@ -110,14 +108,11 @@ export class LinkActions implements Links {
       const group = this.groupAt(chat);
       if (!group) throw new Refusal({ code: 'not_member' });
       const roster = await this.freshRoster();
-      const asksNode = roster?.role === 'member' && roster.settings.membersInvite;
-      const inGroup = asksNode
-        ? this.plan('group', chat, Math.min(days, DAYS), Math.min(uses, GROUP_USES))
-        : this.plan('group', chat, days, uses);
+      const inGroup = this.plan('group', chat, days, uses);
       const plan = { ...inGroup, group: chat };
       await this.add(group, inGroup);
       try {
-        if (roster && (asksNode || roster.role === 'admin')) await this.addToRoster(roster, plan);
+        if (roster?.role === 'admin') await this.add({ id: roster.id, kind: 'network' }, plan);
       } catch (e) {
         // Otherwise the group would list a link that lets no new people in.
         await endLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
@@ -136,16 +131,6 @@ export class LinkActions implements Links {
       replaces: replaces ? unhex(replaces) : undefined,
     });
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
-  }
-
-  private async addToRoster({ id, role }: Roster, plan: Plan): Promise<void> {
-    if (role === 'admin') return this.add({ id, kind: 'network' }, plan);
-    const { link, expires, uses, group } = plan;
-    const { api } = this.session;
-    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-    await api.post('/network/invitations', { address: link.address, expires, uses, group }).catch(e => {
-      throw e instanceof ApiError && e.code === 'not_admin' ? new Refusal({ code: 'invites_off' }) : e;
-    });
   }
 
   private made({ link, expires, uses, group, forNodes = false }: Plan): Link {
@@ -206,30 +191,18 @@ export class LinkActions implements Links {
       const { session } = this;
       const roster = await this.freshRoster();
       const group = link.group && this.groupAt(link.group.id);
-      // The roster comes first: a link can remove itself there only while it is live in its group.
-      const places = [
-        ...(roster ? [{ id: roster.id, kind: 'network', isAdmin: roster.role === 'admin' } as const] : []),
-        ...(group ? [group] : []),
+      const places: Place[] = [
+        ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
+        ...(group?.isAdmin ? [group] : []),
       ];
-      if (!places.some(({ isAdmin }) => isAdmin) && link.maker?.address !== session.self)
-        throw new Refusal({ code: 'not_admin' });
+      if (places.length === 0) throw new Refusal({ code: 'not_admin' });
       for (const place of places) {
         const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
         if (!invitation) continue;
-        if (!place.isAdmin) await this.removeItself(place, invitation);
-        else if (throwOut) await voidLink(session, place, invitation);
+        if (throwOut) await voidLink(session, place, invitation);
         else await endLink(session, place, link.id, confirmed);
       }
       if (group) await this.user.groups.refresh(group.id).then(() => this.user.chats.group(group.id));
     });
-  }
-
-  /** Stops further joins at honest nodes. It takes no admin, but the link's key. */
-  private async removeItself({ id, kind }: Place, invitation: Invitation): Promise<void> {
-    if (invitation.state !== 'live') return;
-    const link = this.ownLink(kind === 'network' ? invitation : { ...invitation, group: id });
-    if (!link) throw new Refusal({ code: 'not_admin' });
-    const change = { op: 'remove', target: link.address, role: 'invitation', kind } as const;
-    await sendOps(this.session.api.signedBy(link.signer), id, [change], [invitation.op_id]);
   }
 }

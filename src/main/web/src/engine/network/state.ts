@@ -41,7 +41,6 @@ export interface WireNetwork {
     readonly file_days: number;
     readonly quota: number;
     readonly largest_file: number;
-    readonly members_invite: boolean;
   };
   readonly nodes: readonly WireNode[];
 }
@@ -85,7 +84,7 @@ function rosterOf({ id, name, root, people, role, stored, settings }: WireNetwor
     people,
     role: role === 'admin' ? role : 'member',
     stored,
-    settings: { messageDays, fileDays, quota, largestFile, membersInvite: Boolean(settings.members_invite) },
+    settings: { messageDays, fileDays, quota, largestFile },
     ...shortened(old?.id === id ? old : undefined, messageDays),
   };
 }

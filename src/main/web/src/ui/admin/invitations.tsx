@@ -68,7 +68,7 @@ function purposeOf({ leadsTo, group, uses }: Link): string {
 
 function LinkRow({ link }: { link: Link }): JSX.Element {
   const { maker, used, uses, expires, state, joined } = link;
-  const turnOff = (): void => present(close => <TurnOff link={link} isAdmin onDone={markChanged} onClose={close} />);
+  const turnOff = (): void => present(close => <TurnOff link={link} onDone={markChanged} onClose={close} />);
   return (
     <li>
       <span class="cell-main">

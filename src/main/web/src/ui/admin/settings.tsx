@@ -5,7 +5,6 @@ import { Confirm } from '../components/confirm';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Row } from '../components/row';
-import { Choice } from '../components/switch';
 import { BoardCard } from '../operator/board';
 import { bytes } from '../operator/figures';
 import { t } from '../operator/texts';
@@ -84,17 +83,6 @@ export function NetworkSettingsCard({ admin, settings }: { admin: Admin; setting
         describe={describeSize}
         onChange={quota => apply({ quota })}
       />
-      <Row label={t('settings.invite')} detail={t('settings.invite.text')}>
-        <Choice
-          label={t('settings.invite')}
-          options={[
-            [false, t('settings.admins')],
-            [true, t('settings.everyone')],
-          ]}
-          value={shown.membersInvite}
-          onChange={membersInvite => apply({ membersInvite })}
-        />
-      </Row>
       <Row
         label={
           <small>

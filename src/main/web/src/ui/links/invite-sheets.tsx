@@ -4,7 +4,7 @@ import type { Conversation } from '../../model';
 import type { Network } from '../../network';
 import { QrCode } from '../components/qr-code';
 import { Sheet } from '../components/sheet';
-import { mayInvite } from '../network/membership';
+import { Admins } from '../network/admins';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { LinkSheet } from './link-sheet';
@@ -16,8 +16,6 @@ interface Props {
 }
 
 const DAYS = [1, 7, 30];
-/** A node signs no longer links for the members of its network. */
-const MEMBERS_DAYS = [1, 7];
 const USES = [1, 25, 100];
 
 export function GroupInviteSheet({
@@ -26,15 +24,17 @@ export function GroupInviteSheet({
 }: Props & { conversation: Conversation }): JSX.Element {
   const parley = useParley();
   const network = parley.network.value;
+  const isForMembers = network?.role === 'member';
   return (
     <LinkSheet
       title={t('link.title', { title })}
-      text={!network || mayInvite(network) ? t('link.anyone') : t('link.membersOnly', { network: network.name })}
+      text={isForMembers ? t('link.membersOnly', { network: network.name }) : t('link.anyone')}
       source={{ chat: id, create: options => parley.links.forGroup(id, options) }}
-      days={network?.role === 'member' ? MEMBERS_DAYS : DAYS}
-      isAdmin
+      days={DAYS}
       onClose={onClose}
-    />
+    >
+      {isForMembers && <Admins onOpened={onClose} />}
+    </LinkSheet>
   );
 }
 
@@ -50,13 +50,12 @@ export function NetworkInviteSheet({ network, onClose }: Props & { network: Netw
       }}
       days={DAYS}
       uses={USES}
-      isAdmin
       onClose={onClose}
     />
   );
 }
 
-/** The user's own invite link. In a private network, each friend needs a new one. */
+/** The user's own invite link. In a private network only admins have one, and each friend needs a new one. */
 export function InviteSheet({ onClose }: Props): JSX.Element {
   const parley = useParley();
   const network = parley.network.value;
@@ -73,15 +72,21 @@ export function InviteSheet({ onClose }: Props): JSX.Element {
       </Sheet>
     );
   }
+  if (network.role !== 'admin') {
+    return (
+      <Sheet title={t('invite.friend')} text={t('invite.adminsOnly', { network: network.name })} onClose={onClose}>
+        <Admins onOpened={onClose} />
+      </Sheet>
+    );
+  }
   return (
     <LinkSheet
       title={t('invite.friend')}
-      text={t(mayInvite(network) ? 'invite.friend.text' : 'invite.adminsOnly', { network: network.name })}
+      text={t('invite.friend.text', { network: network.name })}
       source={{
         includes: link => link.leadsTo === 'people' && link.uses === 1 && link.maker?.address === me.address,
-        create: mayInvite(network) ? () => parley.links.forPerson() : undefined,
+        create: () => parley.links.forPerson(),
       }}
-      isAdmin={network.role === 'admin'}
       onClose={onClose}
     />
   );

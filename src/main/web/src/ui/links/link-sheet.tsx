@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Link } from '../../network';
 import { Button } from '../components/button';
@@ -26,12 +26,13 @@ interface Props {
   /** The terms that the user can choose from. */
   days?: readonly number[];
   uses?: readonly number[];
-  isAdmin: boolean;
+  /** What stands below the link. */
+  children?: ComponentChildren;
   onClose: () => void;
 }
 
 /** One of the user's invite links to share, and below it the other links of its kind. */
-export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }: Props): JSX.Element {
+export function LinkSheet({ title, text, source, days, uses, children, onClose }: Props): JSX.Element {
   const { link, spent, others, busy, problem, create, change, markShared, drop } = useLink(source);
   const friend = spent?.uses === 1 ? spent.joined[0] : undefined;
   const news = friend && (friend.name ? t('link.used.by', { name: nameOf(friend) }) : t('link.used.bySomeone'));
@@ -42,12 +43,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
   }, [link?.id, busy]);
   const turnOff = (chosen: Link): void =>
     present(close => (
-      <TurnOff
-        link={chosen}
-        isAdmin={isAdmin}
-        onDone={() => (chosen === link ? onClose() : drop(chosen))}
-        onClose={close}
-      />
+      <TurnOff link={chosen} onDone={() => (chosen === link ? onClose() : drop(chosen))} onClose={close} />
     ));
   return (
     <Sheet
@@ -75,10 +71,10 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
           <ShareButtons text={link.url} disabled={busy} onShared={markShared} />
         </>
       ) : (
-        busy && source.create && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
+        busy && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
       )}
       <ErrorMessage of={problem} />
-      {!link && !busy && source.create && (
+      {!link && !busy && (
         <Button
           look={friend ? 'soft' : 'main'}
           icon="link"
@@ -87,7 +83,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
           {t(friend ? 'link.another' : 'link.create')}
         </Button>
       )}
-      {link && source.create && (days || link.uses === 1) && (
+      {link && (days || link.uses === 1) && (
         <Card hint={days && others.length > 0 && t('link.hint')}>
           {days && (
             <Row label={t('link.days')}>
@@ -111,7 +107,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
           )}
           {link.used > 0 && <Row label={t('link.who')} detail={someNames(link.joined, link.used)} />}
           {(link.uses === 1 || link.used > 0) && (
-            // Somebody who was removed can come back only by a newer link.
+            // Somebody who was removed from a group can come back only by a newer link.
             <Row
               icon="add"
               label={t(link.uses === 1 ? 'link.another' : 'link.new')}
@@ -120,6 +116,7 @@ export function LinkSheet({ title, text, source, days, uses, isAdmin, onClose }:
           )}
         </Card>
       )}
+      {children}
       {link && (
         <Button look="destructive" onClick={() => turnOff(link)}>
           {t('link.off')}

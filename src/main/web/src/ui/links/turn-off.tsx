@@ -12,14 +12,12 @@ import { useManyJoins } from './use-many-joins';
 
 interface Props {
   link: Link;
-  /** The user may remove the people who came by the link. */
-  isAdmin: boolean;
   onDone: () => void;
   onClose: () => void;
 }
 
 /** Asks before a link is turned off, and offers to remove everybody who came by it. */
-export function TurnOff({ link, isAdmin, onDone, onClose }: Props): JSX.Element {
+export function TurnOff({ link, onDone, onClose }: Props): JSX.Element {
   const { links } = useParley();
   const [throwOut, setThrowOut] = useState(false);
   const { confirmed, attempt } = useManyJoins();
@@ -37,7 +35,7 @@ export function TurnOff({ link, isAdmin, onDone, onClose }: Props): JSX.Element 
       onConfirm={revoke}
       onClose={onClose}
     >
-      {isAdmin && link.used > 0 && (
+      {link.used > 0 && (
         <Card>
           <CheckRow
             label={t('link.off.all')}

@@ -14,8 +14,7 @@ export interface LinkSource {
   readonly chat?: ChatId;
   /** Which of the group's or network's links belong to this kind. */
   readonly includes?: (link: Link) => boolean;
-  /** Absent if the user may make no new links. */
-  readonly create?: (options: LinkOptions) => Promise<Link>;
+  readonly create: (options: LinkOptions) => Promise<Link>;
 }
 
 interface State extends Omit<Action, 'run'> {
@@ -47,7 +46,6 @@ export function useLink(source: LinkSource): State {
     (await links.list(source.chat)).filter(isListed).filter(source.includes ?? (() => true));
   const drop = (dropped: Link): void => setAll(known => known.filter(({ id }) => id !== dropped.id));
   const create = async (options: LinkOptions): Promise<void> => {
-    if (!source.create) return;
     const created = (unshared.current = await source.create(options));
     setAll(known => [created, ...known.filter(({ id }) => id !== created.id)]);
     setShownId(created.id);

@@ -1,8 +1,4 @@
 import type { Parley } from '../../model';
-import type { Network } from '../../network';
-
-/** Whether the user may bring new people into the network. */
-export const mayInvite = ({ role, settings }: Network): boolean => role === 'admin' || settings.membersInvite;
 
 /** Whether the server itself is no longer in its network. */
 export const isNodeRemoved = ({ problems }: Parley): boolean =>

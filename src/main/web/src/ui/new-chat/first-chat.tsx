@@ -7,7 +7,7 @@ import { FlagRow } from '../components/flag';
 import { PasteField } from '../links/paste-field';
 import { copyLink, opensElsewhere, shareLink } from '../links/share-link';
 import { showInviteSheet, showNetworkInviteSheet } from '../links/show-sheets';
-import { isOutside, mayInvite } from '../network/membership';
+import { isOutside } from '../network/membership';
 import { useParley } from '../shared/context';
 import { go } from '../shared/route';
 import { t } from '../shared/texts';
@@ -49,15 +49,13 @@ function InNetwork({ network }: { network: Network }): JSX.Element {
           {t('network.start')}
         </Button>
       )}
-      {mayInvite(network) && (
-        <Button
-          look={isAlone ? 'main' : 'soft'}
-          icon="addPerson"
-          onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}
-        >
-          {t(isAdmin ? 'network.invite' : 'invite.friend')}
-        </Button>
-      )}
+      <Button
+        look={isAlone ? 'main' : 'soft'}
+        icon="addPerson"
+        onClick={isAdmin ? () => showNetworkInviteSheet(network) : showInviteSheet}
+      >
+        {t(isAdmin ? 'network.invite' : 'invite.friend')}
+      </Button>
       {isAlone && (
         <Button look="soft" icon="group" onClick={() => go({ at: 'create', kind: 'group' })}>
           {t('create.group')}

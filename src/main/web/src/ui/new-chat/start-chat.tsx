@@ -16,11 +16,12 @@ interface StartChat extends Omit<Action, 'run'> {
 }
 
 /** Opens the chat with a person. Back then leads to the list, not to the page on which the person was found. */
-export function useStartChat(): StartChat {
+export function useStartChat(onOpened?: () => void): StartChat {
   const parley = useParley();
   const { run, ...state } = useAction();
   const start = async (address: Address): Promise<void> => {
     const chat = await parley.people.dialog(address);
+    onOpened?.();
     (route.peek().at === 'list' ? go : startOver)({ at: 'chat', chat });
   };
   return { ...state, start: address => void run(() => start(address)) };
