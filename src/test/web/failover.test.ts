@@ -8,6 +8,7 @@ import { base64, concat, unhex, utf8 } from 'engine/bytes';
 import type { WireNetwork, WireNode } from 'engine/network/state';
 import { Api } from 'engine/node/api';
 import { addressOfPeer, configuredNodes } from 'engine/node/node-list';
+import { sendOps } from 'engine/op-sender';
 import { hlcAt, identityContent, messageContent, messageId, opContent, opId } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
 import type { Parley } from 'model';
@@ -21,12 +22,13 @@ import {
   connected,
   databaseOf,
   dialog,
+  editDocuments,
   localNode,
   openGroup,
   say,
   texts,
 } from './people';
-import { codeOf } from './private-network';
+import { apiOf, codeOf } from './private-network';
 import { startProxy } from './proxy';
 import { behindProxy, firstNode, listOf, twoNodesLink, usesNode } from './two-nodes';
 import { idle, until } from './wait.mjs';
@@ -231,7 +233,8 @@ describe('a private network of two nodes', () => {
     await messageWith(atRui, 'two');
     await say(atRui, 'three');
     assert.equal(rui.connection.value.elsewhere!.isHomeRemoved, false);
-    assert.ok(rui.me.value!.invitation.startsWith(secondUrl));
+    const link = await rui.links.forGroup(await rui.groups.create('group', 'Pair', []));
+    assert.ok(link.url!.startsWith(secondUrl));
     const operator = await rui.operate();
     await operator.refresh();
     assert.ok(operator.view.value.silentSince);
@@ -346,7 +349,9 @@ describe('a private network of two nodes', () => {
     await ida.joining.join(codeOf(await ada.links.forNetwork()), 'Ida');
     await until(() => list.value?.nodes.length === 2, 'both nodes');
 
-    await (await ada.admin()).removeNode(first.address);
+    const api = await apiOf(ada, firstNode);
+    const { heads } = await api.get<{ heads: string[] }>(`/groups/${network}/members`);
+    await sendOps(api, network, [{ op: 'remove', target: first.address, role: 'node', kind: 'network' }], heads);
 
     await until(() => rui.connection.value.elsewhere?.isHomeRemoved, 'the advice to move');
     await usesNode(rui, secondUrl);

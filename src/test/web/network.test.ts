@@ -3,10 +3,14 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { base64 } from 'engine/bytes';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
+import { JoinLink } from 'engine/network/link';
+import { sendOps } from 'engine/op-sender';
+import { writeTerms } from 'engine/terms';
 import type { WireIdentity, WireMessage } from 'engine/wire';
 import type { Parley } from 'model';
 import type { Admin } from 'network';
 import { Node, privateNetwork } from './nodes.mjs';
+import { random } from './environment';
 import { fileWith, newFile } from './files';
 import {
   addressOf,
@@ -163,7 +167,7 @@ test('a join whose answer was lost is completed after a reload, although the lin
   );
 });
 
-test('a removed member keeps the history, and is let in again by a new link or by an admin', async () => {
+test('a removed member keeps the history, and is let in again by an admin, but by no link', async () => {
   const gus = await colleague('Gus');
   const chat = await dialog(gus, ada);
   await say(chat, 'Before');
@@ -178,7 +182,9 @@ test('a removed member keeps the history, and is let in again by a new link or b
   await restored.account.startWithWords(words!, { anyway: true });
   await until(() => isOutside(restored).value, 'that the restored account is out');
 
-  await gus.joining.join(codeOf(await ada.links.forNetwork()));
+  await assert.rejects(gus.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
+  await admin.add([addressOf(gus)]);
+  await connected(gus);
   assert.equal(gus.network.value?.name, 'Riverside');
   await say(chat, 'After');
   await until(() => previewIn(restored, chat.id) === 'After' && !isOutside(restored).value, 'the other device');
@@ -201,13 +207,15 @@ test('somebody who was removed and purged while away is not called a member, and
   const api = await apiOf(ada, privateNode);
   const { blob } = await api.get<WireIdentity>(path);
   await closeTabs(before);
-  await admin.remove(her, { purge: true });
+  await admin.remove(her, { withUsedLinks: false, purge: true });
   await assert.rejects(api.get(path), { code: 'not_found' });
 
   const pia = await browser(privateNode, databaseOf(before));
   assert.equal((await pia.joining.look(codeOf(old))).joined, false);
   await assert.rejects(pia.joining.join(codeOf(old)), endedBy('removed'));
-  await pia.joining.join(codeOf(await ada.links.forNetwork()));
+  const isListed = async () => (await admin.overview()).outsiders.some(({ person }) => person.address === her);
+  await until(isListed, 'her among the former members');
+  await admin.add([her]);
   await connected(pia);
 
   assert.deepEqual(pia.problems.value, []);
@@ -235,7 +243,8 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
   const marked = () => members.value.flatMap(({ person }) => (person.outside ? person.address : []));
   assert.deepEqual(marked(), [her]);
 
-  await sue.joining.join(codeOf(await ada.links.forNetwork()));
+  await admin.add([her]);
+  await connected(sue);
   await dialog(ole, sue);
   await until(() => !conversation.value.peer!.outside, 'that the mark is gone');
   await until(() => !rowOf(sue, own)?.role, 'that she knows of the other removal');
@@ -262,26 +271,46 @@ test('one request finds out who in a list of members is not in the network', asy
   assert.equal(paths.filter(path => path.includes('/members?limit=500')).length, 1);
 });
 
-test('those whom somebody has let in are found through former members and revoked links', async () => {
-  const first = await colleague('First');
-  const second = await newcomer('Second', await first.links.forPerson());
-  const link = await second.links.forPerson();
-  const third = await newcomer('Third', link);
-  const fourth = await joinQuietly(await third.links.forPerson());
-  const letInBy = async (key: string) => (await admin.leftovers(key)).letIn.map(({ address }) => address);
-  assert.deepEqual(await letInBy(addressOf(first)), [addressOf(second), addressOf(third), fourth]);
-
-  await ada.links.revoke(link);
-  await admin.remove(addressOf(second));
-
-  assert.deepEqual(await letInBy(addressOf(first)), [addressOf(third), fourth]);
-  const node = (await admin.overview()).nodes.find(({ isThis }) => isThis)!;
-  assert.ok((await letInBy(node.address)).includes(addressOf(third)));
-  await admin.remove(addressOf(first), { withLetIn: true });
+test('a removal ends the link that the person came by, and those who came by it too stay', async () => {
+  const [used, unrelated] = [await ada.links.forNetwork({ uses: 5 }), await ada.links.forNetwork({ uses: 5 })];
+  const [gone, other] = [await joinQuietly(used), await joinQuietly(used)];
   assert.deepEqual(
-    (await everybody()).filter(one => [addressOf(first), addressOf(third), fourth].includes(one)),
-    [],
+    (await admin.leftovers(gone)).usedLinks.map(({ id }) => id),
+    [used.id],
   );
+
+  await admin.remove(gone);
+
+  await assert.rejects(joinQuietly(used), { code: /invitation_ended|not_invited/ });
+  await joinQuietly(unrelated);
+  assert.ok((await everybody()).includes(other));
+});
+
+test('with an admin go those whom she has let in and their new accounts, but not whom these have let in', async () => {
+  const promoted = await joinQuietly(await ada.links.forNetwork());
+  const first = await newAdmin('First', ada);
+  const second = await newAdmin('Second', first);
+  const third = await joinQuietly(await second.links.forPerson());
+  const link = await first.links.forPerson();
+  const renewed = await newcomer('Renewed', link);
+  await renewed.lostDevice.lockOut();
+  await ada.links.revoke(link);
+  await (await first.admin()).setRole(promoted, 'admin');
+  const direct = [second, renewed].map(addressOf).sort();
+
+  assert.deepEqual(
+    (await admin.leftovers(addressOf(first))).letIn.map(({ address }) => address),
+    direct,
+  );
+  await admin.remove(addressOf(first), { withLetIn: true });
+
+  const left = await everybody();
+  assert.deepEqual(
+    [addressOf(first), ...direct, third, promoted].filter(one => left.includes(one)),
+    [third, promoted],
+  );
+  await until(() => isOutside(second).value, 'that he is out');
+  await assert.rejects(second.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
 });
 
 test('a node that is no longer in its network says so, until it is back', async context => {
@@ -437,6 +466,27 @@ test('a link for a node lets no person in, and its node can be removed', async (
 
   assert.deepEqual(await others(), []);
   assert.ok(!(await ada.links.list()).some(({ id }) => id === link.id), 'its link is revoked');
+});
+
+test('attack: a node does not stay in under a second key, also if its link was revoked before', async () => {
+  // An honest node refuses the second use of a real link for a node, so this one has no limit.
+  const api = await apiOf(ada, privateNode);
+  const { id } = await api.get<{ id: string }>('/network');
+  const { heads } = await api.get<{ heads: string[] }>(`/groups/${id}/members`);
+  const link = JoinLink.derive(random(32), 'network', id, 0);
+  const terms = writeTerms({ forNodes: new Uint8Array() });
+  await sendOps(api, id, [{ op: 'add', target: link.address, role: 'invitation', kind: 'network', terms }], heads);
+  const url = link.url(privateNode);
+  const [node, twin] = [await joinQuietly({ url }, 'node'), await joinQuietly({ url }, 'node')];
+  await ada.links.revoke((await ada.links.list()).find(one => one.id === link.address)!);
+  assert.deepEqual((await admin.leftovers(node)).nodes, [{ address: twin }]);
+
+  await admin.removeNode(node);
+
+  assert.deepEqual(
+    (await admin.overview()).nodes.map(({ isThis }) => isThis),
+    [true],
+  );
 });
 
 test('a file above the quota fails with the limit, and a text goes on', async context => {

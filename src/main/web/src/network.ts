@@ -147,7 +147,7 @@ export interface NetworkNode {
   readonly strangers?: 'most' | 'some';
 }
 
-/** Somebody who has records on the nodes, but is not in the network. */
+/** Somebody who is not in the network, but has records on the nodes or was removed. */
 export interface Outsider {
   readonly person: Person;
   readonly standing: 'former' | 'stranger';
@@ -174,13 +174,19 @@ export interface Purge {
 
 /** What a removal would leave behind. */
 export interface Leftovers {
-  /** The people whom the person or node has let in, those whom these have let in, and so on. */
+  /** The people whom the person or node has let in, and the new accounts of those. */
   readonly letIn: readonly Person[];
-  /** Live links of others that the person could know. */
+  /** The live links by which the person came. */
+  readonly usedLinks: readonly Link[];
+  /** Further live links of others that the person or node could know. */
   readonly links: readonly Link[];
+  /** The other nodes that came by the node's link. They are always removed with it. */
+  readonly nodes: readonly Pick<NetworkNode, 'address' | 'name' | 'url'>[];
 }
 
 export interface RemoveOptions {
+  /** Also revokes `Leftovers.usedLinks`. That is the default. */
+  readonly withUsedLinks?: boolean;
   /** Also removes those in `Leftovers.letIn`. */
   readonly withLetIn?: boolean;
   /** Also revokes `Leftovers.links`. */
@@ -191,7 +197,7 @@ export interface RemoveOptions {
   readonly confirmed?: boolean;
 }
 
-/** What the admins of a private network can do. No action needs the roster's ops, so all work in a flooded roster too. */
+/** What the admins of a private network can do. A removal works without the roster's ops too, as in a flooded roster. */
 export interface Admin {
   overview(): Promise<Overview>;
   rename(name: string): Promise<void>;

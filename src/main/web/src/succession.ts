@@ -56,7 +56,7 @@ export interface LostAccount {
   readonly wasAdmin: boolean;
   /** The accounts that have claimed its place and are still in the network. */
   readonly followers: readonly Person[];
-  /** The people whom it or they have let in, and so on, the latest first. */
+  /** The people whom it or they have let in, and the new accounts of those, the latest first. */
   readonly letIn: readonly { readonly person: Person; readonly since: Time }[];
 }
 

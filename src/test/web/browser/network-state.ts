@@ -176,7 +176,15 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
       called('setNetworkRole', address, role);
       people = people.map(one => (one.person.address === address ? { ...one, role } : one));
     },
-    leftovers: async address => ({ letIn: letInBy(address), links: roster.links.slice(0, 1) }),
+    leftovers: async address => {
+      const isNode = overview.nodes.some(one => one.address === address);
+      return {
+        letIn: letInBy(address),
+        usedLinks: isNode ? [] : roster.links.slice(0, 1),
+        links: roster.links.slice(1, 2),
+        nodes: isNode ? [{ address: addressOf(904), name: 'Shed' }] : [],
+      };
+    },
     remove: async (address, options) => {
       called('removeFromNetwork', address, ...flags(options));
       people = people.filter(one => one.person.address !== address);

@@ -22,6 +22,7 @@ test('an admin on a phone sees which node brings strangers’ data, and removes 
     await page.getByRole('heading', { name: /Data from strangers is coming from .Ben’s Raspberry Pi/ }).waitFor();
     assert.match(await card(page, 'Nodes').locator('.row').first().textContent(), /Raspberry Pi.*4\.1 GB/);
     await press('Remove node')(page);
+    await see(/joined with its link are removed too: .Shed/)(page);
     await confirm(page, 'Remove and delete data');
     await page.getByRole('heading', { name: 'Parley is working' }).waitFor();
     assert.deepEqual(await changes(page), ['removeNode purge']);
@@ -75,12 +76,12 @@ test('an admin changes a role, and removes a person with what was selected', () 
     await press(/Options for .Ada/)(page);
     await choose('Remove from network')(page);
     await page.getByLabel('people who joined through them').check();
-    await page.getByLabel('Turn off 1 invite link').check();
+    await page.getByLabel('Turn off 1 other invite link').check();
     await confirm(page, 'Remove');
     await page.getByRole('button', { name: /Options for .Ada/ }).waitFor({ state: 'detached' });
     assert.deepEqual(await changes(page), [
       `setNetworkRole ${ADA} member`,
-      `removeFromNetwork ${ADA} withLetIn withLinks`,
+      `removeFromNetwork ${ADA} withUsedLinks withLetIn withLinks`,
     ]);
   }));
 

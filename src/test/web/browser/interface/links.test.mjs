@@ -7,6 +7,7 @@ import {
   inviteFriend,
   groupLink,
   groupLinks,
+  notInvited,
   offline,
   privateServer,
   removed,
@@ -121,12 +122,14 @@ test('a hostile link for a node cannot add to the command', () =>
     assert.equal(command, "parley node --join 'https://club.example/%27;reboot;%27/#join=node'");
   }));
 
-test('somebody who was removed reads on, cannot write, and can paste a new link', () =>
+test('somebody who was removed reads on and cannot write, and only somebody who was never in is offered to paste a link', () =>
   visit('', {}, async page => {
     await removed(page);
-    await see('An admin removed you')(page);
+    await see('ask an admin to add you again')(page);
+    assert.equal(await page.getByRole('button', { name: 'Paste an invite link' }).count(), 0);
     await chat('Ada')(page);
     await see('no longer in this network')(page);
+    await notInvited(page);
     await press('Paste an invite link')(page);
     await paste(page, linkTo(page, 'network'));
     await press(/^Join/)(page);
@@ -205,7 +208,10 @@ test('a member who wants to invite a friend gets no link, but the chat with an a
     await see('Only admins can invite people')(page);
     assert.deepEqual(await calls(page), []);
     assert.equal(await page.getByRole('dialog').locator('.row').count(), 2);
-    await page.getByRole('dialog').getByRole('button', { name: /Ada Ferreira/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /Ada Ferreira/ })
+      .click();
     await page.getByRole('region', { name: /Ada Ferreira/ }).waitFor();
     assert.equal(await page.getByRole('dialog').count(), 0);
   }));

@@ -3,6 +3,7 @@ import { chat, details, dialog, goTo, inNetwork, press, see, steps } from './ste
 export const privateServer = page => page.evaluate(() => (window.parley.access.value = 'private'));
 export const removed = page =>
   page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited', removed: true }]));
+export const notInvited = page => page.evaluate(() => (window.parley.problems.value = [{ code: 'not_invited' }]));
 export const adaLeft = page => page.evaluate(() => window.parley.depart(window.people.ada));
 export const offline = page =>
   page.evaluate(() => {
@@ -24,9 +25,19 @@ export const groupLinks = changes => page =>
     }));
   }, changes);
 
-export const inviteFriend = steps(inNetwork({ role: 'admin' }), goTo({ at: 'begin' }), press('Invite a friend'), see('Works once'));
+export const inviteFriend = steps(
+  inNetwork({ role: 'admin' }),
+  goTo({ at: 'begin' }),
+  press('Invite a friend'),
+  see('Works once'),
+);
 
-export const inviteAsMember = steps(inNetwork(), goTo({ at: 'begin' }), press('Invite a friend'), see('Message an admin'));
+export const inviteAsMember = steps(
+  inNetwork(),
+  goTo({ at: 'begin' }),
+  press('Invite a friend'),
+  see('Message an admin'),
+);
 
 /** Ada uses the newest link, and the user comes back to the page. */
 export const friendJoins = page =>
@@ -61,7 +72,8 @@ export default [
   ['private server', '?welcome', steps(privateServer, see('private network'))],
   ['join with an account', '#join=group', see('14 members')],
   ['used link with an account', '#join=used', see('for a new link')],
-  ['removed', '', steps(removed, press('Paste an invite link'), dialog)],
+  ['removed', '', steps(removed, see('add you again'))],
+  ['not invited', '', steps(notInvited, press('Paste an invite link'), dialog)],
   ['alone in the network', '', steps(inNetwork({ people: 1, role: 'admin' }), noChats, see('only one here'))],
   ['group link', '', steps(groupLink, qr)],
   [

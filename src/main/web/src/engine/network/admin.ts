@@ -15,6 +15,7 @@ import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../bytes';
 import { filesOf } from '../content';
 import { isSealed } from '../e2ee/sealed';
+import { within } from '../environment';
 import { reportIfUnexpected, tolerate } from '../errors';
 import { roleOf } from '../group';
 import { clean } from '../names';
@@ -23,7 +24,7 @@ import type { Change, SendOptions } from '../op-sender';
 import { filePurgeId } from '../records';
 import type { Chat } from '../store/documents';
 import { describeLost, undoLost } from '../succession/lost-account';
-import { namedBy, verifyRoster } from '../succession/roster';
+import type { KeyChanges } from '../succession/rules';
 import { MAX_TERMS_BYTES, writeTerms } from '../terms';
 import type { User } from '../user';
 import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../wire';
@@ -32,13 +33,12 @@ import { Directory } from './directory';
 import {
   askingFirst,
   changeAsAdmin,
-  endLink,
   explained,
   type Invitation,
   invitationsOf,
+  MAX_NAMED_UNASKED,
   type Place,
 } from './invitations';
-import { findLetIn } from './inviters';
 import { LinkActions } from './links';
 import type { WireNode } from './state';
 import { unusedGroupsOf } from './unused-groups';
@@ -48,6 +48,8 @@ const MAX_OUTSIDERS = 100;
 const MAX_NAMES = 256;
 /** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
 const STRANGERS_MATTER_BYTES = 100_000;
+/** The first look at a large roster takes longer than the admin's page should wait. */
+const ROSTER_WAIT_MS = 3_000;
 const MAX_ROUNDS = 3;
 /** The type and the length of a term. */
 const TERM_HEAD_BYTES = 3;
@@ -59,15 +61,19 @@ const removal = (target: Address, role: Change['role'] = 'member'): RosterChange
 /** Whether a node has published its identity, and no way to reach it. */
 const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
 
+const labelOf = ({ address, name, url }: WireNode): Leftovers['nodes'][number] => ({
+  address,
+  ...(name && { name: clean(name) }),
+  ...(url?.match(/^https?:\/\//) && { url }),
+});
+
 function nodeOf(node: WireNode, all: readonly WireNode[], { peers, strangers }: WireStorage): NetworkNode {
   const peer = peers.find(({ address }) => address === node.address);
   const ofStrangers = peer?.stranger_bytes ?? 0;
   const broughtMost = peers.every(other => other.stranger_bytes <= ofStrangers);
   return {
-    address: node.address,
+    ...labelOf(node),
     ...(node.peer_id && { peerId: node.peer_id }),
-    ...(node.name && { name: clean(node.name) }),
-    ...(node.url?.match(/^https?:\/\//) && { url: node.url }),
     isThis: node.this === true,
     connected: node.connected === true,
     ...(!node.this && onlyDials(node) && onlyDials(all.find(one => one.this)) && { isOutOfReach: true }),
@@ -107,17 +113,26 @@ export class AdminActions implements Admin {
     });
   }
 
+  /** Undefined if the ops cannot be read. Whoever has flooded the roster must still be removable. */
+  private verifiedRoster(): Promise<KeyChanges | undefined> {
+    return this.user.rosterWatch.verify().catch(tolerate(this.session.env));
+  }
+
   overview(): Promise<Overview> {
     return explained(this.session.env, async () => {
       const storageOf = (standing: string) =>
         this.session.api.get<WireStorage>(`/network/storage?standing=${standing}&limit=${MAX_OUTSIDERS}`);
-      const [{ nodes }, former, strangers] = await Promise.all([
+      const [{ nodes }, former, strangers, verified] = await Promise.all([
         this.user.network.refresh(),
         storageOf('former'),
         storageOf('stranger'),
+        within(this.session.env, ROSTER_WAIT_MS, this.verifiedRoster()),
       ]);
+      // The node does not list those whose data was purged.
+      const purged = (verified?.removed ?? []).filter(key => !former.authors.some(({ address }) => address === key));
       const outsiders = [
         ...former.authors.map(author => ({ ...author, standing: 'former' as const })),
+        ...purged.map(address => ({ address, bytes: 0, standing: 'former' as const })),
         ...strangers.authors.map(author => ({ ...author, standing: 'stranger' as const })),
       ]
         .filter(({ address }) => isAddress(address))
@@ -166,24 +181,45 @@ export class AdminActions implements Admin {
 
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
-      const { letIn, links } = await this.findLeftovers(personOrNode);
+      const { letIn, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
       await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+      const actions = new LinkActions(this.user);
+      const listed = (await this.user.network.refresh()).nodes;
       return {
         letIn: letIn.map(address => this.user.people.at(address).peek()),
-        links: await new LinkActions(this.user).showAll(links),
+        usedLinks: await actions.showAll(usedLinks.filter(one => !one.for_nodes)),
+        links: await actions.showAll(links),
+        nodes: nodes.map(address => labelOf(listed.find(one => one.address === address) ?? { address })),
       };
     });
   }
 
-  private async findLeftovers(key: Address): Promise<{ letIn: Address[]; links: Invitation[] }> {
-    const members = await Directory.of(this.user).members();
-    const invitations = await invitationsOf(this.session, this.roster.id);
+  /** The signed ops say who came by whom. Without them, the node's lists have to do. */
+  private async findLeftovers(key: Address) {
+    const { session } = this;
+    const directory = Directory.of(this.user);
+    const [verified, members, invitations] = await Promise.all([
+      this.verifiedRoster(),
+      directory.members(),
+      invitationsOf(session, this.roster.id).catch(tolerate(session.env, [])),
+    ]);
+    const own = new Set(invitations.filter(one => [one.author, one.maker].includes(key)).map(one => one.address));
+    const listed = members.filter(({ added_by: by, inviter }) => by === key || inviter === key || own.has(by));
+    const nodes = verified?.nodesWith(key) ?? [];
+    const letIn = await directory.removable(verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address));
+    const used = verified?.linksUsedBy(key) ?? [];
+    const isUsed = ({ address, joined }: Invitation): boolean => used.includes(address) || joined.includes(key);
     const isNode = !members.some(({ address }) => address === key);
-    const isOwn = ({ author, maker }: Invitation): boolean => author === key || maker === key;
-    const letIn = await findLetIn(this.user, key, members, invitations);
-    // A link for several people gets around. A node can read any link that is opened in its page.
-    const links = invitations.filter(one => one.state === 'live' && !isOwn(one) && (isNode || one.uses !== 1));
-    return { letIn, links };
+    const others = invitations.filter(one => !own.has(one.address));
+    return {
+      letIn: letIn.map(({ address }) => address).filter(one => one !== key),
+      // A node can sign joins with the key of its link until that is revoked, also if it is used up.
+      usedLinks: others.filter(one => isUsed(one) && (one.state === 'live' || one.for_nodes)),
+      // A link for several people gets around. A node can read any link that is opened in its page.
+      links: others.filter(one => one.state === 'live' && !isUsed(one) && (isNode || one.uses !== 1)),
+      nodes,
+      followers: verified?.followersOf(key, session.self) ?? [],
+    };
   }
 
   remove(person: Address, options: RemoveOptions = {}): Promise<string[]> {
@@ -217,45 +253,38 @@ export class AdminActions implements Admin {
     });
   }
 
-  private expel(change: RosterChange, { withLetIn, withLinks, purge, confirmed }: RemoveOptions): Promise<string[]> {
+  private expel(change: RosterChange, options: RemoveOptions): Promise<string[]> {
+    const { withUsedLinks = true, withLetIn, withLinks, purge, confirmed } = options;
     return this.write(async () => {
       const { session, roster } = this;
       const { target, role } = change;
-      const { letIn, links } = withLetIn || withLinks ? await this.findLeftovers(target) : { letIn: [], links: [] };
+      const isNode = role === 'node';
+      const before = await this.findLeftovers(target);
+      const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
       const actions = new LinkActions(this.user);
-      if (withLinks) for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
-      if (role === 'node') await this.revokeLinksOf(target, confirmed);
-      if (withLetIn) {
-        // An op that is after none of the joins makes all of them void, however many they are.
-        await changeAsAdmin(session, roster, [change], { undo: true }).catch(e => {
-          if (!(e instanceof ApiError && (e.code === 'stale_prev' || e.code === 'not_found'))) throw e;
-        });
-      }
-      const own = role === 'node' ? [] : [target, ...(await this.successorsOf(target))];
-      const people = [...new Set([...own, ...(withLetIn ? letIn : [])])];
+      for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
+      // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
+      // one by one instead, since only that keeps them from joining again.
+      const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
+      await changeAsAdmin(session, roster, [change], isFlood ? { undo: true } : askingFirst(session, confirmed)).catch(
+        e => {
+          if (!(e instanceof ApiError && (e.code === 'not_found' || (isFlood && e.code === 'stale_prev')))) throw e;
+        },
+      );
+      // Until now, the key could let in more.
+      const { letIn, nodes, followers } = await this.findLeftovers(target);
+      const others = withLetIn ? [...before.letIn, ...letIn] : [];
+      const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
       const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
-      const staysNode =
-        role === 'node' && (await this.user.network.refresh()).nodes.some(one => one.address === target);
-      const rest = [...(staysNode ? [change] : []), ...people.filter(one => present.has(one)).map(one => removal(one))];
+      const staysNode = isNode && (await this.user.network.refresh()).nodes.some(one => one.address === target);
+      const rest = [
+        ...people.filter(one => present.has(one)).map(one => removal(one)),
+        ...[...(staysNode ? [target] : []), ...nodes].map(one => removal(one, 'node')),
+      ];
       await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
-      if (purge)
-        await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: role === 'node' }));
+      if (purge) await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: isNode }));
       return this.removeFromGroups(people);
     });
-  }
-
-  /** The roster's ops are read only if the key has named a successor. */
-  private async successorsOf(key: Address): Promise<Address[]> {
-    if ((await namedBy(this.user, key)).length === 0) return [];
-    return (await verifyRoster(this.user)).followersOf(key, this.session.self);
-  }
-
-  /** A node keeps the key of the link that it came by, and could sign in another node with it. */
-  private async revokeLinksOf(node: Address, confirmed?: boolean): Promise<void> {
-    // A node that has made the list unreadable must still be removable.
-    const links = await invitationsOf(this.session, this.roster.id).catch(tolerate(this.session.env, []));
-    for (const { address } of links.filter(one => one.for_nodes && one.joined.includes(node)))
-      await endLink(this.session, this.roster, address, confirmed);
   }
 
   /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */

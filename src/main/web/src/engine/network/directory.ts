@@ -82,6 +82,14 @@ export class Directory {
     return all;
   }
 
+  /** These people without those whom the user cannot remove: the user, senior admins, and who is not in the network. */
+  async removable(people: readonly Address[]): Promise<WireColleague[]> {
+    const members = await this.members();
+    const own = members.find(({ address }) => address === this.user.session.self);
+    const wanted = new Set(people);
+    return members.filter(one => wanted.has(one.address) && (one.rank ?? Infinity) > (own?.rank ?? -1) && one !== own);
+  }
+
   private async fetch(): Promise<Listing> {
     const members = await this.members();
     // Few names are cheap, so they are always fresh.

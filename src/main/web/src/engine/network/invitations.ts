@@ -13,7 +13,7 @@ const DAY = 86_400_000;
 /** The node lists up to 100 links on a page. */
 const MAX_PAGES = 50;
 /** The most ops of links and nodes that the user's ops name in a day without asking. What is named stays for good. */
-const MAX_NAMED_UNASKED = 200;
+export const MAX_NAMED_UNASKED = 200;
 
 /** A group, a channel or the roster. */
 export interface Place {

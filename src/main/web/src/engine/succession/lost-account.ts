@@ -3,8 +3,6 @@ import type { Address, Time } from '../../model';
 import type { LostAccount } from '../../succession';
 import { tolerate } from '../errors';
 import { Directory } from '../network/directory';
-import { invitationsOf } from '../network/invitations';
-import { findLetIn } from '../network/inviters';
 import { sendOps } from '../op-sender';
 import { planUndo } from '../undo';
 import type { User } from '../user';
@@ -15,17 +13,12 @@ const MAX_NAMES = 256;
 
 export async function describeLost(user: User, key: Address): Promise<LostAccount> {
   const changes = await verifyRoster(user);
-  const members = await Directory.of(user).members();
-  const invitations = await invitationsOf(user.session, user.network.roster!.id);
   const earlier = new Set<Address>();
   for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))
     earlier.add(old);
   const keys = [key, ...changes.followersOf(key)];
-  const reached = new Set<Address>();
-  for (const one of keys) (await findLetIn(user, one, members, invitations)).forEach(found => reached.add(found));
-  const letIn = members
-    .filter(({ address }) => reached.has(address) && !keys.includes(address))
-    .sort((a, b) => b.since_ts - a.since_ts);
+  const others = keys.flatMap(one => changes.letInBy(one)).filter(one => !keys.includes(one));
+  const letIn = (await Directory.of(user).removable(others)).sort((a, b) => b.since_ts - a.since_ts);
   const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
   await user.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(user.session.env));
   const person = (address: Address) => user.people.at(address).peek();

@@ -1,4 +1,4 @@
-/** Verifies the roster's ops. They are fetched only after the node has said that somebody the user knows is gone. */
+/** Verifies the roster's ops. A member fetches them only after the node has said that somebody they know is gone. */
 import { type Address, Refusal } from '../../model';
 import type { Op } from '../group';
 import type { Edit } from '../store/database';

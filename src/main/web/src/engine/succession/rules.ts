@@ -1,4 +1,7 @@
-/** Which keys are out of a private network, and which key follows which. A pure function of the roster's signed ops. */
+/**
+ * Which keys are out of a private network, who has let them in, and which key follows which. A pure function of the
+ * roster's signed ops.
+ */
 import type { Address, ChatId, Time } from '../../model';
 import { hex } from '../bytes';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
@@ -30,6 +33,9 @@ export class KeyChanges {
   private readonly invitations = new Map<Address, Grant[]>();
   /** The joins that count, by the add of their invitation. */
   private readonly joins = new Map<string, Grant[]>();
+  /** The adds that count and that a key has signed, by that key. */
+  private readonly signed = new Map<Address, Grant[]>();
+  private readonly byId: ReadonlyMap<string, Op>;
   private readonly consents = new Map<Op, boolean>();
 
   constructor(
@@ -37,10 +43,11 @@ export class KeyChanges {
     private readonly state: GroupState,
     ops: readonly Op[],
   ) {
-    const byId = new Map(ops.map(op => [op.op_id, op]));
+    this.byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
     for (const grant of state.grants) {
-      const op = byId.get(grant.add)!;
+      const op = this.byId.get(grant.add)!;
+      append(this.signed, op.author, grant);
       const old = grant.role === 'invitation' && addressIn(op, Term.replaces);
       if (old) append(this.invitations, old, grant);
       if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
@@ -62,9 +69,20 @@ export class KeyChanges {
     return this.byAdmins(key).length > 0 && held.every(({ byLink }) => byLink);
   }
 
+  /** Only an admin's own add brings a removed key back. A link does not, since a hostile node can sign one. */
+  isRemoved(key: Address): boolean {
+    const adds = membershipsOf(this.state, key);
+    return adds.some(({ isRemoved }) => isRemoved) && adds.every(({ isRemoved, byLink }) => isRemoved || byLink);
+  }
+
+  /** The removed keys whose owners have no other, the latest to join first. */
+  get removed(): Address[] {
+    return [...this.state.byUser.keys()].filter(key => this.isRemoved(key) && !this.isRetired(key)).reverse();
+  }
+
   /** A key that was never added is not out: a node could simply withhold its join. */
   isOut(key: Address): boolean {
-    return this.isRetired(key) || (this.state.byUser.has(key) && !roleOf(this.state, key));
+    return this.isRetired(key) || this.isRemoved(key) || (this.state.byUser.has(key) && !roleOf(this.state, key));
   }
 
   isMember(key: Address): boolean {
@@ -73,6 +91,34 @@ export class KeyChanges {
 
   wasAdmin(key: Address): boolean {
     return membershipsOf(this.state, key).some(({ role }) => role === 'admin');
+  }
+
+  /** The links by which a person or a node has joined. */
+  linksUsedBy(key: Address): Address[] {
+    return this.state.grants
+      .filter(({ user, role, byLink }) => user === key && byLink && role !== 'invitation')
+      .map(({ add }) => this.byId.get(add)!.author);
+  }
+
+  /** Whom a key has let in, by its own adds or by its links, and the keys that have followed those. */
+  letInBy(key: Address): Address[] {
+    const byLinks = this.state.grants
+      .filter(({ role, add, addedBy }) => role === 'invitation' && [addedBy, this.byId.get(add)!.author].includes(key))
+      .flatMap(({ add }) => this.joins.get(add) ?? []);
+    return [...(this.signed.get(key) ?? []), ...byLinks]
+      .filter(({ user, role, from }) => !isLimited(role) && !roleOf(this.state, user, from - 1n))
+      .flatMap(({ user }) => [user, ...this.followersOf(user)]);
+  }
+
+  /**
+   * The other nodes that are in only by a link that this node came by. It keeps that link's key and can sign any join
+   * with it, also that of an honest node, which therefore stays.
+   */
+  nodesWith(node: Address): Address[] {
+    const joins = new Set(this.linksUsedBy(node).flatMap(link => this.signed.get(link)!));
+    const open = this.state.grants.filter(({ role, until }) => role === 'node' && until === undefined);
+    const staying = new Set(open.filter(add => !joins.has(add)).map(({ user }) => user));
+    return [...new Set(open.map(({ user }) => user))].filter(one => one !== node && !staying.has(one));
   }
 
   private hasConsent(leave: Op): boolean {

@@ -4,6 +4,7 @@ import type { Address } from '../../model';
 import { type Cancel, within } from '../environment';
 import { tolerate } from '../errors';
 import type { User } from '../user';
+import type { KeyChanges } from './rules';
 
 /** No event tells of changes in the roster. */
 const CHECK_ALL_MS = 5 * 60_000;
@@ -13,7 +14,7 @@ const PATIENCE_MS = 10_000;
 
 export class RosterWatch {
   private running: Promise<unknown> = Promise.resolve();
-  private queued: Promise<void> | undefined;
+  private queued: Promise<KeyChanges> | undefined;
   private verified = 0;
 
   constructor(private readonly user: User) {}
@@ -23,11 +24,12 @@ export class RosterWatch {
   }
 
   /** Looks at the roster's ops, with a request that starts after this call. */
-  private verify(): Promise<void> {
+  verify(): Promise<KeyChanges> {
     this.queued ??= this.running.then(async () => {
       this.queued = undefined;
-      await (await import('./roster')).verifyRoster(this.user);
+      const changes = await (await import('./roster')).verifyRoster(this.user);
       this.verified = this.user.session.env.now();
+      return changes;
     });
     this.running = this.queued.catch(() => undefined);
     return this.queued;

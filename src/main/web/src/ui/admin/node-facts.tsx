@@ -11,10 +11,10 @@ export const bringsStrangers = (node: NetworkNode): boolean => node.strangers !=
 
 export const isSuspect = (node: NetworkNode): boolean => node.strangers === 'most';
 
-export const hostOfNode = ({ url }: NetworkNode): string | undefined =>
+export const hostOfNode = ({ url }: Pick<NetworkNode, 'url'>): string | undefined =>
   url && URL.canParse(url) ? new URL(url).host : undefined;
 
-export const nameOfNode = (node: NetworkNode): string =>
+export const nameOfNode = (node: Pick<NetworkNode, 'address' | 'peerId' | 'name' | 'url'>): string =>
   node.name || hostOfNode(node) || t('nodes.unnamed', { id: `…${(node.peerId ?? node.address).slice(-8)}` });
 
 export const peerOf = (node: NetworkNode, state: NodeState | undefined): Peer | undefined =>

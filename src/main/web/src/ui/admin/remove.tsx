@@ -6,6 +6,7 @@ import { Confirm } from '../components/confirm';
 import { PersonFlag } from '../components/flag';
 import { present } from '../components/modal';
 import { Card } from '../components/row';
+import { Strip } from '../components/strip';
 import { CheckRow } from '../components/switch';
 import { showToast } from '../components/toast';
 import { useManyJoins } from '../links/use-many-joins';
@@ -58,7 +59,7 @@ interface Props {
 /** Removes a person or a node from the network, and offers to remove what it leaves behind. */
 function Remove({ admin, kind, address, name, picture, purge = false, onClose }: Props): JSX.Element {
   const { value: left, problem } = useLoad(() => admin.leftovers(address), []);
-  const [options, setOptions] = useState<RemoveOptions>({ purge });
+  const [options, setOptions] = useState<RemoveOptions>({ withUsedLinks: kind === 'person', purge });
   const { confirmed, attempt } = useManyJoins();
   const remove = async (): Promise<void> => {
     const removal = admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed });
@@ -86,7 +87,13 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
       onConfirm={remove}
       onClose={onClose}
     >
+      {left && left.nodes.length > 0 && (
+        <Strip>
+          {t('remove.nodes', { names: new Intl.ListFormat(language.value).format(left.nodes.map(nameOfNode)) })}
+        </Strip>
+      )}
       <Card>
+        {left && left.usedLinks.length > 0 && option('withUsedLinks', t('remove.usedLink'), t('remove.usedLink.text'))}
         {left &&
           left.letIn.length > 0 &&
           option('withLetIn', t(`remove.${kind}.letIn`, { count: left.letIn.length }), someNames(left.letIn))}

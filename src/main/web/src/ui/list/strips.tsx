@@ -102,7 +102,8 @@ export function Notices(): JSX.Element {
   );
 }
 
-function remedy({ code }: Problem, parley: Parley): JSX.Element | undefined {
+function remedy(problem: Problem, parley: Parley): JSX.Element | undefined {
+  const { code } = problem;
   if (code === 'unexpected')
     return (
       <>
@@ -114,7 +115,7 @@ function remedy({ code }: Problem, parley: Parley): JSX.Element | undefined {
         </Button>
       </>
     );
-  if (code === 'not_invited')
+  if (code === 'not_invited' && (problem.replaced || !problem.removed))
     return (
       <Button look="link" onClick={showPasteSheet}>
         {t('paste')}

@@ -107,6 +107,7 @@ export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
 /** Whom to ask when a link does not let the user in. */
 export function describeRemedy({ reason, ask }: Extract<Problem, { code: 'link_ended' }>): string {
   if (reason === 'inviter_left' || reason === 'members_only') return t('linkEnd.askAdmin');
+  if (reason === 'removed') return t('linkEnd.askToAdd');
   if (reason === 'group_full') return ask ? t('linkEnd.tell', { name: nameOf(ask) }) : t('linkEnd.tellSender');
   return ask ? t('linkEnd.ask', { name: nameOf(ask) }) : t('linkEnd.askSender');
 }
