@@ -309,6 +309,23 @@ test('replacing an admin undoes what the thief did, and keeps what the owner did
   assert.ok((await admin.lostAccount(old)).wasAdmin);
 });
 
+test('an admin who has lost her account comes back as an admin, and a former admin as a member', async () => {
+  const [una, vic] = [await newAdmin('Una', ada), await newAdmin('Vic', ada)];
+  await admin.setRole(addressOf(vic), 'member');
+  await admin.remove(addressOf(una));
+
+  const member = await newcomer('Vic', await admin.replace(addressOf(vic)));
+  const again = await newcomer('Una', await admin.replace(addressOf(una)));
+  await admin.overview();
+
+  await until(() => again.network.value?.role === 'admin', 'her role');
+  const { colleagues } = await ada.colleagues.find({ text: 'Vic', limit: 5 });
+  assert.deepEqual(
+    colleagues.map(({ person, role }) => [person.address, role]),
+    [[addressOf(member), 'member']],
+  );
+});
+
 test('a thief does not escape an undo by being added again', async () => {
   const [thief, helper] = [await colleague('Kim'), await colleague('Lou')];
   const group = await ada.groups.create('group', 'Board', [addressOf(ben)]);

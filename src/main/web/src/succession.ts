@@ -54,6 +54,8 @@ export interface LostAccount {
   readonly earlier: readonly { readonly person: Person; readonly until: Time }[];
   /** Whether it, or an account that took its place, is or was an admin of the network. */
   readonly wasAdmin: boolean;
+  /** Whether it is an admin, or was one when it went out. Then the new account becomes one too. */
+  readonly returnsAsAdmin: boolean;
   /** The accounts that have claimed its place and are still in the network. */
   readonly followers: readonly Person[];
   /** The people whom it or they have let in, and the new accounts of those, the latest first. */

@@ -202,6 +202,7 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
     lostAccount: async address => ({
       earlier: [],
       wasAdmin: true,
+      returnsAsAdmin: true,
       followers: [],
       letIn: letInBy(address).map(person => ({ person, since: Date.now() - HOUR })),
     }),

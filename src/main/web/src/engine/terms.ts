@@ -12,6 +12,7 @@ export const Term = {
   timer: 8,
   group: 9,
   consent: 10,
+  admin: 12,
   messageDays: 16,
   fileDays: 17,
   quota: 18,

@@ -328,6 +328,7 @@ export class User {
       this.watchLinks(),
       this.watchNetworkName(),
       this.watchFriends(),
+      this.watchAdminLinks(),
       this.watchSuccessions(),
       this.rosterWatch.start(),
     ];
@@ -396,6 +397,20 @@ export class User {
       const { id } = this.network.roster!;
       this.session.background(import('./network/friends').then(({ checkLinks }) => checkLinks(this, id)));
     });
+  }
+
+  /** Completes the user's links for admins on each connection, and when the number of people changes. Returns how to stop. */
+  private watchAdminLinks(): () => void {
+    const { network, group } = this.session.store.tables;
+    const people = computed(() => {
+      const { roster } = network.get('current') ?? {};
+      return this.status.value.state === 'live' && roster?.role === 'admin' ? roster.people : undefined;
+    });
+    const promote = async (roster: ChatId): Promise<void> => {
+      // A device that has made such a link has the roster's ops. The others need not load them.
+      if (await group.read(roster)) await new (await import('./network/admin')).AdminActions(this).promoteNewcomers();
+    };
+    return people.subscribe(count => count && this.session.background(promote(this.network.roster!.id)));
   }
 
   /** Creates the dialogs that continue those of replaced keys, and completes a lock-out. Returns how to stop. */

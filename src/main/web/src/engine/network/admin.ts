@@ -179,6 +179,12 @@ export class AdminActions implements Admin {
     return this.change([{ op: 'add', target: person, role }]);
   }
 
+  /** Makes admins of the newcomers to whom the user's links have promised that. */
+  async promoteNewcomers(): Promise<void> {
+    const promised = (await this.user.rosterWatch.verify()).promisedBy(this.session.self);
+    if (promised.length > 0) await this.change(promised.map(target => ({ op: 'add', target, role: 'admin' })));
+  }
+
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
       const { letIn, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
@@ -238,6 +244,7 @@ export class AdminActions implements Admin {
   replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
     return this.write(async () => {
       const { session, roster } = this;
+      const { returnsAsAdmin } = await describeLost(this.user, person);
       // A thief can name another successor meanwhile.
       for (let round = 0; round < MAX_ROUNDS; round++) {
         const { followers } = await describeLost(this.user, person);
@@ -249,7 +256,7 @@ export class AdminActions implements Admin {
       }
       if (undoSince !== undefined) await undoLost(this.user, person, undoSince);
       await this.removeFromGroups(remove);
-      return new LinkActions(this.user).replacing(person);
+      return new LinkActions(this.user).replacing(person, returnsAsAdmin);
     });
   }
 

@@ -30,6 +30,8 @@ interface Plan {
   readonly group?: ChatId;
   readonly forNodes?: boolean;
   readonly replaces?: Address;
+  /** The user will make the newcomer an admin. */
+  readonly admin?: boolean;
 }
 
 export class LinkActions implements Links {
@@ -79,9 +81,9 @@ export class LinkActions implements Links {
   }
 
   /** A link for the owner of a lost key. */
-  async replacing(old: Address): Promise<Link> {
+  async replacing(old: Address, admin: boolean): Promise<Link> {
     const roster = await this.requireRoster();
-    const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old };
+    const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old, admin };
     await this.add(roster, plan);
     return this.made(plan);
   }
@@ -122,13 +124,14 @@ export class LinkActions implements Links {
     });
   }
 
-  private add(place: Place, { link, expires, uses, group, forNodes, replaces }: Plan): Promise<void> {
+  private add(place: Place, { link, expires, uses, group, forNodes, replaces, admin }: Plan): Promise<void> {
     const terms = writeTerms({
       expires: uint(expires, 8),
       uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
       forNodes: forNodes ? new Uint8Array() : undefined,
       group: group ? unhex(group) : undefined,
       replaces: replaces ? unhex(replaces) : undefined,
+      admin: admin ? new Uint8Array() : undefined,
     });
     return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
   }

@@ -25,6 +25,7 @@ export async function describeLost(user: User, key: Address): Promise<LostAccoun
   return {
     earlier: [...earlier].map(old => ({ person: person(old), until: changes.successionOf(old)?.time ?? 0 })),
     wasAdmin: keys.some(one => changes.wasAdmin(one)),
+    returnsAsAdmin: changes.endedAsAdmin(key),
     followers: keys.filter(one => one !== key && changes.isMember(one)).map(person),
     letIn: letIn.map(({ address, since_ts: since }) => ({ person: person(address), since })),
   };

@@ -4,7 +4,7 @@
  */
 import type { Address, ChatId, Time } from '../../model';
 import { hex } from '../bytes';
-import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
+import { type Grant, type GroupState, membershipsOf, type Op, removedAt, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { append } from '../rules/graph';
 import { isSignedBy } from '../signing';
@@ -91,6 +91,21 @@ export class KeyChanges {
 
   wasAdmin(key: Address): boolean {
     return membershipsOf(this.state, key).some(({ role }) => role === 'admin');
+  }
+
+  /** Whether a key is an admin, or was one when it went out. */
+  endedAsAdmin(key: Address): boolean {
+    return (roleOf(this.state, key) ?? roleOf(this.state, key, removedAt(this.state, key) - 1n)) === 'admin';
+  }
+
+  /** The newcomers whom an admin's links have promised the role of an admin. A link with two joins makes none. */
+  promisedBy(admin: Address): Address[] {
+    return (this.signed.get(admin) ?? []).flatMap(({ add, role }) => {
+      if (role !== 'invitation' || readTerms(this.byId.get(add)!.terms).get(Term.admin)?.length !== 0) return [];
+      const [join, ...others] = this.joins.get(add) ?? [];
+      if (!join || others.length > 0) return [];
+      return this.isMember(join.user) && membershipsOf(this.state, join.user).length === 1 ? join.user : [];
+    });
   }
 
   /** The links by which a person or a node has joined. */

@@ -9,6 +9,7 @@ import { present } from '../components/modal';
 import { QrCode } from '../components/qr-code';
 import { Card } from '../components/row';
 import { Sheet } from '../components/sheet';
+import { Strip } from '../components/strip';
 import { CheckRow, RadioRow } from '../components/switch';
 import { opensElsewhere, ShareButtons } from '../links/share-link';
 import { useManyJoins } from '../links/use-many-joins';
@@ -92,6 +93,7 @@ function ReplaceAccount({
       {lost && value && value.followers.length > 0 && (
         <small>{t('replace.followers', { names: someNames(value.followers) })}</small>
       )}
+      {lost && value?.returnsAsAdmin && <Strip icon="shield">{t('replace.admin', { name })}</Strip>}
       {lost && value?.wasAdmin && (
         <Card hint={t('replace.undo.hint')}>
           <CheckRow label={t('replace.undo')} checked={undoes} onChange={setUndoes} />

@@ -1,0 +1,103 @@
+/** What the page concludes from a roster's ops, also from those that only a hostile node would store. */
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { hex, uint } from 'engine/bytes';
+import type { Op } from 'engine/group';
+import { hlcAt, type OpRole } from 'engine/records';
+import { resolve } from 'engine/rules/resolve';
+import { KeyChanges } from 'engine/succession/rules';
+import { type TermValues, writeTerms } from 'engine/terms';
+
+const EMPTY = new Uint8Array();
+
+/** A roster with Ada as its admin. Names stand for addresses. */
+class Roster {
+  private readonly ops: Op[] = [];
+
+  constructor() {
+    this.sign('root', 'create', 'root', 'admin', []);
+    this.sign('root', 'add', 'ada', 'admin');
+  }
+
+  /** Without `prev`, the op is after all others. */
+  sign(author: string, op: Op['op'], target: string, role: OpRole, prev = this.ops, terms: TermValues = {}): Op {
+    const ts = this.ops.length + 1;
+    const fields = { op_id: hex(uint(ts, 32)), ts, hlc: hlcAt(ts), terms: writeTerms(terms) };
+    this.ops.push({ ...fields, author, op, target, role, kind: 'network', prev: prev.map(({ op_id }) => op_id) });
+    return this.ops.at(-1)!;
+  }
+
+  link(name: string, terms: TermValues = {}): Op {
+    return this.sign('ada', 'add', name, 'invitation', this.ops, terms);
+  }
+
+  join(link: Op, newcomer: string, role: OpRole = 'member'): Op {
+    return this.sign(link.target, 'add', newcomer, role, [link]);
+  }
+
+  get keys(): KeyChanges {
+    return new KeyChanges('network', resolve(this.ops)!, this.ops);
+  }
+}
+
+test('attack: a hostile node’s link does not bring a removed key back, but an admin’s add does', () => {
+  const roster = new Roster();
+  const node = roster.sign('ada', 'add', 'node', 'node');
+  roster.join(roster.link('first'), 'eve');
+  roster.sign('ada', 'remove', 'eve', 'member');
+
+  roster.join(roster.sign('node', 'add', 'second', 'invitation', [node]), 'eve');
+
+  assert.ok(roster.keys.isOut('eve'));
+  roster.sign('ada', 'add', 'eve', 'member');
+  assert.ok(roster.keys.isMember('eve'));
+});
+
+test('somebody who has left may join again, but a backdated leave does not undo a removal', () => {
+  const roster = new Roster();
+  const link = roster.link('link');
+  const [ben, eve] = [roster.join(link, 'ben'), roster.join(link, 'eve')];
+  roster.sign('ben', 'remove', 'ben', 'member', [ben]);
+  roster.sign('eve', 'remove', 'eve', 'member', [eve]);
+  roster.sign('ada', 'remove', 'eve', 'member');
+
+  for (const one of ['ben', 'eve']) roster.join(link, one);
+
+  assert.deepEqual([roster.keys.isOut('ben'), roster.keys.isOut('eve')], [false, true]);
+});
+
+test('attack: a node’s second key goes with it after its link has ended, and a node that it has only named stays', () => {
+  const roster = new Roster();
+  const link = roster.link('link', { forNodes: EMPTY });
+  roster.join(roster.link('other', { forNodes: EMPTY }), 'honest', 'node');
+  for (const node of ['hostile', 'twin', 'honest']) roster.join(link, node, 'node');
+  roster.sign('ada', 'remove', 'link', 'invitation');
+
+  assert.deepEqual(roster.keys.nodesWith('hostile'), ['twin']);
+});
+
+test('attack: a link for an admin makes one admin, also after it has ended, and no second one', () => {
+  const roster = new Roster();
+  const link = roster.link('link', { admin: EMPTY });
+  roster.join(roster.link('plain'), 'ben');
+  roster.join(link, 'una');
+  roster.sign('ada', 'remove', 'link', 'invitation');
+  assert.deepEqual([roster.keys.promisedBy('ada'), roster.keys.promisedBy('root')], [['una'], []]);
+  roster.sign('ada', 'add', 'una', 'admin');
+  const second = roster.link('second', { admin: EMPTY });
+  roster.join(second, 'vic');
+  roster.sign('ada', 'add', 'vic', 'admin');
+
+  roster.join(second, 'eve');
+
+  assert.deepEqual(roster.keys.promisedBy('ada'), []);
+});
+
+test('attack: a link for an admin promotes nobody who was in the network before', () => {
+  const roster = new Roster();
+  roster.sign('ada', 'add', 'eve', 'member');
+
+  roster.join(roster.link('link', { admin: EMPTY }), 'eve');
+
+  assert.deepEqual(roster.keys.promisedBy('ada'), []);
+});
