@@ -156,8 +156,7 @@ export interface Outsider {
 
 export interface Overview {
   readonly nodes: readonly NetworkNode[];
-  /** In bytes: all records, and those of keys that were never in the network. */
-  readonly stored: number;
+  /** The bytes of keys that were never in the network. */
   readonly storedByStrangers: number;
   /** When the last backup of this node was made; null if there was none. */
   readonly lastBackup: Time | null;

@@ -101,7 +101,6 @@ function overviewOf(flooded: boolean): Overview {
         ? { ...pi, brought: 4108 * MB, broughtOfStrangers: 4100 * MB, strangers: 'most' }
         : { ...pi, connected: false, lastSeen: Date.now() - 3 * HOUR },
     ],
-    stored: (flooded ? 10_200 : 6100) * MB,
     storedByStrangers: flooded ? 4100 * MB : 0,
     lastBackup: flooded ? null : Date.now() - 3 * HOUR,
     outsiders: [
@@ -263,8 +262,9 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
           stored: (a: Colleague, b: Colleague) => b.stored! - a.stored!,
         }[order];
         const all = people
-.filter(({ role }) => !adminsOnly || role === 'admin')
-.filter(({ person }) => person.name.toLowerCase().includes(text.toLowerCase())).sort(compare);
+          .filter(({ role }) => !adminsOnly || role === 'admin')
+          .filter(({ person }) => person.name.toLowerCase().includes(text.toLowerCase()))
+          .sort(compare);
         return { colleagues: all.slice(0, limit), total: all.length };
       },
       report: async (_, message) => called('report', message),

@@ -8,7 +8,6 @@ import { calls, visit } from './visit.mjs';
 const ADA = '0xc4bad3c248edcf608bbd5652139374456583616f';
 
 const card = (page, name) => page.getByRole('region', { name, exact: true });
-const titles = page => page.locator('.board-card h2').allTextContents();
 const changes = async page => (await calls(page)).filter(call => !call.startsWith('refresh'));
 const confirm = async (page, name) => {
   await page.getByRole('dialog').last().getByRole('button', { name, exact: true }).click();
@@ -38,11 +37,9 @@ test('admins and operators see how old the last backup is, or that there is none
     await page.getByRole('link', { name: /Last backup.*None yet/ }).waitFor();
   }));
 
-test('admins, operators and those who are both get their own cards, and the nodes only once', () =>
+test('an admin gets the operator’s cards too, an operator only those, and a member is told that the page is for admins', () =>
   visit('#operator', {}, async page => {
     await admin()(page);
-    assert.deepEqual(await titles(page), ['People', 'Invitations', 'Not in the network', 'Nodes', 'Settings']);
-    await node('well')(page);
     await card(page, 'Tools').waitFor();
     assert.equal(await card(page, 'Nodes').count(), 1);
     await press('Cloud')(page);
@@ -51,11 +48,13 @@ test('admins, operators and those who are both get their own cards, and the node
     await inNetwork()(page);
     await page.getByRole('heading', { name: 'Server status' }).waitFor();
     for (const name of ['People', 'Settings', 'Let other nodes join']) assert.equal(await card(page, name).count(), 0);
+    await node('stranger')(page);
+    await page.getByRole('heading', { name: 'This page is for the network’s admins' }).waitFor();
   }));
 
 test('10 000 people are sorted, searched and shown in steps', () =>
   visit('#operator', {}, async page => {
-    await admin('stranger', { people: 10_000 })(page);
+    await admin('well', { people: 10_000 })(page);
     const rows = card(page, 'People').getByRole('listitem');
     assert.match(await rows.first().textContent(), /472 MB., nearly full/);
     await card(page, 'People').getByRole('button', { name: 'Name' }).click();

@@ -1,8 +1,8 @@
 import { node } from './operator.mjs';
 import { dialog, inNetwork, press, see, steps } from './steps.mjs';
 
-/** The admin's page. `state` is what the user sees of the node as its operator; see `node`. */
-export const admin = (state = 'stranger', more = {}) =>
+/** The admin's page. `state` is that of the node; see `node`. */
+export const admin = (state = 'well', more = {}) =>
   steps(node(state), inNetwork({ role: 'admin', ...more }), see('Boathouse'), see('Priya Nair'));
 
 export const flood = page => page.evaluate(() => window.parley.roster.flood());
@@ -12,10 +12,11 @@ export const choose = name => page => page.locator('dialog[open] button', { hasT
 
 export default [
   ['admin', admin()],
-  ['admin and operator', admin('oneOffline')],
-  ['hostile node', steps(flood, admin('stranger', { name: 'W'.repeat(64) }))],
+  ['a node is offline', admin('oneOffline')],
+  ['not an admin', steps(node('stranger'), inNetwork(), see('Message an admin'))],
+  ['hostile node', steps(flood, admin('well', { name: 'W'.repeat(64) }))],
   ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],
-  ['node', steps(flood, admin('well'), press(/Raspberry/), dialog)],
+  ['node', steps(flood, admin(), press(/Raspberry/), dialog)],
   ['add a node', steps(admin(), press('Add a node'), see('parley node'))],
   ['invite people', steps(admin(), press('Invite people'), see('Number of people'))],
   [

@@ -141,7 +141,6 @@ export class AdminActions implements Admin {
       await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
       return {
         nodes: nodes.map(node => nodeOf(node, nodes, former)),
-        stored: former.total,
         storedByStrangers: former.strangers,
         lastBackup: former.last_backup,
         outsiders: outsiders.map(({ address, standing, bytes }) => ({
@@ -212,7 +211,9 @@ export class AdminActions implements Admin {
     const own = new Set(invitations.filter(one => [one.author, one.maker].includes(key)).map(one => one.address));
     const listed = members.filter(({ added_by: by, inviter }) => by === key || inviter === key || own.has(by));
     const nodes = verified?.nodesWith(key) ?? [];
-    const letIn = await directory.removable(verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address));
+    const letIn = await directory.removable(
+      verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address),
+    );
     const used = verified?.linksUsedBy(key) ?? [];
     const isUsed = ({ address, joined }: Invitation): boolean => used.includes(address) || joined.includes(key);
     const isNode = !members.some(({ address }) => address === key);

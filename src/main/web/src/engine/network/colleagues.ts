@@ -21,7 +21,6 @@ const QUOTED_CHARS = 200;
 
 export interface WireStorage {
   readonly last_backup: number | null;
-  readonly total: number;
   readonly strangers: number;
   readonly authors: readonly { readonly address: Address; readonly bytes: number }[];
   readonly peers: readonly { readonly address: Address; readonly bytes: number; readonly stranger_bytes: number }[];

@@ -2,11 +2,9 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../network';
 import type { Operator } from '../../operator';
-import { Card, Row } from '../components/row';
 import { LastBackup } from '../operator/last-backup';
 import { Mesh } from '../operator/mesh';
 import { Problems } from '../operator/problems';
-import { t } from '../operator/texts';
 import { Tools } from '../operator/tools';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
@@ -22,20 +20,18 @@ import { NetworkSummary } from './summary';
 interface Props {
   network: Network;
   controls: Operator;
-  /** Shows the form for the code that makes the user this node's operator. */
-  onClaim: () => void;
 }
 
-/** The page of a private network's admin. An admin who also operates this node gets the operator's cards in it. */
+/** The page of a private network's admin. It has the operator's cards too, once this node has reported its state. */
 export function AdminPage(props: Props): JSX.Element {
   const parley = useParley();
   const { value: admin, problem } = useLoad(() => parley.admin(), []);
   return admin ? <Board {...props} admin={admin} /> : <ErrorMessage of={problem} />;
 }
 
-function Board({ network, controls, admin, onClaim }: Props & { admin: Admin }): JSX.Element {
+function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Element {
   const { value: overview, problem } = usePolled(() => admin.overview());
-  const { state, access } = controls.view.value;
+  const { state } = controls.view.value;
   // A change may have removed the row that had the focus.
   useEffect(() => {
     if (document.activeElement === document.body)
@@ -62,11 +58,6 @@ function Board({ network, controls, admin, onClaim }: Props & { admin: Admin }):
         <NetworkSettingsCard admin={admin} settings={network.settings} />
         {state && <Mesh state={state} />}
         {state && <Tools controls={controls} state={state} />}
-        {access === 'claimable' && (
-          <Card>
-            <Row icon="unlock" label={t('claim.title')} arrow onClick={onClaim} />
-          </Card>
-        )}
       </div>
     </div>
   );

@@ -40,22 +40,17 @@ export function NetworkSummary(props: Props): JSX.Element {
       >
         {text}
       </Verdict>
-      <dl class={view.state ? 'node-figures' : 'node-figures few'}>
-        <Figure name={t('people.title')} value={network.people.toLocaleString(locale.value)} />
-        {view.state ? (
+      {view.state && (
+        <dl class="node-figures">
+          <Figure name={t('people.title')} value={network.people.toLocaleString(locale.value)} />
           <NodeFigures state={view.state} />
-        ) : (
-          <>
-            <Figure name={t('nodes.title')} value={overview?.nodes.length.toLocaleString(locale.value)} />
-            <Figure name={t('figure.storage')} value={overview && bytes(overview.stored)} />
-          </>
-        )}
-      </dl>
+        </dl>
+      )}
     </div>
   );
 }
 
-function verdictOf({ overview, problem, view: { state } }: Props): [Tone, title: string, text: string] {
+function verdictOf({ overview, problem, view: { state, silentSince } }: Props): [Tone, title: string, text: string] {
   if (problem) return ['alarm', t('summary.unknown'), `${describeProblem(problem)} ${t('summary.retry')}`];
   if (!overview) return ['quiet', t('summary.loading'), ''];
   const suspect = overview.nodes.find(isSuspect);
@@ -68,13 +63,16 @@ function verdictOf({ overview, problem, view: { state } }: Props): [Tone, title:
   if (overview.nodes.some(bringsStrangers)) {
     return ['warn', t('flood.left.title'), t('flood.left.text', { size: bytes(overview.storedByStrangers) })];
   }
-  const [tone, title] = state ? headline(state) : (['calm', t('summary.well')] as const);
-  if (state && state.state !== 'well') return [tone, title, syncSummary(state)];
+  if (!state)
+    return silentSince
+      ? ['alarm', t('summary.silent'), t('summary.silent.retry')]
+      : ['quiet', t('summary.loading'), ''];
+  const [tone, title] = headline(state);
+  if (state.state !== 'well') return [tone, title, syncSummary(state)];
   const offline = overview.nodes.filter(node => !node.isThis && !node.connected);
   const count = offline.length;
   if (count > 0) {
     return ['warn', t('summary.offline', { count }), t('summary.catchUp', { count, name: nameOfNode(offline[0]!) })];
   }
-  if (overview.nodes.length === 1) return [tone, title, t('summary.oneNode')];
-  return [tone, title, state ? syncSummary(state) : t('summary.allOnline', { count: overview.nodes.length })];
+  return [tone, title, overview.nodes.length === 1 ? t('summary.oneNode') : syncSummary(state)];
 }

@@ -3,8 +3,6 @@ import { useEffect, useState } from 'preact/hooks';
 import type { Operator as Controls, View } from '../../operator';
 import { AdminPage } from '../admin/admin-page';
 import { PurgeLink } from '../admin/purge-link';
-import { Button } from '../components/button';
-import { useLayer } from '../components/modal';
 import { Strip } from '../components/strip';
 import { useParley } from '../shared/context';
 import { OperatorBar } from './bar';
@@ -66,11 +64,7 @@ export function Operator(): JSX.Element {
 function Content({ controls, view }: { controls: Controls; view: View }): JSX.Element {
   const { access, state, silentSince, clockAheadMs } = view;
   const network = useParley().network.value;
-  const [isClaiming, setIsClaiming] = useState(false);
-  if (network?.role === 'admin') {
-    if (isClaiming && access === 'claimable') return <Claim controls={controls} onBack={() => setIsClaiming(false)} />;
-    return <AdminPage network={network} controls={controls} onClaim={() => setIsClaiming(true)} />;
-  }
+  if (network?.role === 'admin') return <AdminPage network={network} controls={controls} />;
   if (state) return <NodePage controls={controls} state={state} silentSince={silentSince} />;
   if (access === 'stranger' || access === 'claimable') {
     return (
@@ -90,18 +84,6 @@ function Content({ controls, view }: { controls: Controls; view: View }): JSX.El
         </Verdict>
       )}
     </div>
-  );
-}
-
-/** An admin enters the node's code to become its operator too. */
-function Claim({ controls, onBack }: { controls: Controls; onBack: () => void }): JSX.Element {
-  useLayer(onBack);
-  return (
-    <NonOperatorPage controls={controls} claimable>
-      <Button icon="back" onClick={onBack}>
-        {t('claim.back')}
-      </Button>
-    </NonOperatorPage>
   );
 }
 

@@ -6,6 +6,7 @@ import { Field } from '../components/field';
 import { Icon, type IconName } from '../components/icon';
 import { Strip } from '../components/strip';
 import { showToast } from '../components/toast';
+import { Admins } from '../network/admins';
 import { ErrorMessage, useAction } from '../shared/action';
 import { copyText } from '../shared/clipboard';
 import { useParley } from '../shared/context';
@@ -22,6 +23,16 @@ interface Props {
 
 /** The page for users who are not operators: how to become one, or whom to ask. */
 export function NonOperatorPage({ controls, claimable, children }: Props): JSX.Element {
+  const { access, network } = useParley();
+  if (access.value === 'private') {
+    return (
+      <div class="operator-access stack">
+        {children}
+        <Heading icon="lock" title={t('access.admins')} text={t('access.admins.text')} />
+        {network.value && <Admins />}
+      </div>
+    );
+  }
   return (
     <div class="operator-access stack">
       {children}
