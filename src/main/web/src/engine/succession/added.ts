@@ -4,23 +4,15 @@ import type { Added } from '../../succession';
 import { tolerate } from '../errors';
 import type { Grant, GroupState } from '../group';
 import { timeOf } from '../records';
-import { append } from '../rules/graph';
 import type { User } from '../user';
 
 const RECENT_MS = 30 * 86_400_000;
 const MAX_LISTED = 256;
 
-/** The recent grants of some keys, of those who got these, and so on. */
-function grantsThrough(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
-  const byGiver = new Map<Address, Grant[]>();
-  for (const grant of state.grants) {
-    const isOwn = grant.user === self || keys.includes(grant.user);
-    if (!isOwn && now - timeOf(String(grant.from)) < RECENT_MS) append(byGiver, grant.addedBy, grant);
-  }
-  // The loop also visits what it adds.
-  const givers = new Set(keys);
-  for (const giver of givers) byGiver.get(giver)?.forEach(({ user }) => givers.add(user));
-  return [...givers].flatMap(giver => byGiver.get(giver) ?? []);
+/** What some keys have recently granted to others. */
+function grantsBy(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
+  const toOthers = state.grants.filter(({ user }) => user !== self && !keys.includes(user));
+  return toOthers.filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS);
 }
 
 export async function addedByFormerKeys(user: User, chats: readonly Conversation[]): Promise<Added[]> {
@@ -32,7 +24,7 @@ export async function addedByFormerKeys(user: User, chats: readonly Conversation
   const found = [];
   for (const chat of [undefined, ...chats]) {
     const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
-    const grants = state ? grantsThrough(state, successors.former.peek(), session.self, session.env.now()) : [];
+    const grants = state ? grantsBy(state, successors.former.peek(), session.self, session.env.now()) : [];
     for (const { user: address, role, from, until } of grants)
       if (until === undefined && role !== 'invitation')
         found.push({ address, role, chat, since: timeOf(String(from)) });
