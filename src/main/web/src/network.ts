@@ -158,8 +158,6 @@ export interface Overview {
   readonly nodes: readonly NetworkNode[];
   /** The bytes of keys that were never in the network. */
   readonly storedByStrangers: number;
-  /** When the last backup of this node was made; null if there was none. */
-  readonly lastBackup: Time | null;
   /** The largest first, at most 100. */
   readonly outsiders: readonly Outsider[];
 }

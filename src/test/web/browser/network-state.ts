@@ -102,7 +102,6 @@ function overviewOf(flooded: boolean): Overview {
         : { ...pi, connected: false, lastSeen: Date.now() - 3 * HOUR },
     ],
     storedByStrangers: flooded ? 4100 * MB : 0,
-    lastBackup: flooded ? null : Date.now() - 3 * HOUR,
     outsiders: [
       ...strangers.map((size, i) => ({
         person: { ...unnamed, address: addressOf(950 + i) },

@@ -17,6 +17,8 @@ export interface Grant {
   readonly role: OpRole;
   /** The op's author, or the maker of the link that signed it. */
   readonly addedBy: Address;
+  /** The op's author. */
+  readonly signer: Address;
   readonly byLink: boolean;
   readonly from: bigint;
   readonly until?: bigint | undefined;

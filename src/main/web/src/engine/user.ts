@@ -327,8 +327,7 @@ export class User {
       this.watchPeople(() => [...this.contacts.fellows.value]),
       this.watchLinks(),
       this.watchNetworkName(),
-      this.watchFriends(),
-      this.watchAdminLinks(),
+      this.watchJoins(),
       this.watchSuccessions(),
       this.rosterWatch.start(),
     ];
@@ -385,32 +384,22 @@ export class User {
     });
   }
 
-  /** Looks for invited friends on each connection, and when the number of people changes. Returns how to stop. */
-  private watchFriends(): () => void {
-    const { network } = this.session.store.tables;
-    const people = computed(() => {
-      const { roster, friendLinks } = network.get('current') ?? {};
-      return this.status.value.state === 'live' && friendLinks?.length ? roster?.people : undefined;
-    });
-    return effect(() => {
-      if (people.value === undefined) return;
-      const { id } = this.network.roster!;
-      this.session.background(import('./network/friends').then(({ checkLinks }) => checkLinks(this, id)));
-    });
-  }
-
-  /** Completes the user's links for admins on each connection, and when the number of people changes. Returns how to stop. */
-  private watchAdminLinks(): () => void {
+  /** Looks who has used the user's links, on each connection and when the number of people changes. Returns how to stop. */
+  private watchJoins(): () => void {
     const { network, group } = this.session.store.tables;
-    const people = computed(() => {
-      const { roster } = network.get('current') ?? {};
-      return this.status.value.state === 'live' && roster?.role === 'admin' ? roster.people : undefined;
-    });
+    const people = computed(() => this.status.value.state === 'live' && network.get('current')?.roster?.people);
+    const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
     const promote = async (roster: ChatId): Promise<void> => {
-      // A device that has made such a link has the roster's ops. The others need not load them.
+      // A device that has made a link for an admin has the roster's ops. The others need not load them.
       if (await group.read(roster)) await new (await import('./network/admin')).AdminActions(this).promoteNewcomers();
     };
-    return people.subscribe(count => count && this.session.background(promote(this.network.roster!.id)));
+    return effect(() => {
+      if (!people.value) return;
+      const { id, role } = this.network.roster!;
+      if (role === 'admin') this.session.background(promote(id));
+      if (awaitsFriends.value)
+        this.session.background(import('./network/friends').then(({ checkLinks }) => checkLinks(this, id)));
+    });
   }
 
   /** Creates the dialogs that continue those of replaced keys, and completes a lock-out. Returns how to stop. */

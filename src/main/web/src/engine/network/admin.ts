@@ -142,7 +142,6 @@ export class AdminActions implements Admin {
       return {
         nodes: nodes.map(node => nodeOf(node, nodes, former)),
         storedByStrangers: former.strangers,
-        lastBackup: former.last_backup,
         outsiders: outsiders.map(({ address, standing, bytes }) => ({
           person: this.user.people.at(address).peek(),
           standing,

@@ -20,7 +20,6 @@ const MAX_REPORTED_TO = 10;
 const QUOTED_CHARS = 200;
 
 export interface WireStorage {
-  readonly last_backup: number | null;
   readonly strangers: number;
   readonly authors: readonly { readonly address: Address; readonly bytes: number }[];
   readonly peers: readonly { readonly address: Address; readonly bytes: number; readonly stranger_bytes: number }[];

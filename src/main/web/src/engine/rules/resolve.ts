@@ -97,6 +97,7 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
       user: target,
       role,
       addedBy: link?.maker ?? author,
+      signer: author,
       byLink: link !== undefined,
       from: graph.times[add]!,
       until: times.length > 0 ? times.reduce((a, b) => (a < b ? a : b)) : undefined,

@@ -33,9 +33,8 @@ export class KeyChanges {
   private readonly invitations = new Map<Address, Grant[]>();
   /** The joins that count, by the add of their invitation. */
   private readonly joins = new Map<string, Grant[]>();
-  /** The adds that count and that a key has signed, by that key. */
-  private readonly signed = new Map<Address, Grant[]>();
-  private readonly byId: ReadonlyMap<string, Op>;
+  /** The invitations that count and have the term `admin`. */
+  private readonly forAdmins: Grant[] = [];
   private readonly consents = new Map<Op, boolean>();
 
   constructor(
@@ -43,11 +42,11 @@ export class KeyChanges {
     private readonly state: GroupState,
     ops: readonly Op[],
   ) {
-    this.byId = new Map(ops.map(op => [op.op_id, op]));
+    const byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
     for (const grant of state.grants) {
-      const op = this.byId.get(grant.add)!;
-      append(this.signed, op.author, grant);
+      const op = byId.get(grant.add)!;
+      if (grant.role === 'invitation' && readTerms(op.terms).get(Term.admin)?.length === 0) this.forAdmins.push(grant);
       const old = grant.role === 'invitation' && addressIn(op, Term.replaces);
       if (old) append(this.invitations, old, grant);
       if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
@@ -100,27 +99,23 @@ export class KeyChanges {
 
   /** The newcomers whom an admin's links have promised the role of an admin. A link with two joins makes none. */
   promisedBy(admin: Address): Address[] {
-    return (this.signed.get(admin) ?? []).flatMap(({ add, role }) => {
-      if (role !== 'invitation' || readTerms(this.byId.get(add)!.terms).get(Term.admin)?.length !== 0) return [];
+    return this.forAdmins.flatMap(({ add, signer }) => {
       const [join, ...others] = this.joins.get(add) ?? [];
-      if (!join || others.length > 0) return [];
+      if (signer !== admin || !join || others.length > 0) return [];
       return this.isMember(join.user) && membershipsOf(this.state, join.user).length === 1 ? join.user : [];
     });
   }
 
   /** The links by which a person or a node has joined. */
   linksUsedBy(key: Address): Address[] {
-    return this.state.grants
-      .filter(({ user, role, byLink }) => user === key && byLink && role !== 'invitation')
-      .map(({ add }) => this.byId.get(add)!.author);
+    return this.state.grants.flatMap(({ user, byLink, signer }) => (user === key && byLink ? signer : []));
   }
 
   /** Whom a key has let in, by its own adds or by its links, and the keys that have followed those. */
   letInBy(key: Address): Address[] {
-    const byLinks = this.state.grants
-      .filter(({ role, add, addedBy }) => role === 'invitation' && [addedBy, this.byId.get(add)!.author].includes(key))
-      .flatMap(({ add }) => this.joins.get(add) ?? []);
-    return [...(this.signed.get(key) ?? []), ...byLinks]
+    return this.state.grants
+      .filter(({ signer, addedBy }) => signer === key || addedBy === key)
+      .flatMap(grant => (grant.role === 'invitation' ? (this.joins.get(grant.add) ?? []) : grant))
       .filter(({ user, role, from }) => !isLimited(role) && !roleOf(this.state, user, from - 1n))
       .flatMap(({ user }) => [user, ...this.followersOf(user)]);
   }
@@ -130,9 +125,9 @@ export class KeyChanges {
    * with it, also that of an honest node, which therefore stays.
    */
   nodesWith(node: Address): Address[] {
-    const joins = new Set(this.linksUsedBy(node).flatMap(link => this.signed.get(link)!));
+    const links = this.linksUsedBy(node);
     const open = this.state.grants.filter(({ role, until }) => role === 'node' && until === undefined);
-    const staying = new Set(open.filter(add => !joins.has(add)).map(({ user }) => user));
+    const staying = new Set(open.filter(add => !(add.byLink && links.includes(add.signer))).map(({ user }) => user));
     return [...new Set(open.map(({ user }) => user))].filter(one => one !== node && !staying.has(one));
   }
 

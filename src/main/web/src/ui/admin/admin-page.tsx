@@ -54,7 +54,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
       </div>
       <div class="stack">
         {overview && <NetworkNodes admin={admin} controls={controls} nodes={overview.nodes} />}
-        {overview && <LastBackup time={overview.lastBackup} now={state?.node.now ?? Date.now()} />}
+        {state?.last_backup !== undefined && <LastBackup time={state.last_backup} now={state.node.now} />}
         <NetworkSettingsCard admin={admin} settings={network.settings} />
         {state && <Mesh state={state} />}
         {state && <Tools controls={controls} state={state} />}

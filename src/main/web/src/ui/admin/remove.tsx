@@ -19,6 +19,8 @@ import { useLoad } from '../shared/use-load';
 import { markChanged } from './changes';
 import { bringsStrangers, FlagOfNode, nameOfNode } from './node-facts';
 
+const list = (names: readonly string[]): string => new Intl.ListFormat(language.value).format(names);
+
 export const askToRemovePerson = (admin: Admin, person: Person): void =>
   present(close => (
     <Remove
@@ -64,9 +66,10 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
   const remove = async (): Promise<void> => {
     const removal = admin[kind === 'node' ? 'removeNode' : 'remove'](address, { ...options, confirmed });
     await attempt(removal).finally(markChanged);
-    const groups = new Intl.ListFormat(language.value).format(await removal);
+    const groups = list(await removal);
     showToast(t(groups ? 'remove.doneExcept' : 'remove.done', { name, groups }));
   };
+  const { usedLinks = [], letIn = [], links = [], nodes = [] } = left ?? {};
   const option = (key: keyof RemoveOptions, label: string, detail: string): JSX.Element => (
     <CheckRow
       key={key}
@@ -87,19 +90,11 @@ function Remove({ admin, kind, address, name, picture, purge = false, onClose }:
       onConfirm={remove}
       onClose={onClose}
     >
-      {left && left.nodes.length > 0 && (
-        <Strip>
-          {t('remove.nodes', { names: new Intl.ListFormat(language.value).format(left.nodes.map(nameOfNode)) })}
-        </Strip>
-      )}
+      {nodes.length > 0 && <Strip>{t('remove.nodes', { names: list(nodes.map(nameOfNode)) })}</Strip>}
       <Card>
-        {left && left.usedLinks.length > 0 && option('withUsedLinks', t('remove.usedLink'), t('remove.usedLink.text'))}
-        {left &&
-          left.letIn.length > 0 &&
-          option('withLetIn', t(`remove.${kind}.letIn`, { count: left.letIn.length }), someNames(left.letIn))}
-        {left &&
-          left.links.length > 0 &&
-          option('withLinks', t('remove.links', { count: left.links.length }), t(`remove.${kind}.links`))}
+        {usedLinks.length > 0 && option('withUsedLinks', t('remove.usedLink'), t('remove.usedLink.text'))}
+        {letIn.length > 0 && option('withLetIn', t(`remove.${kind}.letIn`, { count: letIn.length }), someNames(letIn))}
+        {links.length > 0 && option('withLinks', t('remove.links', { count: links.length }), t(`remove.${kind}.links`))}
         {option('purge', t(`remove.${kind}.purge`), t(`remove.${kind}.purge.text`))}
       </Card>
       <ErrorMessage of={problem} />

@@ -8,13 +8,13 @@ import { QrCode } from '../components/qr-code';
 import { Card, Row } from '../components/row';
 import { Sheet } from '../components/sheet';
 import { Choice } from '../components/switch';
+import { useStartChat } from '../new-chat/start-chat';
 import { ErrorMessage } from '../shared/action';
 import { useParley } from '../shared/context';
 import { someNames } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { describeState } from './describe';
-import { OpenChatButton } from './open-chat-button';
 import { opensElsewhere, ShareButtons } from './share-link';
 import { TurnOff } from './turn-off';
 import { daysOf, type LinkSource, useLink } from './use-link';
@@ -34,6 +34,7 @@ interface Props {
 /** One of the user's invite links to share, and below it the other links of its kind. */
 export function LinkSheet({ title, text, source, days, uses, children, onClose }: Props): JSX.Element {
   const { link, spent, others, busy, problem, create, change, markShared, drop } = useLink(source);
+  const chat = useStartChat(onClose);
   const friend = spent?.uses === 1 ? spent.joined[0] : undefined;
   const news = friend && (friend.name ? t('link.used.by', { name: nameOf(friend) }) : t('link.used.bySomeone'));
   const status = useRef<HTMLParagraphElement>(null);
@@ -55,7 +56,11 @@ export function LinkSheet({ title, text, source, days, uses, children, onClose }
       <p ref={status} class="visually-hidden" role="status">
         {spent && (news ?? t('linkEnd.used_up'))}
       </p>
-      {friend && !busy && <OpenChatButton person={friend} onOpened={onClose} />}
+      {friend && !busy && (
+        <Button look="main" onClick={() => chat.start(friend.address)}>
+          {t('join.open')}
+        </Button>
+      )}
       {link ? (
         <>
           {opensElsewhere(link.url) ? (
@@ -73,7 +78,7 @@ export function LinkSheet({ title, text, source, days, uses, children, onClose }
       ) : (
         busy && <div class="qr qr-placeholder" role="img" aria-label={t('link.loading')} />
       )}
-      <ErrorMessage of={problem} />
+      <ErrorMessage of={problem ?? chat.problem} />
       {!link && !busy && (
         <Button
           look={friend ? 'soft' : 'main'}
