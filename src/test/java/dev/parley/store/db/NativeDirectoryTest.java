@@ -29,17 +29,16 @@ class NativeDirectoryTest {
   }
 
   @Test
-  void leftovers_of_a_killed_process_are_deleted_and_directories_in_use_stay() throws IOException {
-    Path left = Files.createDirectory(parent.resolve(NativeDirectory.PREFIX + "1"));
-    Files.writeString(left.resolve("library.so"), "code");
-    makeOld(left);
-    try (NativeDirectory used = NativeDirectory.in(parent)) {
-      makeOld(used.path());
-      try (NativeDirectory another = NativeDirectory.in(parent)) {
-        assertThat(left).doesNotExist();
-        assertThat(used.path()).exists();
-        assertThat(another.path()).exists();
-      }
-    }
+  void links_of_another_user_are_not_followed(@TempDir Path victim) throws IOException {
+    Path key = Files.writeString(victim.resolve("root.key"), "secret");
+    Files.createSymbolicLink(parent.resolve("parley-native-a"), victim);
+    Path planted = Files.createDirectory(parent.resolve("parley-native-b"));
+    Files.createSymbolicLink(planted.resolve("lock"), victim.resolve("nologin"));
+    makeOld(victim);
+    makeOld(planted);
+
+    NativeDirectory.in(parent).close();
+
+    assertThat(victim.toFile().listFiles()).containsExactly(key.toFile());
   }
 }
