@@ -115,11 +115,24 @@ public final class Http2Limits implements ConnectionActivity {
     // Also for a client that never acknowledges the settings.
     codec.connection().remote().maxActiveStreams(MAX_STREAMS);
     codec.connection().addListener(new Streams(all));
+    forgetFirstSettings();
     heads = new Http2Heads(codec, this, all);
     codec.decoder().frameListener(heads);
     codec.decoder().frameListener(new SmallFrames());
     schedule(idleNanos);
     context.channel().closeFuture().addListener(closed -> check.cancel(false));
+  }
+
+  /**
+   * Netty has applied the client's settings. Vert.x only keeps the latest ones, with any number of
+   * unknown entries. So it gets empty ones now, and no later ones.
+   */
+  private void forgetFirstSettings() {
+    try {
+      codec.decoder().frameListener().onSettingsRead(context, new Http2Settings());
+    } catch (Http2Exception e) {
+      codec.onError(context, false, e);
+    }
   }
 
   @Override
@@ -224,7 +237,6 @@ public final class Http2Limits implements ConnectionActivity {
     public void onSettingsRead(ChannelHandlerContext at, Http2Settings settings)
         throws Http2Exception {
       count();
-      super.onSettingsRead(at, settings);
     }
 
     @Override

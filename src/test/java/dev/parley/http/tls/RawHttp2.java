@@ -13,6 +13,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -53,13 +54,18 @@ final class RawHttp2 implements AutoCloseable {
    * @param window how much of each response the node may send
    */
   RawHttp2(TestNode node, String from, int window) throws IOException {
-    socket = TestTls.secure(TestTls.plain(node, from), "TLSv1.3", "h2");
+    this(
+        TestTls.plain(node, from),
+        ByteBuffer.allocate(6).putShort((short) 4).putInt(window).array());
+  }
+
+  RawHttp2(Socket plain, byte[] settings) throws IOException {
+    socket = TestTls.secure(plain, "TLSv1.3", "h2");
     input = new DataInputStream(socket.getInputStream());
     socket
         .getOutputStream()
         .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-    byte[] initialWindow = ByteBuffer.allocate(6).putShort((short) 4).putInt(window).array();
-    send(Http2FrameTypes.SETTINGS, 0, 0, initialWindow);
+    send(Http2FrameTypes.SETTINGS, 0, 0, settings);
   }
 
   int get(String path) {

@@ -28,7 +28,7 @@ public final class TestTls {
 
   private TestTls() {}
 
-  static HttpOptions options() {
+  public static HttpOptions options() {
     HttpsOptions https = HttpsOptions.OFF.withDomain("127.0.0.1").withPorts("127.0.0.1", 0, 0);
     return TestNode.options().withInstances(1).withHttps(https);
   }
@@ -54,9 +54,13 @@ public final class TestTls {
 
   /** A connection from an address of the loopback network that has sent nothing. */
   static Socket plain(TestNode node, String from) throws IOException {
+    return plain(node.httpsPort(), from);
+  }
+
+  static Socket plain(int port, String from) throws IOException {
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(from, 0));
-    socket.connect(new InetSocketAddress("127.0.0.1", node.httpsPort()));
+    socket.connect(new InetSocketAddress("127.0.0.1", port));
     socket.setSoTimeout(20_000);
     socket.setTcpNoDelay(true);
     return socket;
