@@ -174,8 +174,18 @@ final class ApiFactory {
     perIp = new RateLimiter("ip", options.perIp(), System::nanoTime);
     RateLimiter perAddress = new RateLimiter("address", options.perAddress(), System::nanoTime);
     isPrivate = options.access() == Access.PRIVATE;
+    self = Signatures.addressOf(node.id());
+    List<OtherNode> configured = isPrivate ? List.of() : options.otherNodes();
+    siblings = new Siblings(node.id(), configured.stream().map(OtherNode::id).toList());
+    members = new Members(self, siblings);
     authenticator =
-        new Authenticator(new Signatures(Secp256k1.load()), perAddress, perIp, clientIp, isPrivate);
+        new Authenticator(
+            new Signatures(Secp256k1.load()),
+            perAddress,
+            perIp,
+            clientIp,
+            isPrivate,
+            members::isCached);
     operators = Operators.load(operatorOptions);
     access = new OperatorAccess(authenticator, operators, new ReplayGuard(clock.millis()), clock);
     logLevel = new LogLevel(vertx, operatorOptions.log());
@@ -184,10 +194,6 @@ final class ApiFactory {
         new SharedSubscriptions(push.subscriptions(), entranceOptions.pool(), clock);
     readiness = new Readiness(options.pool());
     pages = Pages.load(pageCode);
-    self = Signatures.addressOf(node.id());
-    List<OtherNode> configured = isPrivate ? List.of() : options.otherNodes();
-    siblings = new Siblings(node.id(), configured.stream().map(OtherNode::id).toList());
-    members = new Members(self, siblings);
     nodeOrigins = new NodeOrigins(configured);
     guests = new GuestMailboxes(vertx, addresses.guests(), entranceOptions.pool(), clock);
     long ipBytesPerDay = options.access() == Access.OPEN ? options.ipBytesPerDay() : 0;

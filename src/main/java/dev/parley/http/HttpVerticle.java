@@ -11,6 +11,7 @@ import dev.parley.http.server.HttpLimits;
 import dev.parley.http.server.OpenConnections;
 import dev.parley.http.server.OpenStreams;
 import dev.parley.http.server.RequestPipeline;
+import dev.parley.protocol.Access;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -75,8 +76,7 @@ final class HttpVerticle extends VerticleBase {
   public Future<?> start() {
     LoopDelay.measure(vertx, instance, meters);
     HttpLimits limits = options.limits().dividedBy(options.instances());
-    int perIp = options.trustForwardedFor() ? limits.connections() : limits.connectionsPerIp();
-    connections = new OpenConnections(limits.connections(), perIp, factory.metrics());
+    connections = new OpenConnections(limits.connections(), perIp(limits), factory.metrics());
     http2Streams = new OpenStreams(limits, factory.metrics());
     streams = factory.streams();
     RequestPipeline pipeline = factory.api(streams);
@@ -86,6 +86,16 @@ final class HttpVerticle extends VerticleBase {
         .start()
         .compose(started -> listen(pipeline, router))
         .compose(listening -> listenWithTls(pipeline, router));
+  }
+
+  /** At a private node only connections without a member's request count for an IP address. */
+  private int perIp(HttpLimits limits) {
+    if (options.trustForwardedFor()) {
+      return limits.connections();
+    }
+    return options.access() == Access.PRIVATE
+        ? Math.min(limits.connectionsPerIp(), Math.max(1, limits.connections() / 5))
+        : limits.connectionsPerIp();
   }
 
   private Future<?> listen(RequestPipeline pipeline, Handler<HttpServerRequest> router) {

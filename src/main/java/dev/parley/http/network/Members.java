@@ -63,7 +63,7 @@ public final class Members {
   }
 
   /** Whether a user was found in the roster, and nobody has been removed since. */
-  boolean isCached(Address user) {
+  public boolean isCached(Address user) {
     Long version = found.getIfPresent(user);
     return version != null && version >= roster().lastRemoval();
   }

@@ -6,6 +6,7 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Verifies signatures, then applies the rate limit of the user. */
 public final class Authenticator {
@@ -24,19 +25,23 @@ public final class Authenticator {
   private final RateLimiter perIp;
   private final ClientIp clientIp;
   private final boolean isPrivate;
+  private final Predicate<Address> isMember;
 
   /** Otherwise a thief could use up the tokens that the owner needs to lock him out. */
   private record UserAtIp(Address user, Object ip) {}
 
   /**
    * @param isPrivate whether the node is private: then a user has a rate limit at each IP address
+   * @param isMember whether a user is known to be in the private network
    */
   public Authenticator(
       Signatures signatures,
       RateLimiter perAddress,
       RateLimiter perIp,
       ClientIp clientIp,
-      boolean isPrivate) {
+      boolean isPrivate,
+      Predicate<Address> isMember) {
+    this.isMember = isMember;
     this.isPrivate = isPrivate;
     this.signatures = signatures;
     this.perAddress = perAddress;
@@ -158,6 +163,9 @@ public final class Authenticator {
   /** Takes rate limit tokens from the verified user. The response says how many are left. */
   void charge(HttpCall call, int tokens) {
     Address user = call.credentials().user();
+    if (isPrivate && isMember.test(user)) {
+      OpenConnections.usedBy(call.request().connection(), user);
+    }
     Object key = isPrivate ? new UserAtIp(user, clientIp.of(call.request())) : user;
     perAddress.charge(key, tokens, "address", call.response());
   }

@@ -1,5 +1,8 @@
 package dev.parley.http.server;
 
+import dev.parley.netty.Channels;
+import dev.parley.protocol.Address;
+import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpConnection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -9,28 +12,57 @@ import java.util.Set;
 /**
  * Limits the open connections of one event loop, in total and per IP address. At the limit, a new
  * connection replaces an idle one, whose client can connect again when it needs to.
+ *
+ * <p>Once a member of a private network has signed a request, its connection counts for the member
+ * and no longer for the IP address. So the limit can be low, although many people share an address.
  */
 public final class OpenConnections {
 
   /** Only this many of the oldest connections are searched for an idle one. */
   private static final int MAX_SEARCHED = 32;
 
+  /** Further connections of a member still count for their IP address. */
+  private static final int MAX_OF_MEMBER = 64;
+
+  /** Only a connection that counts for its IP address has this attribute. */
+  private static final AttributeKey<Client> ANONYMOUS =
+      AttributeKey.valueOf(OpenConnections.class, "anonymous");
+
   private final int max;
   private final int maxPerIp;
   private final HttpMetrics metrics;
   private final Set<Client> all = new LinkedHashSet<>();
-  private final Map<Object, Set<Client>> byIp = new HashMap<>();
+  private final Map<Object, Set<Client>> byOwner = new HashMap<>();
 
-  private record Client(HttpConnection connection, Object ip, ConnectionActivity activity) {
+  private final class Client {
 
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof Client client && client.connection == connection;
+    private final HttpConnection connection;
+    private final ConnectionActivity activity;
+
+    /** An IP address, or a member. */
+    private Object owner;
+
+    Client(HttpConnection connection, Object ip, ConnectionActivity activity) {
+      this.connection = connection;
+      this.owner = ip;
+      this.activity = activity;
     }
 
-    @Override
-    public int hashCode() {
-      return System.identityHashCode(connection);
+    void moveTo(Address member) {
+      if (all.contains(this) && byOwner.getOrDefault(member, Set.of()).size() < MAX_OF_MEMBER) {
+        leaveOwner();
+        owner = member;
+        byOwner.computeIfAbsent(member, first -> new LinkedHashSet<>()).add(this);
+        Channels.of(connection).attr(ANONYMOUS).set(null);
+      }
+    }
+
+    void leaveOwner() {
+      Set<Client> same = byOwner.get(owner);
+      same.remove(this);
+      if (same.isEmpty()) {
+        byOwner.remove(owner);
+      }
     }
   }
 
@@ -43,7 +75,7 @@ public final class OpenConnections {
   /** Adds a new connection. At a limit this closes an idle one, or the new one if none is idle. */
   public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
-    Set<Client> same = byIp.computeIfAbsent(ip, first -> new LinkedHashSet<>());
+    Set<Client> same = byOwner.computeIfAbsent(ip, first -> new LinkedHashSet<>());
     Client replaced = client;
     if (same.size() >= maxPerIp) {
       replaced = idle(same);
@@ -54,6 +86,7 @@ public final class OpenConnections {
     all.add(client);
     same.add(client);
     metrics.connections().incrementAndGet();
+    Channels.of(connection).attr(ANONYMOUS).set(client);
     connection.closeHandler(closed -> forget(client));
     if (replaced == client) {
       return;
@@ -70,6 +103,14 @@ public final class OpenConnections {
     }
   }
 
+  /** Call this on the connection's event loop when the signature of a member is verified. */
+  static void usedBy(HttpConnection connection, Address member) {
+    Client client = Channels.of(connection).attr(ANONYMOUS).get();
+    if (client != null) {
+      client.moveTo(member);
+    }
+  }
+
   int size() {
     return all.size();
   }
@@ -77,18 +118,14 @@ public final class OpenConnections {
   private void forget(Client client) {
     if (all.remove(client)) {
       metrics.connections().decrementAndGet();
-      Set<Client> same = byIp.get(client.ip);
-      same.remove(client);
-      if (same.isEmpty()) {
-        byIp.remove(client.ip);
-      }
+      client.leaveOwner();
     }
   }
 
-  /** The connections of the IP address that has the most. */
+  /** The connections of the IP address or member that has the most. */
   private Set<Client> most() {
     Set<Client> most = Set.of();
-    for (Set<Client> same : byIp.values()) {
+    for (Set<Client> same : byOwner.values()) {
       most = same.size() > most.size() ? same : most;
     }
     return most;
