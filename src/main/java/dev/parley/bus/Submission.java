@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import java.util.List;
 
@@ -38,16 +39,23 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
   /** The approximate size of a record without text and control. */
   private static final int RECORD_BYTES = 512;
 
+  /** The same of an id that an op names. */
+  private static final int ID_BYTES = 68;
+
   public Submission {
     records = List.copyOf(records);
   }
 
   /** The approximate memory of the records. */
   public long bytes() {
-    long bytes = (long) RECORD_BYTES * records.size();
-    for (SignedRecord record : records) {
-      bytes += record.contentBytes();
-    }
-    return bytes;
+    return records.stream().mapToLong(Submission::bytesOf).sum();
+  }
+
+  /** The approximate memory of a record. */
+  public static long bytesOf(SignedRecord record) {
+    long bytes = (long) RECORD_BYTES + record.contentBytes();
+    return record instanceof MemberOp op
+        ? bytes + (long) ID_BYTES * op.prev().size() + (long) Character.BYTES * op.title().length()
+        : bytes;
   }
 }

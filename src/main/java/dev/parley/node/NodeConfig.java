@@ -383,7 +383,7 @@ public record NodeConfig(
                     "store.file_days", (int) defaults.files().retention().toDays(), 1, 36_500)),
             settings.number("store.largest_file_mb", defaults.files().largest() / MIB, 0, 2_048)
                 * MIB),
-        defaults.maxReplayOps(),
+        defaults.maxReplayBytes(),
         null);
   }
 }

@@ -19,6 +19,16 @@ public record GroupOp(
     long hlc) {
 
   public static GroupOp of(MemberOp op) {
+    return of(op, op.terms());
+  }
+
+  /** Leaves out the terms of a create or set_title: they are large, and decide no role. */
+  public static GroupOp withoutPicture(MemberOp op) {
+    boolean hasTitle = op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
+    return of(op, hasTitle ? Terms.NONE : op.terms());
+  }
+
+  private static GroupOp of(MemberOp op, Terms terms) {
     return new GroupOp(
         op.key(),
         op.author(),
@@ -28,7 +38,7 @@ public record GroupOp(
         op.kind(),
         op.title(),
         op.prev(),
-        op.terms(),
+        terms,
         op.hlc());
   }
 

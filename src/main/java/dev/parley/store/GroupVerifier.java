@@ -8,6 +8,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.GroupReplay;
+import dev.parley.store.group.GroupTooLarge;
 import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
@@ -16,7 +17,6 @@ import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.OpPlace;
 import java.util.Arrays;
-import java.util.List;
 import org.rocksdb.RocksIterator;
 
 /** Replays every group and compares the result with its derived rows, in both directions. */
@@ -129,13 +129,15 @@ final class GroupVerifier {
       return; // The node replays these itself.
     }
     try {
-      List<GroupReplay.Change> differences = GroupReplay.of(database, chat);
-      if (differences != null) {
-        for (GroupReplay.Change row : differences) {
-          verifier.expect(
-              row.isAboutWaiting(), row.column(), row.key(), "is not what the group's ops lead to");
-        }
+      for (GroupReplay.Change row : GroupReplay.of(database, chat)) {
+        verifier.expect(
+            row.isAboutWaiting() || row.column() == Column.REPLAYS,
+            row.column(),
+            row.key(),
+            "is not what the group's ops lead to");
       }
+    } catch (GroupTooLarge e) {
+      // Its rows cannot be checked with this heap.
     } catch (RuntimeException e) {
       verifier.report(Column.MEMBERS, chat.view(), "cannot be replayed: " + e.getMessage());
     }

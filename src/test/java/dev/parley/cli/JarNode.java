@@ -73,8 +73,17 @@ public final class JarNode implements AutoCloseable {
 
   /** A node with the heap of the launcher, at {@code host:port}. */
   static JarNode small(Path data, Map<String, String> environment, String http) throws IOException {
+    return withHeap(160, data, environment, http);
+  }
+
+  /** As the launcher does, it ends the node when the heap is full. */
+  static JarNode withHeap(int megabytes, Path data, Map<String, String> environment, String http)
+      throws IOException {
     ProcessBuilder starting = process(http, data, environment);
-    starting.command().replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx160m" : word);
+    starting
+        .command()
+        .replaceAll(word -> word.startsWith("-Xmx") ? "-Xmx" + megabytes + "m" : word);
+    starting.command().add(1, "-XX:+ExitOnOutOfMemoryError");
     return new JarNode(starting);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
+import dev.parley.crypto.SigningKey;
 import dev.parley.http.TestUser.Reply;
 import dev.parley.http.operator.OperatorOptions;
 import dev.parley.protocol.Address;
@@ -43,6 +44,7 @@ class FrozenGroupAttackTest {
 
   @TempDir Path directory;
 
+  private final SigningKey operator = SigningKey.random();
   private TestNode node;
   private TestUser alice;
   private TestUser bob;
@@ -82,6 +84,11 @@ class FrozenGroupAttackTest {
         .isEqualTo("group_frozen");
     assertThat(mallory.leave(chat, GROUP).code()).isEqualTo("not_member");
     assertWarned();
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(new TestUser(node, operator).get("/operator").body())
+                    .contains(chat.toHex(), alice.address().toString()));
   }
 
   @Test
@@ -171,8 +178,11 @@ class FrozenGroupAttackTest {
   }
 
   private TestNode start(int maxOps) {
-    StoreOptions store = StoreOptions.at(directory).withMaxReplayOps(maxOps);
-    return TestNode.withStore(store, TestNode.optionsWithMetrics(), OperatorOptions.NONE);
+    StoreOptions store = StoreOptions.at(directory).withMaxReplayBytes(maxOps * 1_800L);
+    return TestNode.withStore(
+        store,
+        TestNode.optionsWithMetrics(),
+        new OperatorOptions(List.of(operator.address()), null, null, null));
   }
 
   private void restart(int maxOps) {

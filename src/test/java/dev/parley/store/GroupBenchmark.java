@@ -16,6 +16,7 @@ import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.GroupReplay;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -53,7 +54,8 @@ final class GroupBenchmark {
   public static void main(String[] arguments) throws Exception {
     int members = arguments.length == 0 ? 10_000 : Integer.parseInt(arguments[0]);
     Path directory = Files.createTempDirectory("parley-groups");
-    try (TestStore store = new TestStore(directory, NOW + 3_600_000)) {
+    StoreOptions wholeHeap = StoreOptions.at(directory).withMaxReplayBytes(Long.MAX_VALUE);
+    try (TestStore store = new TestStore(wholeHeap, NOW + 3_600_000)) {
       GroupBenchmark small = new GroupBenchmark(store, 1, 10);
       GroupBenchmark large = new GroupBenchmark(store, 2, members);
       small.fill();

@@ -256,7 +256,7 @@ class WriterVerticleTest {
         minFreeDiskBytes,
         store.options.retention(),
         store.options.files(),
-        store.options.maxReplayOps(),
+        store.options.maxReplayBytes(),
         null);
   }
 

@@ -55,7 +55,7 @@ public record MailOptions(
             records.minFreeDiskBytes(),
             DEFAULT_KEEP_LETTERS,
             records.files(),
-            records.maxReplayOps(),
+            records.maxReplayBytes(),
             null);
     return new MailOptions(
         store,

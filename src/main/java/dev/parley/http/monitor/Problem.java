@@ -106,8 +106,8 @@ public record Problem(Code code, long sinceMs, String reason, Map<String, Long> 
     GROUP_FROZEN(
         Level.WARNING,
         "A group cannot be changed any more",
-        "Restart the node with a larger heap (-Xmx), or ask the members to create the group again."
-            + " The node's log names the group.",
+        "If the group was flooded, remove whoever did it, and ask an admin of the group to undo it."
+            + " Otherwise restart the node with a larger heap (-Xmx).",
         "run/problems#a-group-is-frozen"),
     DISK_LOW(
         Level.WARNING,

@@ -9,9 +9,10 @@ import java.util.Set;
 /** Writes the warnings of a node as JSON. */
 public final class StoreWarnings {
 
-  /** Warnings whose details name a peer, a file, or a directory for backups. */
+  /** Warnings whose details name a peer, a group, a file, or a directory for backups. */
   private static final Set<Warning.Code> PRIVATE =
       Set.of(
+          Warning.Code.GROUP_FROZEN,
           Warning.Code.WRONG_PEER,
           Warning.Code.SYNC_FAILING,
           Warning.Code.BACKUP_FAILED,

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param minFreeDiskBytes the free disk space below which writes are refused
  * @param retention how long messages are kept
  * @param files the limits of files, unless the node is private
- * @param maxReplayOps the most ops of a group that a replay may hold in memory
+ * @param maxReplayBytes the memory that the replay of one group may take
  * @param network the id of the roster that the store obeys; null if the node is not private
  */
 public record StoreOptions(
@@ -34,7 +34,7 @@ public record StoreOptions(
     long minFreeDiskBytes,
     Duration retention,
     Files files,
-    int maxReplayOps,
+    long maxReplayBytes,
     Hash network) {
 
   public static final Durability DEFAULT_DURABILITY = Durability.INTERVAL;
@@ -44,12 +44,6 @@ public record StoreOptions(
   public static final long DEFAULT_CACHE_BYTES = 96L << 20;
   public static final long DEFAULT_WRITE_BUFFER_BYTES = 48L << 20;
   public static final long DEFAULT_MIN_FREE_DISK_BYTES = 256L << 20;
-
-  /** The memory that one op and its rows need during a replay. */
-  private static final int OP_BYTES = 1_000;
-
-  private static final int OPS_IN_HEAP =
-      (int) Math.min(5_000_000, Runtime.getRuntime().maxMemory() / OP_BYTES);
 
   /**
    * @param retention how long files are kept
@@ -75,7 +69,7 @@ public record StoreOptions(
         DEFAULT_MIN_FREE_DISK_BYTES,
         Limits.RETENTION,
         Files.DEFAULTS,
-        OPS_IN_HEAP,
+        Runtime.getRuntime().maxMemory() / 4,
         null);
   }
 
@@ -88,8 +82,8 @@ public record StoreOptions(
     return with(copy -> copy.durability = durability);
   }
 
-  public StoreOptions withMaxReplayOps(int maxReplayOps) {
-    return with(copy -> copy.maxReplayOps = maxReplayOps);
+  public StoreOptions withMaxReplayBytes(long maxReplayBytes) {
+    return with(copy -> copy.maxReplayBytes = maxReplayBytes);
   }
 
   public StoreOptions withCacheBytes(long cacheBytes) {
@@ -134,7 +128,7 @@ public record StoreOptions(
     long minFreeDiskBytes = minFreeDiskBytes();
     Duration retention = retention();
     Files files = files();
-    int maxReplayOps = maxReplayOps();
+    long maxReplayBytes = maxReplayBytes();
     Hash network = network();
 
     StoreOptions toOptions() {
@@ -149,7 +143,7 @@ public record StoreOptions(
           minFreeDiskBytes,
           retention,
           files,
-          maxReplayOps,
+          maxReplayBytes,
           network);
     }
   }

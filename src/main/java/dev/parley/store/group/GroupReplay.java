@@ -60,6 +60,9 @@ public final class GroupReplay {
     }
   }
 
+  /** The memory of a change, without the bytes of its key. */
+  private static final int CHANGE_BYTES = 56;
+
   private final Database database;
   private final GroupRows rows;
   private final Hash chat;
@@ -74,7 +77,13 @@ public final class GroupReplay {
   /** The leaves that have an effect and are outside the trunk. */
   private final Set<Hash> outside = new HashSet<>();
 
-  private GroupReplay(Database database, Hash chat, ReplayLoader loaded) {
+  /** The memory that is left for deletions. An undo can make any number of rows obsolete. */
+  private long deletionBytes;
+
+  private GroupReplay(Database database, Hash chat, long maxBytes) {
+    ReplayLoader loaded = new ReplayLoader(new GroupRows(database), chat, maxBytes);
+    loaded.load();
+    this.deletionBytes = maxBytes / 4;
     this.database = database;
     this.rows = new GroupRows(database);
     this.chat = chat;
@@ -83,16 +92,18 @@ public final class GroupReplay {
   }
 
   /**
-   * The rows to change; null if the group has too many ops that count to fit in memory. Only an
-   * admin, or the holder of a link that is not revoked, can create that many.
+   * The rows to change. If not all deletions fit in memory, the last change is a row of {@link
+   * Column#REPLAYS}: the group needs another replay.
+   *
+   * @throws GroupTooLarge if the ops that count do not fit. Only an admin, or the holder of a link
+   *     that is not revoked, can create that many
    */
   public static List<Change> of(Database database, Hash chat) {
-    ReplayLoader loader =
-        new ReplayLoader(new GroupRows(database), chat, database.options().maxReplayOps());
-    if (!loader.load()) {
-      return null;
-    }
-    GroupReplay replay = new GroupReplay(database, chat, loader);
+    return of(database, chat, database.options().maxReplayBytes());
+  }
+
+  static List<Change> of(Database database, Hash chat, long maxBytes) {
+    GroupReplay replay = new GroupReplay(database, chat, maxBytes);
     replay.derive();
     replay.compare();
     return replay.changes;
@@ -171,6 +182,10 @@ public final class GroupReplay {
     byte[] end = GroupKeys.prefix(chat, GroupKeys.LAST_LISTED);
     deleteObsolete(GroupKeys.PLACE, end);
     deleteObsolete(GroupKeys.REPLACED, GroupKeys.prefix(chat, (byte) (GroupKeys.REPLACED + 1)));
+    if (deletionBytes < 0) {
+      changes.add(new Change(Column.REPLAYS, chat.view(), new byte[0]));
+      return;
+    }
     long number = rows.lastListed(chat);
     if (!unlisted.isEmpty()) {
       // Before the rows that get the numbers, in case the node stops in between.
@@ -190,7 +205,11 @@ public final class GroupReplay {
     try (RocksIterator stored = database.within(Column.MEMBERS)) {
       stored.seek(GroupKeys.prefix(chat, firstForm));
       for (; stored.isValid() && Arrays.compareUnsigned(stored.key(), end) < 0; stored.next()) {
+        if (deletionBytes < 0) {
+          return;
+        }
         if (isObsolete(stored.key(), stored.value())) {
+          deletionBytes -= CHANGE_BYTES + stored.key().length;
           changes.add(new Change(Column.MEMBERS, stored.key(), null));
         }
       }

@@ -2,6 +2,7 @@ package dev.parley.store.group;
 
 import dev.parley.base.BoundedMap;
 import dev.parley.bus.Warning;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.Warnings;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,9 @@ public final class GroupReplayQueue {
 
   private static final long RETRY_MS = 60_000;
   private static final int MAX_KNOWN_SLOW = 10_000;
+
+  /** How many frozen groups the warning names. */
+  private static final int NAMED_GROUPS = 3;
 
   private final Vertx vertx;
   private final Database database;
@@ -71,9 +76,11 @@ public final class GroupReplayQueue {
     this.groups = groups;
     this.warnings = warnings;
     this.written = written;
-    quick = new Lane(name + ".groups");
-    slow = new Lane(name + ".slow-groups");
-    roster = new Lane(name + ".roster");
+    long maxBytes = database.options().maxReplayBytes();
+    // A group that needs more moves to the slow lane, so two large ones never run at once.
+    quick = new Lane(name + ".groups", maxBytes / 8);
+    slow = new Lane(name + ".slow-groups", maxBytes);
+    roster = new Lane(name + ".roster", maxBytes);
   }
 
   /** Queues the groups that the writer could not update incrementally. Call it after writes. */
@@ -93,21 +100,23 @@ public final class GroupReplayQueue {
     }
   }
 
-  /** Everybody can read the warning, so only the log names the group. */
-  private void freeze(Hash chat) {
-    int frozen = groups.freeze(chat);
-    if (frozen == 0) {
+  private void updateWarning() {
+    Map<Hash, Address> frozen = groups.frozen();
+    if (frozen.isEmpty()) {
+      warnings.clear(Warning.Code.GROUP_FROZEN);
       return;
     }
-    int max = database.options().maxReplayOps();
-    LOG.warn("group {} is frozen: it has more than {} ops", chat, max);
     warnings.raise(
         Warning.Code.GROUP_FROZEN,
-        (frozen == 1 ? "1 group has" : frozen + " groups have")
-            + " more ops than fit in memory ("
-            + max
-            + "), so nobody can be added there on this node: ask an admin of the group to undo the"
-            + " link or the admin that flooded it, or restart the node with a larger heap");
+        frozen.entrySet().stream()
+            .limit(NAMED_GROUPS)
+            .map(group -> describeFrozen(group.getKey(), group.getValue()))
+            .collect(Collectors.joining("; ")));
+  }
+
+  private static String describeFrozen(Hash chat, Address mainAuthor) {
+    return "group %s has more ops than fit in memory, and %s wrote most of them"
+        .formatted(chat, mainAuthor);
   }
 
   /** Stops all replays. Unfinished ones are repeated at the next start. */
@@ -120,12 +129,14 @@ public final class GroupReplayQueue {
   private final class Lane {
 
     final WorkerExecutor threads;
+    private final long maxBytes;
     private final Deque<Hash> waiting = new ArrayDeque<>();
     private Future<?> running = Future.succeededFuture();
     private volatile Thread thread;
     private boolean busy;
 
-    Lane(String name) {
+    Lane(String name, long maxBytes) {
+      this.maxBytes = maxBytes;
       threads = vertx.createSharedWorkerExecutor(name, 1, 1, TimeUnit.HOURS);
     }
 
@@ -146,7 +157,7 @@ public final class GroupReplayQueue {
     private List<GroupReplay.Change> replay(Hash chat) {
       thread = Thread.currentThread();
       try {
-        return GroupReplay.of(database, chat);
+        return GroupReplay.of(database, chat, maxBytes);
       } finally {
         thread = null;
       }
@@ -162,24 +173,31 @@ public final class GroupReplayQueue {
       long start = System.nanoTime();
       Future<List<GroupReplay.Change>> replay = threads.executeBlocking(() -> replay(chat), false);
       running = replay;
-      replay
-          .onSuccess(
-              changes -> {
-                long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-                if (changes == null) {
-                  freeze(chat);
-                  rest(chat, REST * tookMs, false);
-                } else {
-                  write(chat, changes, 0, tookMs);
-                }
-              })
-          .onFailure(
-              failure -> {
-                if (!stopped) {
-                  LOG.error("cannot replay group {}", chat, failure);
-                  rest(chat, RETRY_MS, true);
-                }
-              });
+      replay.onComplete(
+          done -> {
+            long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+            if (done.succeeded()) {
+              write(chat, done.result(), 0, tookMs);
+            } else if (done.cause() instanceof GroupTooLarge cause) {
+              tooLarge(chat, cause, tookMs);
+            } else if (!stopped) {
+              LOG.error("cannot replay group {}", chat, done.cause());
+              rest(chat, RETRY_MS, true);
+            }
+          });
+    }
+
+    private void tooLarge(Hash chat, GroupTooLarge cause, long tookMs) {
+      if (this == quick) {
+        knownSlow.put(chat, true);
+        groups.repeatReplay(chat);
+        finishAndContinue();
+        return;
+      }
+      LOG.warn(describeFrozen(chat, cause.mainAuthor));
+      groups.freeze(chat, cause);
+      updateWarning();
+      rest(chat, REST * tookMs, false);
     }
 
     private void write(Hash chat, List<GroupReplay.Change> changes, int from, long tookMs) {
@@ -201,9 +219,7 @@ public final class GroupReplayQueue {
         rest(chat, RETRY_MS, true);
         return;
       }
-      if (!groups.hasFrozenGroups()) {
-        warnings.clear(Warning.Code.GROUP_FROZEN);
-      }
+      updateWarning();
       if (tookMs > SLOW_MS) {
         knownSlow.put(chat, true);
       }

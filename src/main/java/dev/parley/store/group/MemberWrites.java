@@ -2,6 +2,7 @@ package dev.parley.store.group;
 
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
+import dev.parley.bus.Submission;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -53,8 +54,8 @@ public final class MemberWrites {
   /** The most waiting ops that one arriving op may release; with more, the group is replayed. */
   private static final int MAX_RELEASED = 256;
 
-  /** The most ops to keep in memory during a replay; with more, the group is replayed again. */
-  private static final int MAX_POSTPONED = 1_000;
+  /** The memory for ops that arrive during a replay; with more, the group is replayed again. */
+  private static final int MAX_POSTPONED_BYTES = 1 << 20;
 
   private static final byte[] NOTHING = {};
 
@@ -63,8 +64,12 @@ public final class MemberWrites {
     final List<MemberOp> ops = new ArrayList<>();
     boolean again;
 
+    /** 0 until the replay begins, since it reads all earlier ops from the disk. */
+    long freeBytes;
+
     void add(MemberOp op) {
-      if (ops.size() < MAX_POSTPONED) {
+      freeBytes -= Submission.bytesOf(op);
+      if (freeBytes >= 0) {
         ops.add(op);
       } else {
         again = true;
@@ -88,10 +93,10 @@ public final class MemberWrites {
   private final Set<Hash> halfWritten = new HashSet<>();
 
   /**
-   * Those of them that have too many ops for a replay. They are tried again at the next start, and
-   * when an admin removes somebody.
+   * Those of them that are too large for a replay, each with the author of most ops. They are tried
+   * again at the next start, and when an admin removes somebody.
    */
-  private final Set<Hash> frozen = new HashSet<>();
+  private final Map<Hash, Address> frozen = new LinkedHashMap<>();
 
   private List<Hash> toReplay = new ArrayList<>();
 
@@ -154,7 +159,7 @@ public final class MemberWrites {
       Refusal refusal = new SuccessorPermissions(groups, rosterRows).check(op);
       outcome = refusal == null ? null : Outcome.refused(op.id(), refusal);
     }
-    if (frozen.contains(chat)
+    if (frozen.containsKey(chat)
         && !mayThaw(chat, op)
         && (outcome == null || outcome.refusal() != Refusal.NOT_MEMBER)) {
       return Outcome.refused(op.id(), Refusal.GROUP_FROZEN);
@@ -180,7 +185,7 @@ public final class MemberWrites {
     if (place != null && !halfWritten.contains(chat)) {
       return leavesTargetIn(op, place) ? Outcome.refused(op.key(), Refusal.STALE_PREV) : success;
     }
-    if (frozen.contains(chat)) {
+    if (frozen.containsKey(chat)) {
       return Outcome.refused(op.key(), Refusal.GROUP_FROZEN);
     }
     if (postponed.containsKey(chat)) {
@@ -258,7 +263,7 @@ public final class MemberWrites {
   /** Updates the derived rows of the group for a stored op. */
   private void update(MemberOp op) throws RocksDBException {
     Hash chat = op.chat();
-    if (frozen.contains(chat)) {
+    if (frozen.containsKey(chat)) {
       if (mayThaw(chat, GroupOp.of(op))) {
         frozen.remove(chat);
         toReplay.add(chat);
@@ -299,7 +304,7 @@ public final class MemberWrites {
     batch.put(Column.REPLAYS, chat.view(), NOTHING);
     for (int count = 0; !released.isEmpty(); count++) {
       batch.write();
-      if (count == MAX_RELEASED || !updateRows(released.pollFirst(), released)) {
+      if (count + released.size() > MAX_RELEASED || !updateRows(released.pollFirst(), released)) {
         return false;
       }
     }
@@ -362,7 +367,7 @@ public final class MemberWrites {
    * a group has no such rows.
    */
   public void forgetGroup(Hash chat) throws RocksDBException {
-    if (frozen.remove(chat)) {
+    if (frozen.remove(chat) != null) {
       toReplay.add(chat);
     } else {
       postpone(chat);
@@ -391,22 +396,30 @@ public final class MemberWrites {
 
   /** Call it after the batch is written, and before the group's ops are read for the replay. */
   void beginReplay(Hash chat) {
+    Postponed running = new Postponed();
+    running.freeBytes = MAX_POSTPONED_BYTES;
+    postponed.put(chat, running);
+  }
+
+  /** Gives up a replay that has written nothing, and asks for another one. */
+  void repeatReplay(Hash chat) {
     postponed.put(chat, new Postponed());
+    toReplay.add(chat);
   }
 
-  boolean hasFrozenGroups() {
-    return !frozen.isEmpty();
+  /** The frozen groups, each with the author of most of its ops. */
+  Map<Hash, Address> frozen() {
+    return frozen;
   }
 
-  /** Gives up the replay of a group that has too many ops. Returns how many groups are frozen. */
-  int freeze(Hash chat) {
+  /** Gives up the replay of a group that is too large. */
+  void freeze(Hash chat, GroupTooLarge cause) {
     Postponed since = postponed.put(chat, new Postponed());
     if (since.ops.stream().anyMatch(op -> mayThaw(chat, GroupOp.of(op)))) {
       toReplay.add(chat);
     } else {
-      frozen.add(chat);
+      frozen.put(chat, cause.mainAuthor);
     }
-    return frozen.size();
   }
 
   /** Writes a part of the changes that a replay has found. */
@@ -420,6 +433,8 @@ public final class MemberWrites {
       change.addTo(batch);
       if (change.column() == Column.CHATS_META) {
         batch.write(); // The group's row comes first: the arrivals of later changes need it.
+      } else if (change.column() == Column.REPLAYS) {
+        postpone(chat);
       } else {
         note(chat, change, arrivals);
       }
@@ -497,12 +512,11 @@ public final class MemberWrites {
     for (List<Hash> chats = takeToReplay(); !chats.isEmpty(); chats = takeToReplay()) {
       for (Hash chat : chats) {
         beginReplay(chat);
-        List<GroupReplay.Change> changes = GroupReplay.of(database, chat);
-        if (changes == null) {
-          freeze(chat);
-        } else {
-          applyReplay(chat, changes);
+        try {
+          applyReplay(chat, GroupReplay.of(database, chat));
           finishReplay(chat);
+        } catch (GroupTooLarge e) {
+          freeze(chat, e);
         }
         replays++;
       }

@@ -13,6 +13,8 @@ import dev.parley.protocol.Seniority;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
 import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,45 +34,51 @@ import java.util.stream.Stream;
  */
 final class ReplayLoader {
 
+  /**
+   * The memory for the parts of an op that have a fixed size, from its loading until its rows are
+   * written. A join by a link needs the most.
+   */
+  private static final int OP_BYTES = 1_700;
+
+  /** The same for each op that it names. */
+  private static final int PREV_BYTES = 150;
+
   private final GroupRows rows;
   private final Hash chat;
-  private final int maxOps;
+  private final long maxBytes;
   private final Map<Hash, GroupOp> ops = new HashMap<>();
   private final Map<Bytes, Bytes> interned = new HashMap<>();
   private final Set<Address> loadedAdmins = new HashSet<>();
   private final Set<Hash> loadedAdds = new HashSet<>();
 
-  /** How many more ops may be read of admins who may turn out to have no power. */
-  private int speculative;
+  private long usedBytes;
+
+  /** The memory that is left for the ops of admins who may turn out to have no power. */
+  private long speculativeBytes;
 
   private GroupGraph graph;
   private GroupState state;
 
-  ReplayLoader(GroupRows rows, Hash chat, int maxOps) {
+  ReplayLoader(GroupRows rows, Hash chat, long maxBytes) {
     this.rows = rows;
     this.chat = chat;
-    this.maxOps = maxOps;
-    this.speculative = maxOps / 4;
+    this.maxBytes = maxBytes;
+    this.speculativeBytes = maxBytes / 4;
   }
 
-  /** Returns false if the ops that matter do not fit in memory. */
-  boolean load() {
-    read(rows.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).limit(1), 1);
+  /** Throws {@link GroupTooLarge} if the ops that matter do not fit in memory. */
+  void load() {
+    loadAll(rows.ids(GroupKeys.prefix(chat, GroupKeys.CREATE)).limit(1));
     resolve();
     for (List<Address> admins = nextAdmins(); !admins.isEmpty(); admins = nextAdmins()) {
-      if (!loadAdmins(admins)) {
-        return false;
-      }
+      loadAdmins(admins);
       resolve();
     }
     for (List<LimitedAdd> adds = nextAdds(); !adds.isEmpty(); adds = nextAdds()) {
-      if (!adds.stream().allMatch(this::loadPermitted)) {
-        return false;
-      }
+      adds.forEach(this::loadPermitted);
       resolve();
     }
     loadLeaves();
-    return true;
   }
 
   GroupGraph graph() {
@@ -107,19 +115,19 @@ final class ReplayLoader {
   /**
    * Only the first admin surely has power. The others are loaded if it is cheap, to save rounds.
    */
-  private boolean loadAdmins(List<Address> admins) {
-    if (!loadAdmin(admins.get(0), maxOps - ops.size())) {
-      return false;
-    }
+  private void loadAdmins(List<Address> admins) {
+    loadAll(rows.signedBy(chat, admins.get(0)));
+    loadedAdmins.add(admins.get(0));
     for (Address admin : admins.subList(1, admins.size())) {
-      int before = ops.size();
-      speculative = loadAdmin(admin, speculative) ? speculative - (ops.size() - before) : 0;
+      long limit = Math.min(speculativeBytes, maxBytes - usedBytes);
+      Collection<GroupOp> found = read(rows.signedBy(chat, admin), limit);
+      long bytes = bytesOf(found);
+      speculativeBytes = Math.max(0, speculativeBytes - bytes);
+      if (bytes <= limit) {
+        keep(found);
+        loadedAdmins.add(admin);
+      }
     }
-    return true;
-  }
-
-  private boolean loadAdmin(Address admin, int limit) {
-    return read(rows.signedBy(chat, admin), limit) && loadedAdmins.add(admin);
   }
 
   private List<LimitedAdd> nextAdds() {
@@ -128,12 +136,11 @@ final class ReplayLoader {
         .toList();
   }
 
-  private boolean loadPermitted(LimitedAdd add) {
+  private void loadPermitted(LimitedAdd add) {
     loadedAdds.add(add.id());
-    Stream<Hash> permitted =
+    loadAll(
         rows.signedBy(chat, add.key())
-            .filter(id -> !ops.containsKey(id) && add.permits(stored(id)));
-    return read(permitted, maxOps - ops.size());
+            .filter(id -> !ops.containsKey(id) && add.permits(stored(id))));
   }
 
   /** Resolves the leaves a part at a time, and keeps only those that revoke an Add first. */
@@ -141,17 +148,19 @@ final class ReplayLoader {
     Set<Address> keys = new HashSet<>(state.users().keySet());
     state.limited().values().forEach(add -> keys.add(add.key()));
     Set<Hash> leaves = new HashSet<>();
-    int kept = 0;
+    long keptBytes = usedBytes;
     for (Address key : keys) {
       for (Iterator<Hash> ids = rows.leavesOf(chat, key).iterator(); ids.hasNext(); ) {
         Hash id = ids.next();
         if (!ops.containsKey(id)) {
-          ops.put(id, stored(id));
+          GroupOp leave = stored(id);
+          ops.put(id, leave);
+          usedBytes += bytesOf(leave);
           leaves.add(id);
         }
-        if (leaves.size() > kept + maxOps / 4) {
+        if (usedBytes > keptBytes + maxBytes / 4) {
           keepFirst(leaves);
-          kept = leaves.size();
+          keptBytes = usedBytes;
         }
       }
     }
@@ -163,27 +172,55 @@ final class ReplayLoader {
     leaves.stream().filter(id -> !state.leaves().contains(id)).forEach(ops::remove);
     leaves.retainAll(state.leaves());
     graph = null;
+    usedBytes = bytesOf(ops.values());
+    requireRoom();
   }
 
-  /**
-   * Loads ops with their ancestors; or nothing, and returns false, if they are more than the limit.
-   */
-  private boolean read(Stream<Hash> ids, int limit) {
+  private void loadAll(Stream<Hash> ids) {
+    keep(read(ids, maxBytes - usedBytes));
+    requireRoom();
+  }
+
+  private void keep(Collection<GroupOp> found) {
+    found.stream().map(this::compact).forEach(op -> ops.put(op.id(), op));
+    usedBytes += bytesOf(found);
+  }
+
+  private void requireRoom() {
+    if (usedBytes > maxBytes) {
+      Map<Address, Long> byAuthor = new HashMap<>();
+      ops.values().forEach(op -> byAuthor.merge(op.author(), bytesOf(op), Long::sum));
+      throw new GroupTooLarge(
+          Collections.max(byAuthor.entrySet(), Map.Entry.comparingByValue()).getKey());
+    }
+  }
+
+  /** Reads new ops with their ancestors. It stops once they take more bytes than the limit. */
+  private Collection<GroupOp> read(Stream<Hash> ids, long limit) {
     Map<Hash, GroupOp> found = new HashMap<>();
     Deque<Hash> wanted = new ArrayDeque<>();
-    for (Iterator<Hash> more = ids.iterator(); !wanted.isEmpty() || more.hasNext(); ) {
+    Iterator<Hash> more = ids.iterator();
+    for (long bytes = 0; bytes <= limit && (!wanted.isEmpty() || more.hasNext()); ) {
       Hash id = wanted.isEmpty() ? more.next() : wanted.pop();
       GroupOp op = ops.containsKey(id) || found.containsKey(id) ? null : stored(id);
       if (op != null) {
-        if (found.size() >= limit) {
-          return false;
-        }
+        bytes += bytesOf(op);
         found.put(id, op);
         wanted.addAll(op.prev());
       }
     }
-    found.values().stream().map(this::compact).forEach(op -> ops.put(op.id(), op));
-    return true;
+    return found.values();
+  }
+
+  private static long bytesOf(Collection<GroupOp> some) {
+    return some.stream().mapToLong(ReplayLoader::bytesOf).sum();
+  }
+
+  private static long bytesOf(GroupOp op) {
+    return OP_BYTES
+        + (long) PREV_BYTES * op.prev().size()
+        + (long) Character.BYTES * op.title().length()
+        + op.terms().bytes().length();
   }
 
   /** Null if the node lacks the op. */
@@ -192,7 +229,7 @@ final class ReplayLoader {
       throw new CancellationException("interrupted while loading a group");
     }
     MemberOp op = rows.op(chat, id);
-    return op == null ? null : GroupOp.of(op);
+    return op == null ? null : GroupOp.withoutPicture(op);
   }
 
   /** A copy of the op with interned addresses and op ids, to save memory. */

@@ -7,6 +7,7 @@ import static dev.parley.protocol.Terms.NONE;
 import static dev.parley.store.Records.NOW;
 import static dev.parley.store.Records.user;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Refusal;
@@ -17,6 +18,8 @@ import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import dev.parley.store.Records;
 import dev.parley.store.TestStore;
 import dev.parley.store.db.StoreOptions;
@@ -52,7 +55,7 @@ class VoidOpsAttackTest {
 
   @BeforeEach
   void open() {
-    store = new TestStore(StoreOptions.at(directory).withMaxReplayOps(MAX_OPS), NOW);
+    store = new TestStore(StoreOptions.at(directory).withMaxReplayBytes(MAX_OPS * 1_800), NOW);
     group = new ScriptedGroup(store, Records.create(ada, 1, ChatKind.GROUP, "Crew", NOW));
     group.accepted(group.add(ada, ben, MEMBER, NONE));
   }
@@ -143,6 +146,41 @@ class VoidOpsAttackTest {
         .isEqualTo(Status.STORED);
     assertThat(store.members(ada, group.id)).containsOnlyKeys(ada, ben);
     assertWorksAndLists(4);
+  }
+
+  @Test
+  void an_undo_deletes_more_rows_than_fit_in_memory_in_several_replays() {
+    MemberOp link = group.accepted(group.add(ada, mallory, INVITATION, NONE));
+    push(flood(i -> group.join(link, user(100 + i))));
+
+    assertThat(group.undo(group.remove(ada, mallory, INVITATION, List.of())).status())
+        .isEqualTo(Status.STORED);
+
+    assertThat(store.replays).isGreaterThan(1);
+    assertThat(store.members(ada, group.id)).containsOnlyKeys(ada, ben);
+    assertWorksAndLists(4);
+  }
+
+  @Test
+  void pictures_take_no_memory_in_a_replay() {
+    Terms picture = NONE.with(Term.PICTURE, Bytes.of(new byte[5_100]));
+    for (int i = 0; i < MAX_OPS * 9 / 10; i++) {
+      group.accepted(group.op(ada, OpType.SET_TITLE, ada, MEMBER, picture, group.heads()));
+    }
+
+    assertWorksAndLists(2 + MAX_OPS * 9 / 10);
+  }
+
+  @Test
+  void other_terms_count_with_their_bytes() {
+    Terms padding = NONE.with(Term.PICTURE, Bytes.of(new byte[590]));
+    for (int i = 0; i < MAX_OPS * 9 / 10; i++) {
+      group.accepted(group.add(ada, user(100 + i), MEMBER, padding));
+    }
+
+    assertThatExceptionOfType(GroupTooLarge.class)
+        .isThrownBy(() -> GroupReplay.of(store.database, group.id))
+        .satisfies(tooLarge -> assertThat(tooLarge.mainAuthor).isEqualTo(ada));
   }
 
   private void assertWorksAndLists(int ops) {
