@@ -41,6 +41,8 @@ public enum Refusal {
   QUOTA_EXCEEDED,
   /** The author is above the quota, and has used up the little that is allowed then. */
   TOO_FAST_ABOVE_QUOTA,
+  /** The author has written as many ops as a private node takes in a day. */
+  TOO_MANY_OPS,
   /** The disk is too low for a file or a large message. */
   DISK_LOW,
   /** The file is larger than the network allows. */

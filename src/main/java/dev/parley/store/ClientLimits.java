@@ -33,8 +33,8 @@ import org.rocksdb.RocksDBException;
 
 /**
  * What a node refuses its own clients to save space: files and large messages above the quota or on
- * a low disk, and too many small records above the quota. Records from peers are never checked,
- * since all nodes must store the same. For the writer's thread.
+ * a low disk, too many small records above the quota, and too many ops in a day. Records from peers
+ * are never checked, since all nodes must store the same. For the writer's thread.
  */
 final class ClientLimits {
 
@@ -47,7 +47,10 @@ final class ClientLimits {
   /** What a user above the quota may still store at once, and then again each day. */
   static final int MAX_BYTES_A_DAY = 1_000_000;
 
-  /** How many users above the quota are remembered. */
+  /** The same for the ops of anybody at a private node: about 9 000 adds, or 900 pictures. */
+  private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
+
+  /** How many users each of these limits remembers. */
   private static final int MAX_USERS = 10_000;
 
   private static final int DAY_SECONDS = 86_400;
@@ -61,6 +64,8 @@ final class ClientLimits {
   private final FileRows files;
   private final TokenBuckets<Address> allowances =
       new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
+  private final TokenBuckets<Address> opAllowances =
+      new TokenBuckets<>(MAX_OP_BYTES_A_DAY / DAY_SECONDS, MAX_OP_BYTES_A_DAY, MAX_USERS);
   private boolean isDiskLow;
 
   /** The earlier keys of users, as of a version of the roster. */
@@ -109,7 +114,8 @@ final class ClientLimits {
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
     boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
-    if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
+    boolean hasDailyLimit = record instanceof MemberOp && network.id() != null;
+    if (!isOver && !hasDailyLimit && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;
     }
     if (isLarge) {
@@ -118,7 +124,10 @@ final class ClientLimits {
     if (record instanceof MemberOp op && isAlwaysAllowed(op, source)) {
       return null;
     }
-    return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
+    if (isOver) {
+      return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
+    }
+    return opAllowances.tryTake(payer(record), bytes, clock.nowMs()) ? null : Refusal.TOO_MANY_OPS;
   }
 
   /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */

@@ -16,6 +16,9 @@ final class ChunkedStore implements Pipeline.Source {
   /** Records per chunk: tens of milliseconds for the writer, and a small part of its queue. */
   private static final int CHUNK = 1_024;
 
+  /** A chunk also ends at this size, since its records take more memory when they are decoded. */
+  private static final int CHUNK_BYTES = 1 << 20;
+
   private static final int MAX_IN_FLIGHT = 2;
 
   private final Replica replica;
@@ -51,8 +54,12 @@ final class ChunkedStore implements Pipeline.Source {
 
   @Override
   public Future<Future<Void>> next() {
-    List<byte[]> chunk = records.subList(next, Math.min(records.size(), next + CHUNK));
-    next += chunk.size();
+    int first = next;
+    int last = Math.min(records.size(), first + CHUNK);
+    for (int bytes = 0; next < last && bytes < CHUNK_BYTES; next++) {
+      bytes += records.get(next).length;
+    }
+    List<byte[]> chunk = records.subList(first, next);
     return Future.succeededFuture(
         replica
             .store(domain, chunk)

@@ -147,6 +147,9 @@ public final class HttpError extends RuntimeException {
               "you have used up your storage in this network, so you can write only a little each"
                   + " day: wait a moment, or ask an admin for more",
               60);
+      case TOO_MANY_OPS ->
+          new HttpError(
+              ErrorCode.RATE_LIMITED, null, "you have changed groups too often today: wait", 60);
       case DISK_LOW ->
           because(
               ErrorCode.DISK_LOW,

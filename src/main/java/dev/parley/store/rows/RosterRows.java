@@ -13,6 +13,8 @@ import dev.parley.protocol.Terms;
 import dev.parley.store.db.Database;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ import org.rocksdb.RocksDBException;
 public final class RosterRows {
 
   private static final byte[] VOIDINGS = "voidings".getBytes(StandardCharsets.US_ASCII);
+
+  /** Whoever has a link for nodes can sign any number of adds with its key. */
+  private static final int MAX_NODES_OF_AUTHOR = 256;
 
   private final Database database;
   private final GroupRows groups;
@@ -49,15 +54,17 @@ public final class RosterRows {
 
   public NetworkSettings settings() {
     NetworkSettings settings = NetworkSettings.DEFAULTS;
-    for (Terms terms : all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value)))) {
-      settings = settings.with(terms);
+    Iterator<Terms> changes =
+        all(GroupKeys.CONFIGURE, (key, value) -> new Terms(Bytes.of(value))).iterator();
+    while (changes.hasNext()) {
+      settings = settings.with(changes.next());
     }
     return settings;
   }
 
   /** The purges that count, oldest first. */
   public List<MemberOp> purges() {
-    return all(GroupKeys.PURGE, (key, none) -> groups.op(id, GroupKeys.opOf(key)));
+    return all(GroupKeys.PURGE, (key, none) -> groups.op(id, GroupKeys.opOf(key))).toList();
   }
 
   /** A number that grows whenever a key may have lost its last add that counts. */
@@ -74,10 +81,13 @@ public final class RosterRows {
   /** The nodes, each once. */
   public List<Roster.Node> nodes() {
     Map<Address, Roster.Node> nodes = new LinkedHashMap<>();
+    Map<Address, Integer> byAuthor = new HashMap<>();
     all(
             GroupKeys.NODE,
-            (key, none) -> new Roster.Node(GroupKeys.addressOf(key), GroupKeys.opOf(key)))
-        .forEach(node -> nodes.putIfAbsent(node.address(), node));
+            (key, none) -> groups.limited(id, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
+        .filter(add -> add != null && !nodes.containsKey(add.key()))
+        .filter(add -> byAuthor.merge(add.author(), 1, Integer::sum) <= MAX_NODES_OF_AUTHOR)
+        .forEach(add -> nodes.put(add.key(), new Roster.Node(add.key(), add.id())));
     return List.copyOf(nodes.values());
   }
 
@@ -119,7 +129,7 @@ public final class RosterRows {
     return standing(key) == Standing.FORMER && groups.member(id, key).equals(MemberRow.STRANGER);
   }
 
-  private <T> List<T> all(byte form, BiFunction<byte[], byte[], T> read) {
-    return id == null ? List.of() : groups.scan(GroupKeys.prefix(id, form), read).toList();
+  private <T> Stream<T> all(byte form, BiFunction<byte[], byte[], T> read) {
+    return id == null ? Stream.empty() : groups.scan(GroupKeys.prefix(id, form), read);
   }
 }
