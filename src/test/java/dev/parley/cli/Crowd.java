@@ -113,7 +113,7 @@ final class Crowd implements AutoCloseable {
     return request("POST", "/dialogs/" + to + "/messages", signed, "{\"text\":\"" + text + "\"}");
   }
 
-  private static byte[] request(String method, String path, Signed signed, String body) {
+  static byte[] request(String method, String path, Signed signed, String body) {
     StringBuilder text = new StringBuilder(600 + body.length());
     text.append(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: localhost");
     text.append("\r\nX-User: ").append(signed.author());
@@ -122,7 +122,9 @@ final class Crowd implements AutoCloseable {
     text.append("\r\nX-Sig: ").append(signed.signature().toHex());
     text.append("\r\nX-Sig-Version: ").append(signed.version());
     if (!body.isEmpty()) {
-      text.append("\r\nContent-Type: application/json\r\nContent-Length: ").append(body.length());
+      text.append("\r\nContent-Type: application/");
+      text.append(path.startsWith("/files/") ? "octet-stream" : "json");
+      text.append("\r\nContent-Length: ").append(body.length());
     }
     return text.append("\r\n\r\n").append(body).toString().getBytes(StandardCharsets.US_ASCII);
   }

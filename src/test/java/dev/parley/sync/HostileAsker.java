@@ -1,5 +1,7 @@
 package dev.parley.sync;
 
+import dev.parley.bus.SyncAnswer;
+import dev.parley.libp2p.Connection;
 import dev.parley.libp2p.FramedStream;
 import dev.parley.libp2p.FramedStream.Prefix;
 import dev.parley.libp2p.Host;
@@ -52,18 +54,32 @@ public final class HostileAsker {
     synchronized (hosts) {
       hosts.add(host);
     }
-    return host.connect(address)
+    return host.connect(address).compose(connection -> attack(host, connection, reads));
+  }
+
+  /** The same attack by one peer that is connected already. */
+  public Future<?> attack(Host host, Connection connection, boolean reads) {
+    List<Future<?>> streams = new ArrayList<>();
+    for (int i = 0; i < SyncProtocol.SERVED; i++) {
+      streams.add(
+          connection
+              .open(List.of(SyncProtocol.RANGES))
+              .compose(stream -> reads ? ask(host, stream) : askWithoutReading(stream)));
+    }
+    return Future.all(streams);
+  }
+
+  /** Pushes the records in one frame, and returns how many of them were new. */
+  public static Future<Integer> push(
+      Host host, Connection connection, Domain domain, List<byte[]> records) {
+    return connection
+        .open(List.of(SyncProtocol.RANGES))
         .compose(
-            connection -> {
-              List<Future<?>> streams = new ArrayList<>();
-              for (int i = 0; i < SyncProtocol.SERVED; i++) {
-                streams.add(
-                    connection
-                        .open(List.of(SyncProtocol.RANGES))
-                        .compose(stream -> reads ? ask(host, stream) : askWithoutReading(stream)));
-              }
-              return Future.all(streams);
-            });
+            stream ->
+                new StreamChannel(stream, host.loop())
+                    .ask(new SyncRequest.Push(domain, records))
+                    .eventually(stream::end))
+        .map(SyncAnswer.Push::stored);
   }
 
   private static List<SyncRequest<?>> requests() {
