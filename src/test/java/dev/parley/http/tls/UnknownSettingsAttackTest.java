@@ -2,12 +2,11 @@ package dev.parley.http.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.Heap;
 import dev.parley.OwnJvm;
 import dev.parley.http.TestNode;
 import dev.parley.http.server.HttpLimits;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -38,19 +37,10 @@ class UnknownSettingsAttackTest {
 
   private static long bytesOfEach(TestNode node, HeavyConnections stranger, int settings)
       throws IOException {
-    long before = usedHeap();
+    long before = Heap.used();
     for (int i = 0; i < CONNECTIONS; i++) {
       stranger.add(node.httpsPort(), "127.0.0.1", settings);
     }
-    return (usedHeap() - before) / CONNECTIONS;
-  }
-
-  /** As the collector has left it: what threads allocate afterwards does not count. */
-  private static long usedHeap() {
-    System.gc();
-    return ManagementFactory.getMemoryPoolMXBeans().stream()
-        .filter(pool -> pool.getType() == MemoryType.HEAP)
-        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-        .sum();
+    return (Heap.used() - before) / CONNECTIONS;
   }
 }
