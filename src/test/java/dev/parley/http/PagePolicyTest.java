@@ -89,9 +89,18 @@ class PagePolicyTest {
   }
 
   @Test
+  void a_cached_copy_of_the_page_or_its_worker_is_never_confirmed() {
+    for (String path : List.of("/", "/worker.js")) {
+      String tag = get(path, Map.of()).header("etag");
+
+      assertThat(get(path, Map.of("If-None-Match", tag)).status()).isEqualTo(200);
+    }
+  }
+
+  @Test
   void a_not_modified_answer_keeps_the_policy() {
-    Reply page = get("/", Map.of());
-    Reply again = get("/", Map.of("If-None-Match", page.header("etag")));
+    Reply page = get("/docs", Map.of());
+    Reply again = get("/docs", Map.of("If-None-Match", page.header("etag")));
 
     assertThat(again.status()).isEqualTo(304);
     assertThat(again.header("content-security-policy"))

@@ -56,7 +56,7 @@ class PagesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/docs", "/openapi.json", "/api/scalar.js"})
+  @ValueSource(strings = {"/docs", "/openapi.json", "/api/scalar.js"})
   void a_cached_page_is_not_sent_again(String path) {
     String tag = get(path).header("etag");
     Reply again = node(path, Map.of("If-None-Match", tag));

@@ -89,7 +89,9 @@ public final class Page {
       // The API reference is sandboxed, so browsers treat it as another origin.
       response.putHeader(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, "*");
     }
-    if (routing.isFresh()) {
+    // Whoever broke into the node could have served changed code under the right ETag.
+    boolean startsClient = policy.equals(WORKER_POLICY) || policy.equals(ClientFiles.POLICY);
+    if (!startsClient && routing.isFresh()) {
       return null;
     }
     response.putHeader(HttpHeaders.CONTENT_TYPE, contentType);
