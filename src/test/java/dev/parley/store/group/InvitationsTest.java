@@ -258,6 +258,20 @@ class InvitationsTest {
   }
 
   @Test
+  void leaving_first_does_not_escape_a_removal() {
+    MemberOp add = link(roster, NONE);
+    MemberOp join = roster.accepted(roster.join(add, ben));
+    roster.accepted(roster.remove(ben, ben, MEMBER, List.of(join.key())));
+
+    Outcome first = store.local(roster.remove(ada, ben, MEMBER, List.of()));
+    roster.accepted(roster.remove(ada, ben, MEMBER, first.unseen()));
+
+    assertThat(store.local(roster.join(add, ben)).refusal()).isEqualTo(Refusal.NEWCOMER_REMOVED);
+    assertThat(store.local(roster.remove(ada, ben, MEMBER, List.of())).refusal())
+        .isEqualTo(Refusal.NOT_FOUND);
+  }
+
+  @Test
   void a_removal_from_the_network_ends_the_links_to_groups() {
     MemberOp add = link(group, NONE);
 
