@@ -53,17 +53,14 @@ test('attack: a hostile node’s link does not bring a removed key back, but an 
   assert.ok(roster.keys.isMember('eve'));
 });
 
-test('somebody who has left may join again, but a backdated leave does not undo a removal', () => {
+test('attack: leaving first does not escape a removal', () => {
   const roster = new Roster();
   const link = roster.link('link');
-  const [ben, eve] = [roster.join(link, 'ben'), roster.join(link, 'eve')];
-  roster.sign('ben', 'remove', 'ben', 'member', [ben]);
-  roster.sign('eve', 'remove', 'eve', 'member', [eve]);
-  roster.sign('ada', 'remove', 'eve', 'member');
+  roster.sign('eve', 'remove', 'eve', 'member', [roster.join(link, 'eve')]);
 
-  for (const one of ['ben', 'eve']) roster.join(link, one);
+  roster.join(link, 'eve');
 
-  assert.deepEqual([roster.keys.isOut('ben'), roster.keys.isOut('eve')], [false, true]);
+  assert.ok(roster.keys.isOut('eve'));
 });
 
 test('attack: a node’s second key goes with it after its link has ended, and a node that it has only named stays', () => {

@@ -22,8 +22,6 @@ export interface Grant {
   readonly byLink: boolean;
   readonly from: bigint;
   readonly until?: bigint | undefined;
-  /** Whether an op of another admin takes it back, also if a leave has done so before. */
-  readonly isRemoved: boolean;
 }
 
 export interface Membership extends Grant {

@@ -8,7 +8,7 @@ package dev.parley.protocol;
  * @param by the op's author
  * @param from the time at which it took effect
  * @param until the time at which another op revoked it, {@link #OPEN} if none did
- * @param removed whether another admin took it back, even if its target had left before
+ * @param removed whether somebody else revoked it
  * @param power whether ops that its target signs can still count by it. An admin who has left keeps
  *     this power until a more senior admin acts, because another device may not know of the leave
  */
@@ -30,13 +30,9 @@ public record Grant(
     return role == Role.ADMIN;
   }
 
-  /** This grant, revoked at {@code time} unless it was revoked earlier. */
-  public Grant revokedAt(long time) {
-    return time < until ? new Grant(place, role, by, from, time, removed, power) : this;
-  }
-
-  public Grant asRemoved() {
-    return new Grant(place, role, by, from, until, true, power);
+  /** This grant, revoked by an op at {@code time} unless it was revoked earlier. */
+  public Grant revokedAt(long time, GroupOp op) {
+    return time < until ? new Grant(place, role, by, from, time, !op.isGivingUp(), power) : this;
   }
 
   public Grant withoutPower() {

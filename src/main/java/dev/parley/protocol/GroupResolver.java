@@ -53,9 +53,6 @@ final class GroupResolver {
   /** For each Add: whether it has an end. */
   private final BitSet ended = new BitSet();
 
-  /** For each Add: whether another admin takes it back. */
-  private final BitSet removed = new BitSet();
-
   private final byte[] known;
   private final Pasts pasts;
 
@@ -223,7 +220,6 @@ final class GroupResolver {
         index != Revocations.OUTSIDE && counts(index) && (!ofAdmin || power[index] < add);
     if (overrules) {
       ended.set(add);
-      removed.set(add, removed.get(add) || !op.isGivingUp());
     }
     return overrules || op.isSteppingDown();
   }
@@ -264,7 +260,7 @@ final class GroupResolver {
       Grant grant = Grant.of(graph.place(add), graph.op(add), graph.time(add));
       Revoker revoker = revoked.get(add);
       if (revoker != null) {
-        grant = (removed.get(add) ? grant.asRemoved() : grant).revokedAt(revoker.time());
+        grant = grant.revokedAt(revoker.time(), revoker.op());
       }
       grants
           .computeIfAbsent(graph.op(add).target(), user -> new ArrayList<>(1))

@@ -93,14 +93,14 @@ public record Membership(List<Grant> grants) {
   }
 
   /**
-   * Whether an admin has removed the user, and no admin has added the user again. In a roster, a
+   * Whether the user has left or was removed, and no admin has added the user again. In a roster, a
    * join by a link does not bring such a user back.
    *
    * @param isJoin tells the grants that count by a link
    */
   public boolean isRemoved(Predicate<Grant> isJoin) {
-    return grants.stream().anyMatch(Grant::removed)
-        && grants.stream().allMatch(grant -> grant.removed() || isJoin.test(grant));
+    return !grants.stream().allMatch(Grant::isOpen)
+        && grants.stream().filter(Grant::isOpen).allMatch(isJoin);
   }
 
   /** The time at which the unbroken membership began, 0 for a non-member. */

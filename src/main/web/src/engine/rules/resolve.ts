@@ -101,7 +101,6 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
       byLink: link !== undefined,
       from: graph.times[add]!,
       until: times.length > 0 ? times.reduce((a, b) => (a < b ? a : b)) : undefined,
-      isRemoved: ends.some(i => graph.ops[i]!.author !== target),
     };
   });
 }

@@ -68,10 +68,11 @@ export class KeyChanges {
     return this.byAdmins(key).length > 0 && held.every(({ byLink }) => byLink);
   }
 
-  /** Only an admin's own add brings a removed key back. A link does not, since a hostile node can sign one. */
+  /** Whether a key has left or was removed. Only an admin's own add brings it back: a hostile node can sign a link. */
   isRemoved(key: Address): boolean {
     const adds = membershipsOf(this.state, key);
-    return adds.some(({ isRemoved }) => isRemoved) && adds.every(({ isRemoved, byLink }) => isRemoved || byLink);
+    const open = adds.filter(({ until }) => until === undefined);
+    return open.length < adds.length && open.every(({ byLink }) => byLink);
   }
 
   /** The removed keys whose owners have no other, the latest to join first. */
@@ -81,7 +82,7 @@ export class KeyChanges {
 
   /** A key that was never added is not out: a node could simply withhold its join. */
   isOut(key: Address): boolean {
-    return this.isRetired(key) || this.isRemoved(key) || (this.state.byUser.has(key) && !roleOf(this.state, key));
+    return this.isRetired(key) || this.isRemoved(key);
   }
 
   isMember(key: Address): boolean {

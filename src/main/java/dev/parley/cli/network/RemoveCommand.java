@@ -2,8 +2,6 @@ package dev.parley.cli.network;
 
 import dev.parley.cli.link.LinkFormat;
 import dev.parley.cli.network.NetworkCommand.Session;
-import dev.parley.client.ApiException;
-import dev.parley.client.Receipt;
 import dev.parley.client.network.Link;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.Network;
@@ -13,7 +11,6 @@ import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
 import dev.parley.shell.Failure;
-import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.List;
@@ -139,8 +136,7 @@ final class RemoveCommand extends Command implements Runnable {
     List<Address> letIn = throwOut.get() ? throwOut(session, target) : List.of();
     if (link.isEmpty()) {
       if (letIn.isEmpty()) {
-        removeWhoHasLeft(session, target);
-        return List.of(target);
+        throw new Failure(target + " is no person, node or link of this network");
       }
     } else if (throwOut.get()) {
       session.links(yes.get()).printRevoked(link.get());
@@ -148,21 +144,6 @@ final class RemoveCommand extends Command implements Runnable {
       session.links(yes.get()).revoke(link.get(), false);
     }
     return letIn;
-  }
-
-  private void removeWhoHasLeft(Session session, Address target) {
-    Future<Receipt> removal = session.admin().removeAlone(target);
-    session
-        .link()
-        .await(
-            removal.recover(
-                failure ->
-                    Future.failedFuture(
-                        failure instanceof ApiException refusal
-                                && refusal.code().equals("not_found")
-                            ? new Failure(target + " is no person, node or link of this network")
-                            : failure)));
-    print(session, "removed", target);
   }
 
   private List<Address> throwOut(Session session, Address target) {

@@ -116,12 +116,11 @@ public final class KeyChanges {
 
   /** Whether signed ops show that a key is no longer in. A key that they don't name is not out. */
   public boolean isOut(Address key) {
-    return isRetired(key) || countsRemovals && wasIn(key) && !isIn(key);
+    return isRetired(key) || countsRemovals && state.membership(key).isRemoved(this::isJoin);
   }
 
   public boolean isIn(Address key) {
-    Membership its = state.membership(key);
-    return its.isMember() && !isRetired(key) && !its.isRemoved(this::isJoin);
+    return wasIn(key) && !isRetired(key) && !state.membership(key).isRemoved(this::isJoin);
   }
 
   private boolean isJoin(Grant grant) {

@@ -16,8 +16,9 @@ public final class LinkRefusedException extends RuntimeException {
     REVOKED("This link was turned off. Ask %s for a new one."),
     INVITER_LEFT(
         "This link no longer works, because %s is no longer a member. Ask another member for a new one."),
-    /** An admin has removed the user since the link was made. */
-    REMOVED("An admin removed you, so this link does not work for you. Ask %s to add you again."),
+    /** The user has been in the network before, or was removed from the group since. */
+    REMOVED(
+        "You were removed or have left, so this link does not work for you. Ask %s to add you again."),
     GROUP_FULL("This group is full. Ask %s to make room."),
     /** The link leads into a group, but not into the private network that the group is in. */
     MEMBERS_ONLY(

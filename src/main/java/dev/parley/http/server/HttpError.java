@@ -114,7 +114,9 @@ public final class HttpError extends RuntimeException {
       case INVITATION_REVOKED -> because(ErrorCode.INVITATION_ENDED, "the link was revoked");
       case INVITER_LEFT -> because(ErrorCode.INVITATION_ENDED, "the link's maker is no longer in");
       case NEWCOMER_REMOVED ->
-          because(ErrorCode.INVITATION_ENDED, "an admin has removed you: ask one to add you again");
+          because(
+              ErrorCode.INVITATION_ENDED,
+              "you were removed, or have left: ask an admin to add you again");
       case GROUP_FULL -> because(ErrorCode.INVITATION_ENDED, "the group is full");
       case TOO_MANY_INVITATIONS ->
           because(

@@ -112,10 +112,8 @@ final class GroupPermissions {
   }
 
   private Refusal refusal(MemberRow author, MemberRow target) {
-    List<Grant> left = leftInRoster(target);
-    boolean isRemovable = target.isMember() || !left.isEmpty();
     if (op.type() == OpType.REMOVE
-        && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !isRemovable && !undo)) {
+        && (op.role().isLimited() ? !hasLimitedRoleToRemove() : !target.isMember() && !undo)) {
       return Refusal.NOT_FOUND;
     }
     // Such an op could outrank, or make void, what the client has not seen.
@@ -135,11 +133,8 @@ final class GroupPermissions {
     }
     boolean removesPerson = op.type() == OpType.REMOVE && !op.role().isLimited();
     boolean undoesAdmin = undo && power != null && outranks(power, target);
-    if (removesPerson && !isRemovable && !undoesAdmin) {
+    if (removesPerson && !target.isMember() && !undoesAdmin) {
       return Refusal.NOT_FOUND;
-    }
-    if (removesPerson && !undo) {
-      left.forEach(grant -> require(grant.place().op()));
     }
     if (removesPerson && target.isMember() && target.membership() == null) {
       requireJoins(target.by());
@@ -171,18 +166,6 @@ final class GroupPermissions {
     return giver == null
         || giver.grants().stream().noneMatch(its -> its.isAdmin() && isSeen(its.place().op()))
             && rows.limited(chat, grant.by()).limit(MAX_UNSEEN).noneMatch(add -> isSeen(add.id()));
-  }
-
-  /** Who has left the network can still be removed, or she could escape a removal by leaving. */
-  private List<Grant> leftInRoster(MemberRow target) {
-    if (rows.group(chat).kind() != ChatKind.NETWORK
-        || target.isMember()
-        || target.membership() == null) {
-      return List.of();
-    }
-    return target.membership().grants().stream()
-        .filter(grant -> !grant.removed() && !grant.isAdmin())
-        .toList();
   }
 
   private boolean hasLimitedRoleToRemove() {

@@ -188,7 +188,7 @@ final class GroupUpdate {
       change.membership(
           op.author(),
           membership.grants().stream()
-              .map(grant -> seenGrants.contains(grant) ? grant.revokedAt(place.time()) : grant)
+              .map(grant -> seenGrants.contains(grant) ? grant.revokedAt(place.time(), op) : grant)
               .toList());
     } else if (seenAdds.isEmpty()) {
       return true;
@@ -308,8 +308,7 @@ final class GroupUpdate {
         return false;
       }
       Grant left = overrules ? grant.withoutPower() : grant;
-      left = overrules && !op.isGivingUp() ? left.asRemoved() : left;
-      grants.add(revokes ? left.revokedAt(place.time()) : left);
+      grants.add(revokes ? left.revokedAt(place.time(), op) : left);
     }
     change.membership(op.target(), grants);
     return true;

@@ -30,7 +30,7 @@ public final class RetiredKeys {
     return retiredBy(key) != null;
   }
 
-  /** Whether a key is out whatever joins it has: it is retired, or an admin has removed it. */
+  /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
   public boolean isLockedOut(Address key) {
     Membership its = roster == null ? null : groups.member(roster, key).membership();
     return its != null && its.isRemoved(grant -> linkOf(grant) != null) || contains(key);

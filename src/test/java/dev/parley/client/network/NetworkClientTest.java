@@ -127,7 +127,7 @@ class NetworkClientTest {
     await(admin.throwOut(leaked.key().address()));
 
     JoinLink other = await(ada.links().forPerson(LinkOptions.GROUP)).link();
-    assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("removed you");
+    assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("were removed");
   }
 
   @Test

@@ -115,25 +115,14 @@ class StolenKeyAttackTest {
   }
 
   @Test
-  void a_key_that_left_and_came_back_is_locked_out_when_it_is_replaced() {
+  void a_key_that_has_left_stays_out_though_another_node_takes_its_join() {
     Link known = network.link(Terms.NONE);
     network.send(dora, network.leave(dora, Terms.NONE));
     awaitRefusal(dora);
-    MemberOp replacing =
-        PrivateNode.op(
-            network.admin,
-            network.roster,
-            OpType.ADD,
-            network.stranger().address(),
-            Role.INVITATION,
-            Terms.NONE.with(Term.REPLACES, dora.address()),
-            PrivateNode.heads(network.admin, network.roster));
+
     joinElsewhere(dora, known);
-    assertThat(status(dora)).isEqualTo(200);
 
-    network.receive(List.of(signed(network.admin, replacing)));
-
-    awaitRefusal(dora);
+    assertThat(status(dora)).isEqualTo(403);
   }
 
   @Test

@@ -232,9 +232,6 @@ class InvitationsTest {
 
     roster.accepted(roster.add(ada, ben, MEMBER, NONE));
     assertThat(standings(ben)).containsExactly(Standing.MEMBER);
-    roster.accepted(roster.remove(ben, ben, MEMBER, List.of()));
-    roster.accepted(roster.join(newer, ben));
-    assertThat(standings(ben)).containsExactly(Standing.MEMBER);
   }
 
   @ParameterizedTest
@@ -263,12 +260,21 @@ class InvitationsTest {
     MemberOp join = roster.accepted(roster.join(add, ben));
     roster.accepted(roster.remove(ben, ben, MEMBER, List.of(join.key())));
 
-    Outcome first = store.local(roster.remove(ada, ben, MEMBER, List.of()));
-    roster.accepted(roster.remove(ada, ben, MEMBER, first.unseen()));
-
     assertThat(store.local(roster.join(add, ben)).refusal()).isEqualTo(Refusal.NEWCOMER_REMOVED);
-    assertThat(store.local(roster.remove(ada, ben, MEMBER, List.of())).refusal())
-        .isEqualTo(Refusal.NOT_FOUND);
+  }
+
+  @Test
+  void an_admin_who_steps_down_or_is_demoted_stays_in() {
+    MemberOp add = link(roster, NONE);
+    for (Address by : List.of(ben, root)) {
+      Address user = by.equals(ben) ? ben : cem;
+      roster.accepted(roster.join(add, user));
+      roster.accepted(roster.add(root, user, ADMIN, NONE));
+
+      roster.accepted(roster.add(by, user, MEMBER, NONE));
+
+      assertThat(standings(user)).containsExactly(Standing.MEMBER);
+    }
   }
 
   @Test
@@ -307,13 +313,13 @@ class InvitationsTest {
   }
 
   @Test
-  void joining_and_leaving_again_and_again_does_not_prevent_a_removal() {
+  void joining_and_leaving_again_and_again_at_a_hostile_node_does_not_prevent_a_removal() {
     MemberOp add = link(roster, NONE);
     for (int i = 0; i < 64; i++) {
-      MemberOp join = roster.accepted(roster.join(add, ben));
-      roster.accepted(roster.remove(ben, ben, MEMBER, List.of(join.key())));
+      MemberOp join = roster.replica(roster.join(add, ben));
+      roster.replica(roster.remove(ben, ben, MEMBER, List.of(join.key())));
     }
-    MemberOp last = roster.accepted(roster.join(add, ben));
+    MemberOp last = roster.replica(roster.join(add, ben));
 
     assertThat(store.local(roster.remove(ada, ben, MEMBER, List.of())).unseen())
         .contains(last.key());
