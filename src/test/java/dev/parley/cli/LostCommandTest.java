@@ -103,9 +103,10 @@ class LostCommandTest {
   void an_admin_undoes_a_thief_who_was_first_and_the_owner_goes_on_with_the_key_that_she_has_made()
       throws IOException {
     person("ada", Role.ADMIN);
+    run("ada", "network add --admin " + dora);
     Files.copy(directory.resolve("dora"), directory.resolve("thief"));
     String helper = KeyFiles.create(directory.resolve("helper").toString(), PASSPHRASE);
-    run("helper", "chat join " + run("thief", "chat link").out().strip());
+    run("helper", "chat join " + run("thief", "network invite").out().strip());
     run("thief", "chat lost --yes --light");
     Result late = attempt("dora", "chat lost --yes --light");
     assertThat(late.err()).contains("ask an admin");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,9 +119,11 @@ class PrivateNetworkCommandsIT {
       ok(chat("Ada", "group", "link", group, "--revoke", link));
       assertThat(failure(join("Eve", link))).contains("turned off. Ask Ada");
 
-      assertThat(failure(chat("Mara", "link"))).contains("only an admin");
+      Supplier<Result> invite =
+          () -> run("", Stream.of("network", "--node", url, "--key", key("Mara")), "invite");
+      assertThat(failure(invite.get())).contains("only an admin");
       ok(network("add", "Mara", "--admin"));
-      ok(join("Eve", ok(chat("Mara", "link"))));
+      ok(join("Eve", ok(invite.get())));
       assertThat(ok(network("members"))).contains("by " + mara + "  \"Eve\"");
       assertThat(ok(network("links"))).contains("joined: " + eve + "  \"Eve\"");
       ok(chat("Eve", "name", "mara"));

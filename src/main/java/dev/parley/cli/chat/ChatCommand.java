@@ -72,7 +72,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
     subcommand("devices", () -> new DevicesCommand(this));
     subcommand("group", () -> new GroupCommand(this));
     subcommand("join", () -> new JoinCommand(this));
-    subcommand("link", () -> LinkCommand.toPerson(this));
     subcommand("name", () -> new NameCommand(this));
     subcommand("picture", () -> PictureCommand.ofUser(this));
     subcommand("keys", () -> new ChatKeysCommand(this));

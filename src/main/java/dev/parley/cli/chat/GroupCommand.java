@@ -47,7 +47,7 @@ final class GroupCommand extends Command {
     subcommand("add", Add::new);
     subcommand("create", Create::new);
     subcommand("leave", Leave::new);
-    subcommand("link", () -> LinkCommand.toGroup(chat));
+    subcommand("link", () -> new LinkCommand(chat));
     subcommand("members", Members::new);
     subcommand("picture", () -> PictureCommand.ofGroup(chat));
     subcommand("remove", Remove::new);

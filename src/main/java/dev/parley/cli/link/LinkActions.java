@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +37,9 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
     }
   }
 
-  public void list(Hash chat, Predicate<Link> wanted) {
+  public void list(Hash chat) {
     LinkClient links = LinkClient.of(client);
-    List<Link> listed = Await.await(links.list(chat)).stream().filter(wanted).toList();
+    List<Link> listed = Await.await(links.list(chat));
     Map<Address, JoinLink> own = Await.await(links.recover(listed));
     Map<Address, String> names = json ? Map.of() : names(listed);
     for (Link link : listed) {

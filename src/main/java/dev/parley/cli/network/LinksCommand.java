@@ -16,6 +16,6 @@ final class LinksCommand extends Command implements Runnable {
 
   @Override
   public void run() {
-    parent.run(this, session -> session.links(false).list(session.network().id(), link -> true));
+    parent.run(this, session -> session.links(false).list(session.network().id()));
   }
 }

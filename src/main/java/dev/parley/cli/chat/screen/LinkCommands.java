@@ -29,21 +29,19 @@ public final class LinkCommands {
     if (open instanceof Recipient.Group group) {
       return links
           .forGroup(group.chat(), LinkOptions.GROUP)
-          .map(made -> lines("A link to this group:", made, "parley chat group link " + group));
+          .map(made -> lines("this group", made, "chat group link " + group + " --revoke"));
     }
     return links
         .forPerson(LinkOptions.PERSON)
-        .map(
-            made ->
-                lines("A link to the network, and to a chat with you:", made, "parley chat link"));
+        .map(made -> lines("the network, and to a chat with you", made, "network remove"));
   }
 
-  private static List<String> lines(String heading, NewLink made, String command) {
+  private static List<String> lines(String destination, NewLink made, String command) {
     return List.of(
-        heading,
+        "A link to " + destination + ":",
         made.link().url(),
         LinkFormat.limits(made),
-        "To turn it off: " + command + " --revoke LINK");
+        "To turn it off: parley " + command + " LINK");
   }
 
   /** Joins at the node of the chat, which may not be the one that the link names. */
