@@ -7,7 +7,6 @@ import dev.parley.bus.Query;
 import dev.parley.bus.ReaderClient;
 import dev.parley.bus.Standing;
 import dev.parley.bus.Storage;
-import dev.parley.bus.StoreCondition;
 import dev.parley.crypto.Signatures;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
@@ -122,13 +121,12 @@ public final class StorageApi {
   private void answer(HttpCall call, Query.LargestAuthors asked) {
     Future<Storage> storage = reader.largestAuthors(asked);
     Future<NetworkState> state = network.state();
-    Future<Long> backup = reader.condition().map(StoreCondition::lastBackupMs);
     call.then(
-        Future.all(storage, state, backup),
-        all -> call.answer(200, json(storage.result(), state.result(), backup.result())));
+        Future.all(storage, state),
+        all -> call.answer(200, json(storage.result(), state.result())));
   }
 
-  private static JsonWriter json(Storage storage, NetworkState state, long lastBackupMs) {
+  private static JsonWriter json(Storage storage, NetworkState state) {
     JsonWriter json = new JsonWriter(1_024 + 96 * storage.authors().size()).object();
     json.field("total", storage.total()).field("strangers", storage.strangers());
     json.name("authors").array();
@@ -141,8 +139,7 @@ public final class StorageApi {
         .sorted(Comparator.comparingLong(NetworkState.Contact::bytes).reversed())
         .limit(MAX_PEERS)
         .forEach(peer -> peer(json, peer));
-    json.endArray().name("last_backup");
-    return (lastBackupMs == 0 ? json.nullValue() : json.number(lastBackupMs)).end();
+    return json.endArray().end();
   }
 
   private static void peer(JsonWriter json, NetworkState.Contact peer) {
