@@ -100,6 +100,7 @@ final class RecordRescue implements Rescue {
       writes.apply(record, Source.REPLICA);
       if (++waiting == AT_ONCE) {
         writes.write();
+        writes.groups().replayAll();
         waiting = 0;
       }
     } catch (RocksDBException e) {

@@ -2,11 +2,13 @@ package dev.parley.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
@@ -15,7 +17,9 @@ import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import dev.parley.store.db.StoreOptions;
 import dev.parley.store.group.ScriptedGroup;
+import dev.parley.store.rows.RosterRows;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,6 +110,39 @@ class ManyOpsAttackTest {
 
     assertThat(store.roster.current().nodes()).hasSize(256 + 1);
     assertThat(store.roster.current().node(honest)).isNotNull();
+  }
+
+  @Test
+  void only_the_newest_purges_are_kept_in_memory() {
+    Terms most = Terms.NONE.with(Term.RECORDS, Bytes.of(new byte[18 * Hash.LENGTH]));
+    MemberOp last = null;
+    for (int i = 0; i < 3_000; i++) {
+      last = roster.op(ben, OpType.PURGE, ben, Role.MEMBER, most, roster.heads());
+      roster.replica(last);
+    }
+
+    assertThat(new RosterRows(store.database).purges()).hasSizeBetween(2_000, 2_900).endsWith(last);
+  }
+
+  @Test
+  void while_too_many_groups_wait_for_a_replay_only_the_roster_changes() {
+    List<MemberOp> ops = new ArrayList<>();
+    for (int i = 0; i < 10_000; i++) {
+      MemberOp create = Records.create(Records.user(100 + i), 1, ChatKind.GROUP, "", store.nowMs);
+      // An earlier stamp causes a replay.
+      ops.add(create.stamped(Hlc.of(store.nowMs, 1)));
+      ops.add(create.stamped(Hlc.of(store.nowMs, 0)));
+    }
+    MemberOp further = Records.create(ben, 1, ChatKind.GROUP, "", store.nowMs);
+    ops.add(further.stamped(Hlc.of(store.nowMs, 0)));
+    ops.add(roster.remove(ben, mallory, Role.MEMBER, List.of()));
+
+    List<Outcome> outcomes = store.apply(ops, Submission.Source.REPLICA);
+
+    assertThat(outcomes.subList(20_000, 20_002))
+        .extracting(Outcome::refusal)
+        .containsExactly(Refusal.OVERLOADED, null);
+    assertThat(store.local(further).refusal()).isNull();
   }
 
   private ScriptedGroup group(Address creator, int number) {

@@ -57,6 +57,9 @@ public final class MemberWrites {
   /** The memory for ops that arrive during a replay; with more, the group is replayed again. */
   private static final int MAX_POSTPONED_BYTES = 1 << 20;
 
+  /** While so many groups wait for a replay, only the ops of the roster are taken. */
+  private static final int MAX_WAITING_GROUPS = 10_000;
+
   private static final byte[] NOTHING = {};
 
   /** The ops that arrived for a group since its replay began. */
@@ -119,6 +122,9 @@ public final class MemberWrites {
   }
 
   public Outcome apply(MemberOp op, Source source) throws RocksDBException {
+    if (postponed.size() >= MAX_WAITING_GROUPS && !op.chat().equals(rosterRows.id())) {
+      return Outcome.refused(op.key(), Refusal.OVERLOADED);
+    }
     batch.flushIfTouched(op.key());
     byte[] seen = database.get(Column.SEEN_MEMBER, op.key().view());
     if (seen != null) {

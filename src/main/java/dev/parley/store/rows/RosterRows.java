@@ -2,6 +2,7 @@ package dev.parley.store.rows;
 
 import dev.parley.bus.Roster;
 import dev.parley.bus.Standing;
+import dev.parley.bus.Submission;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -13,6 +14,8 @@ import dev.parley.protocol.Terms;
 import dev.parley.store.db.Database;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -30,6 +33,12 @@ public final class RosterRows {
 
   /** Whoever has a link for nodes can sign any number of adds with its key. */
   private static final int MAX_NODES_OF_AUTHOR = 256;
+
+  /** Only a flood of links for nodes reaches this. */
+  private static final int MAX_NODES = 2_048;
+
+  /** About 4 500 usual purges. */
+  private static final int MAX_PURGE_BYTES = 3_000_000;
 
   private final Database database;
   private final GroupRows groups;
@@ -62,9 +71,18 @@ public final class RosterRows {
     return settings;
   }
 
-  /** The purges that count, oldest first. */
+  /** The purges that count, oldest first. The oldest are left out if not all fit in memory. */
   public List<MemberOp> purges() {
-    return all(GroupKeys.PURGE, (key, none) -> groups.op(id, GroupKeys.opOf(key))).toList();
+    Deque<MemberOp> newest = new ArrayDeque<>();
+    Iterator<Hash> ids = all(GroupKeys.PURGE, (key, none) -> GroupKeys.opOf(key)).iterator();
+    for (long bytes = 0; ids.hasNext(); ) {
+      newest.add(groups.op(id, ids.next()));
+      bytes += Submission.bytesOf(newest.getLast());
+      while (bytes > MAX_PURGE_BYTES) {
+        bytes -= Submission.bytesOf(newest.remove());
+      }
+    }
+    return List.copyOf(newest);
   }
 
   /** A number that grows whenever a key may have lost its last add that counts. */
@@ -87,6 +105,7 @@ public final class RosterRows {
             (key, none) -> groups.limited(id, GroupKeys.addressOf(key), GroupKeys.opOf(key)))
         .filter(add -> add != null && !nodes.containsKey(add.key()))
         .filter(add -> byAuthor.merge(add.author(), 1, Integer::sum) <= MAX_NODES_OF_AUTHOR)
+        .limit(MAX_NODES)
         .forEach(add -> nodes.put(add.key(), new Roster.Node(add.key(), add.id())));
     return List.copyOf(nodes.values());
   }
