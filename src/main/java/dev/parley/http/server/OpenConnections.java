@@ -72,7 +72,10 @@ public final class OpenConnections {
     this.metrics = metrics;
   }
 
-  /** Adds a new connection. At a limit this closes an idle one, or the new one if none is idle. */
+  /**
+   * Adds a new connection. At a limit this closes an idle one. If none is idle, it closes one of
+   * whoever has the most, which may be the new one.
+   */
   public void opened(HttpConnection connection, Object ip, ConnectionActivity activity) {
     Client client = new Client(connection, ip, activity);
     Set<Client> same = byOwner.computeIfAbsent(ip, first -> new LinkedHashSet<>());
@@ -82,6 +85,9 @@ public final class OpenConnections {
     } else if (all.size() >= max) {
       Set<Client> most = most();
       replaced = idle(most.size() > 1 ? most : all);
+      if (replaced == null && most.size() > same.size() + 1) {
+        replaced = most.iterator().next();
+      }
     }
     all.add(client);
     same.add(client);

@@ -11,6 +11,8 @@ import dev.parley.http.server.HttpLimits;
 import dev.parley.http.tls.TestTls;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Terms;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,6 +35,8 @@ class MeetingTest {
 
   private static final int PEOPLE = 200;
   private static final int CONNECTIONS = 1_300;
+  private static final String UNFINISHED =
+      "POST /join HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 9\r\n\r\n";
 
   @TempDir Path directory;
 
@@ -115,6 +119,26 @@ class MeetingTest {
 
       assertThat(ofMallory.get(64).readAnswer()).isEmpty();
       ofMallory.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
+  void busy_connections_from_many_addresses_do_not_keep_a_member_out() throws Exception {
+    try (PrivateNode club = start(50)) {
+      TestUser ada = club.member();
+      List<RawConnection> busy = new ArrayList<>();
+      for (int i = 0; i < 50; i++) {
+        InetAddress from = InetAddress.getByName("127.0.0." + (2 + i % 5));
+        RawConnection one = new RawConnection(new Socket("127.0.0.1", club.node.port(), from, 0));
+        // The second request never ends.
+        one.write("GET /health/live HTTP/1.1\r\nHost: a\r\n\r\n" + UNFINISHED).readAnswer();
+        busy.add(one);
+      }
+
+      try (RawConnection ofAda = new RawConnection(club.node.port())) {
+        assertThat(ask(ofAda, ada)).startsWith("HTTP/1.1 200");
+      }
+      busy.forEach(RawConnection::close);
     }
   }
 
