@@ -60,7 +60,7 @@ class MixedNetworkIT {
   private final List<Writing> writings = new ArrayList<>();
   private final List<Future<Void>> ends = new ArrayList<>();
   private final Map<String, Long> totals = new HashMap<>();
-  private long longestSilence;
+  private JsonObject mostSilent = JsonObject.of("silent_ms", 0);
 
   /** A node that comes back with its key, its data and its port. */
   private static final class Place {
@@ -115,7 +115,9 @@ class MixedNetworkIT {
     // No node drops a message, so equal counts are equal sets.
     assertThat(places.get(0).node.messages())
         .isGreaterThanOrEqualTo(writings.stream().mapToInt(Writing::count).sum());
-    assertThat(longestSilence).isLessThanOrEqualTo(SILENCE_MILLIS);
+    assertThat(mostSilent.getLong("silent_ms"))
+        .as("%s", mostSilent)
+        .isLessThanOrEqualTo(SILENCE_MILLIS);
   }
 
   /** The nodes form a chain; each peer knows a node and two other peers. */
@@ -226,7 +228,9 @@ class MixedNetworkIT {
         if (!peer.getJsonArray("mesh").isEmpty()) {
           add("links looked at", 1);
           add("in Go, Rust or JavaScript", peer.getString("agent").startsWith("parley/") ? 0 : 1);
-          longestSilence = Math.max(longestSilence, peer.getLong("silent_ms"));
+          if (peer.getLong("silent_ms") > mostSilent.getLong("silent_ms")) {
+            mostSilent = peer;
+          }
         }
       }
     }
@@ -265,7 +269,7 @@ class MixedNetworkIT {
     System.out.printf(
         "%d s, %d messages of users, equal %d ms after the last%n",
         SECONDS, writings.stream().mapToInt(Writing::count).sum(), equalAfterMillis);
-    System.out.printf("longest silence of a mesh link: %d ms; %s%n", longestSilence, totals);
+    System.out.printf("the mesh link with the longest silence: %s%n%s%n", mostSilent, totals);
     Set<String> all = new HashSet<>();
     peers.forEach(peer -> all.addAll(peer.heard()));
     for (ForeignPeer peer : lasting) {

@@ -84,6 +84,7 @@ final class Mesh {
   void remove(Peer peer) {
     if (peers.remove(peer)) {
       scores.pruned(peer.stats, topic);
+      peer.check.reset(peer.stats);
     }
   }
 

@@ -49,12 +49,17 @@ final class MeshCheck {
     /** A message has arrived from the peer. */
     void arrived(PeerStats stats, MessageId id) {
       if (asked.contains(id)) {
-        asked.clear();
-        unanswered = 0;
-        stats.silentSince = PeerStats.NOT_SILENT;
+        reset(stats);
       } else {
         pushes = true;
       }
+    }
+
+    /** The peer has answered, or has left a mesh and so may not be asked again. */
+    void reset(PeerStats stats) {
+      asked.clear();
+      unanswered = 0;
+      stats.silentSince = PeerStats.NOT_SILENT;
     }
   }
 
@@ -138,17 +143,10 @@ final class MeshCheck {
       return false;
     }
     if (!mayReconnect(peer, now) || !reconnect(peer, now)) {
-      leave(peer);
+      // The peer may be grafted again after a backoff.
+      topics.all().forEach(topic -> topic.mesh().drop(peer));
     }
     return true;
-  }
-
-  /** The peer may be grafted again after a backoff; its check then starts again. */
-  private void leave(Peer peer) {
-    topics.all().forEach(topic -> topic.mesh().drop(peer));
-    peer.check.asked.clear();
-    peer.check.unanswered = 0;
-    peer.stats.silentSince = PeerStats.NOT_SILENT;
   }
 
   private boolean mayReconnect(Peer peer, long now) {

@@ -88,6 +88,17 @@ class MeshCheckTest {
   }
 
   @Test
+  void a_peer_that_has_left_the_mesh_is_not_asked_and_so_is_not_silent() {
+    talk(30, false);
+    assertThat(silentMillis()).isPositive();
+
+    peer.say(RawRpcs.prune("news", 600));
+
+    assertThat(talk(120, true)).noneMatch(word -> word.startsWith("IWANT"));
+    assertThat(silentMillis()).isZero();
+  }
+
+  @Test
   void nothing_is_sent_in_a_quiet_network() {
     talk(1, true);
     time.run(5_000);
