@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
-import { allIdle } from 'engine/activity';
 import type { Device } from 'engine/device';
 import { openParley } from 'engine/index';
 import { writeCopy } from 'engine/keys/copy';
@@ -47,9 +46,9 @@ export async function connected(one: Parley): Promise<void> {
 
 /** Waits as `connected` does, for a test that reaches into the engine. */
 export async function deviceConnected(device: Device): Promise<void> {
-  const { status, session } = device.user.value!;
+  const { status } = device.user.value!;
   await until(() => status.value.state === 'live', 'the connection');
-  await idle({ idle: () => allIdle(() => [device.store.db.activity, session.activity, session.api.activity]) });
+  await idle(device);
 }
 
 export async function person(name: string, node = localNode): Promise<Parley> {

@@ -3,6 +3,7 @@ import { effect, type Signal, signal } from '@preact/signals';
 import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
+import { allIdle } from './activity';
 import { removeWorker } from './browser/offline';
 import { type Environment, within } from './environment';
 import { reportIfUnexpected, tolerate } from './errors';
@@ -81,6 +82,14 @@ export class Device {
     await this.store.load();
     await this.start();
     if (this.phase.peek() === 'loading') this.phase.value = 'welcome';
+  }
+
+  /** Resolves when the device has no work left. */
+  idle(): Promise<void> {
+    return allIdle(() => {
+      const session = this.user.peek()?.session;
+      return [this.db.activity, ...(session ? [session.activity, session.api.activity] : [])];
+    });
   }
 
   /** Another tab may have the key, so that the user enters the passphrase once. */

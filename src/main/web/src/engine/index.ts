@@ -7,7 +7,6 @@ import { AccountActions } from './actions/account';
 import { ChatActions } from './actions/chats';
 import { PeopleActions } from './actions/people';
 import { Search } from './actions/search';
-import { allIdle } from './activity';
 import { DEFAULT_SETTINGS } from './default-settings';
 import { Device } from './device';
 import { moveIn, removeWhenMoved } from './devices/moving';
@@ -127,11 +126,7 @@ export async function openParley(
     },
     onOutdated: listener =>
       device.store.onMessages(({ chat, outdated }) => outdated.length > 0 && listener(chat, outdated)),
-    idle: () =>
-      allIdle(() => {
-        const session = device.user.peek()?.session;
-        return [device.store.db.activity, ...(session ? [session.activity, session.api.activity] : [])];
-      }),
+    idle: () => device.idle(),
     diagnostics() {
       const { version, state, catchingUp } = status.peek();
       const codes = problems.peek().map(({ code }) => code);
