@@ -32,7 +32,7 @@ class FaultsSimulationTest {
   @Test
   @Tag("soak")
   void after_faults_of_all_kinds_every_message_reaches_every_host_with_many_seeds() {
-    LongStream.range(1_000, 1_050).forEach(seed -> new Run(seed).play());
+    LongStream.range(1_000, 1_200).forEach(seed -> new Run(seed).play());
   }
 
   private static final class Run {
