@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { Refusal } from 'model';
 import type { Authors, NodeState, Operator, Peer, View } from 'operator';
+import { ada } from './people';
 
 export const SELF = '16Uiu2HAmG9wtyMGxaa9h7tQBJXvKBkL61stVuarXiiPg7pVjtwiW';
 export const PEERS = [
@@ -67,6 +68,21 @@ export function oneOffline(now: number): NodeState {
   const state = well(now);
   const gone = peer(PEERS[2], now, { state: 'silent', lost: now - 9 * MINUTE, round_trip_ms: null });
   return { ...state, peer_count: 2, peers: [gone, ...state.peers.slice(0, 2)] };
+}
+
+/** Ada has flooded a group. */
+export function frozen(now: number): NodeState {
+  const problem = {
+    code: 'group_frozen',
+    level: 'warning',
+    since: now - MINUTE,
+    title: 'A group cannot be changed any more',
+    reason: `Group ${'c7'.repeat(32)} has more ops than fit in memory, and ${ada.address} wrote most of them.`,
+    values: {},
+    remedy: 'If the group was flooded, remove whoever did it, and ask an admin of the group to undo it.',
+    help: '/docs/run/problems',
+  } as const;
+  return { ...well(now), state: 'attention', problems: [problem] };
 }
 
 /** A node that has just started for the first time. */

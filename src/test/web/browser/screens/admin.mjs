@@ -13,6 +13,7 @@ export const choose = name => page => page.locator('dialog[open] button', { hasT
 export default [
   ['admin', admin()],
   ['a node is offline', admin('oneOffline')],
+  ['a frozen group', steps(admin('frozen'), see(/Ada Ferreira.*wrote most of them/))],
   ['not an admin', steps(node('stranger'), inNetwork(), see('Message an admin'))],
   ['hostile node', steps(flood, admin('well', { name: 'W'.repeat(64) }))],
   ['remove a hostile node', steps(flood, admin(), press('Remove node'), see('A node can read'))],

@@ -1,7 +1,10 @@
 import type { JSX } from 'preact';
 import type { NodeProblem } from '../../operator';
 import german from '../../texts/problems.de.json';
+import { useParley } from '../shared/context';
+import { nameOf } from '../shared/person';
 import { fill, type Language, language } from '../shared/texts';
+import { useLoad } from '../shared/use-load';
 import { BoardCard, HelpLink } from './board';
 import { bytes, duration, moment } from './figures';
 import { t } from './texts';
@@ -46,6 +49,14 @@ export function Problems({ problems }: { problems: readonly NodeProblem[] }): JS
 
 function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
   const known = TRANSLATIONS[language.value]?.[problem.code];
+  const { people } = useParley();
+  const address = /\b0x[0-9a-f]{40}\b/.exec(problem.reason)?.[0];
+  const { value: person } = useLoad(async () => (address ? people.lookUp(address) : undefined), [address]);
+  const reason = person?.name
+    ? problem.reason.replaceAll(person.address, () =>
+        fill('{name} ({address})', { name: nameOf(person), address: person.address }),
+      )
+    : problem.reason;
   const inEnglish = (text: string): JSX.Element => <bdi lang="en">{text}</bdi>;
   return (
     <li>
@@ -54,7 +65,7 @@ function Problem({ problem }: { problem: NodeProblem }): JSX.Element {
         <h3>{known?.title ?? inEnglish(problem.title)}</h3>
         {problem.since !== null && <small>{t('problem.since', { time: moment(problem.since) })}</small>}
       </div>
-      <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(problem.reason)}</p>
+      <p>{known?.reason ? fill(known.reason, figures(problem.values)) : inEnglish(reason)}</p>
       <p class="inset">
         <b>{t('problem.remedy')}</b> {known?.remedy ?? inEnglish(problem.remedy)}{' '}
         {problem.help && <HelpLink path={problem.help}>{t('problem.help')}</HelpLink>}
