@@ -43,4 +43,7 @@ public sealed interface RosterQuery extends Query {
 
   /** The joins of those whom the root key has invited as admins, and not appointed yet. */
   record JoinsOfNewAdmins() implements RosterQuery {}
+
+  /** The add of the most senior admin after the root key; none if there is no such admin. */
+  record AddOfFirstAdmin() implements RosterQuery {}
 }

@@ -101,6 +101,8 @@ class BusCodecTest {
         new Compaction.Request(true),
         Compaction.begun(1L << 40).failed("the disk is full"),
         new RosterQuery.Heads(),
+        new RosterQuery.JoinsOfNewAdmins(),
+        new RosterQuery.AddOfFirstAdmin(),
         new RosterQuery.InTrunk(List.of(random.hash())),
         new RosterQuery.Past(List.of(random.hash()), List.of(random.hash())),
         new RosterQuery.RemovalsOf(random.address()),

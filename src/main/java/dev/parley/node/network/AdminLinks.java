@@ -22,8 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,12 +62,28 @@ final class AdminLinks {
     return link;
   }
 
-  /** Replaces the link of the last start; or, if that was used, appoints who joined by it. */
+  /** Replaces the first link of the last start, unless the network has an admin by now. */
   Future<Void> renewFirst(URI url) {
-    if (!file.awaitsAdmin()) {
-      return Future.succeededFuture();
-    }
-    return inTurn(() -> withRoot(root -> revokeLast(root).compose(ended -> next(root, url))));
+    return inTurn(() -> file.awaitsAdmin() ? renew(url) : Future.succeededFuture());
+  }
+
+  private Future<Void> renew(URI url) {
+    return RootOps.load(node, network)
+        .compose(
+            root -> {
+              if (root == null) {
+                LOG.warn(
+                    "this node cannot appoint the first admin without {}. Put the file back and"
+                        + " restart, or use the key with `parley network`",
+                    RootKeyFile.in(node.data()));
+                return Future.succeededFuture();
+              }
+              // Somebody may have joined just before the revocation.
+              return revokeFirst(root)
+                  .compose(revoked -> appointAll(root))
+                  .compose(
+                      done -> file.awaitsAdmin() ? create(root, url) : Future.succeededFuture());
+            });
   }
 
   /** Appoints who has joined as an admin, at any node. Does nothing without the root key. */
@@ -93,7 +107,7 @@ final class AdminLinks {
         .compose(
             joins ->
                 joins.isEmpty()
-                    ? Future.succeededFuture()
+                    ? endFirst(root)
                     : reader
                         .record(Domain.MEMBERS, joins.get(0))
                         .compose(join -> appoint(root, ((MemberOp) join).target()))
@@ -106,54 +120,18 @@ final class AdminLinks {
     return done;
   }
 
-  private Future<Void> withRoot(Function<RootOps, Future<Void>> step) {
-    return RootOps.load(node, network)
-        .compose(
-            root -> {
-              if (root != null) {
-                return step.apply(root);
-              }
-              LOG.warn(
-                  "this node cannot appoint the first admin without {}. Put the file back and"
-                      + " restart, or use the key with `parley network`",
-                  RootKeyFile.in(node.data()));
-              return Future.succeededFuture();
-            });
-  }
-
-  private Future<Void> revokeLast(RootOps root) {
-    return saved()
-        .compose(
-            earlier ->
-                earlier == null || earlier.state() == Invitation.State.REVOKED || earlier.used() > 0
-                    ? Future.succeededFuture()
-                    : root.revoke(earlier.address(), joins -> {}));
-  }
-
-  /** Looks again, because somebody may have joined just before the revocation. */
-  private Future<Void> next(RootOps root, URI url) {
-    return saved()
-        .compose(this::newcomer)
-        .compose(newcomer -> newcomer == null ? create(root, url) : appoint(root, newcomer));
-  }
-
-  /** Who has joined by a link; null if nobody has, or if that person has been removed since. */
-  private Future<Address> newcomer(Invitation used) {
-    if (used == null || used.joined().isEmpty()) {
-      return Future.succeededFuture();
-    }
-    Address first = used.joined().get(0);
-    return reader.standings(List.of(first)).map(found -> found.get(0).isPerson() ? first : null);
-  }
-
-  /** The link in the file; null if there is none, or if the store does not have it. */
-  private Future<Invitation> saved() {
+  private Future<Void> revokeFirst(RootOps root) {
     if (file.firstLink() == null) {
       return Future.succeededFuture();
     }
     return reader
         .invitationOf(new Query.InvitationOf(file.firstLink(), null))
-        .map(offer -> offer.network() == null ? null : offer.network().invitation());
+        .map(offer -> offer.network() == null ? null : offer.network().invitation())
+        .compose(
+            first ->
+                first == null || first.state() == Invitation.State.REVOKED || first.used() > 0
+                    ? Future.succeededFuture()
+                    : root.revoke(first.address(), joins -> {}));
   }
 
   private Future<Void> create(RootOps root, URI url) {
@@ -170,15 +148,26 @@ final class AdminLinks {
         .compose(added -> publish(created));
   }
 
-  private Future<Void> appoint(RootOps root, Address newcomer) {
+  private Future<?> appoint(RootOps root, Address newcomer) {
     return root.add(newcomer, Role.ADMIN, Terms.NONE)
         .onSuccess(
-            added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer))
-        .compose(added -> file.awaitsAdmin() ? endFirst(root) : Future.succeededFuture());
+            added -> LOG.info("{} has joined by a link for admins, and is one now", newcomer));
   }
 
+  /** Ends the first link if the network has an admin, in whatever way. */
   private Future<Void> endFirst(RootOps root) {
-    return revokeLast(root).compose(revoked -> save(file.done())).compose(saved -> publish(null));
+    if (!file.awaitsAdmin()) {
+      return Future.succeededFuture();
+    }
+    return reader
+        .rosterOps(new RosterQuery.AddOfFirstAdmin())
+        .compose(
+            adds ->
+                adds.isEmpty()
+                    ? Future.succeededFuture()
+                    : revokeFirst(root)
+                        .compose(revoked -> save(file.done()))
+                        .compose(saved -> publish(null)));
   }
 
   private Future<Void> publish(JoinLink current) {

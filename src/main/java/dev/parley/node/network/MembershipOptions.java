@@ -30,12 +30,4 @@ public record MembershipOptions(
   public MembershipOptions withUrl(URI url) {
     return new MembershipOptions(access, join, url, nodeName, networkName);
   }
-
-  public MembershipOptions withNodeName(String nodeName) {
-    return new MembershipOptions(access, join, url, nodeName, networkName);
-  }
-
-  public MembershipOptions withNetworkName(String networkName) {
-    return new MembershipOptions(access, join, url, nodeName, networkName);
-  }
 }

@@ -103,7 +103,7 @@ public final class MembershipVerticle extends VerticleBase {
   }
 
   /**
-   * Makes a new first link, unless a link has made an admin. Never fails.
+   * Makes a new first link, unless the network has an admin. Never fails.
    *
    * @param url where people reach the node
    */
@@ -116,7 +116,7 @@ public final class MembershipVerticle extends VerticleBase {
         .otherwiseEmpty();
   }
 
-  /** Null if a link has made an admin, or if this node did not found the network. */
+  /** Null if the network has an admin, or if this node did not found it. */
   public JoinLink firstLink() {
     return adminLinks.first();
   }

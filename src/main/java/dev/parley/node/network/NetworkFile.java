@@ -34,7 +34,7 @@ public record NetworkFile(
   enum Stage {
     /** The node has asked to join, and has not seen the answer. */
     JOINING,
-    /** No link has made an admin yet. */
+    /** The network has had no admin yet. */
     AWAITING_ADMIN,
     DONE
   }
@@ -125,7 +125,7 @@ public record NetworkFile(
     return stage == Stage.DONE ? json : json.put("stage", stage.name());
   }
 
-  /** Whether the node has founded a network, and no link has made an admin yet. */
+  /** Whether the node has founded a network that has had no admin yet. */
   public boolean awaitsAdmin() {
     return stage == Stage.AWAITING_ADMIN;
   }

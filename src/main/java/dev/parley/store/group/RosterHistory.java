@@ -69,6 +69,10 @@ public final class RosterHistory {
       return new RosterQuery.Ops(leavesWithoutEnd(roster));
     } else if (query instanceof RosterQuery.JoinsOfNewAdmins) {
       return new RosterQuery.Ops(joinsOfNewAdmins(roster));
+    } else if (query instanceof RosterQuery.AddOfFirstAdmin) {
+      Stream<Hash> adds = groups.ids(GroupKeys.prefix(id, GroupKeys.ADMIN));
+      return new RosterQuery.Ops(
+          adds.filter(add -> !add.equals(roster.created())).limit(1).toList());
     }
     return new RosterQuery.Ops(roster.heads());
   }

@@ -142,6 +142,17 @@ class FoundingTest {
   }
 
   @Test
+  void an_admin_who_is_added_without_a_link_ends_the_first_link_too() {
+    JoinLink first = network.first().firstLink();
+
+    network.addPerson(Role.ADMIN);
+
+    await().until(() -> network.first().firstLink() == null);
+    assertThatThrownBy(() -> network.join(network.first(), first))
+        .hasMessageContaining("turned off");
+  }
+
+  @Test
   void an_admin_is_appointed_when_the_root_key_is_back_and_only_once() throws IOException {
     SigningKey ada = joinUnnoticed(network.link(Terms.NONE.with(Term.ADMIN)));
     assertThat(admins()).doesNotContain(ada.address());
