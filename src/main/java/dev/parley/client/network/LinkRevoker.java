@@ -37,28 +37,17 @@ final class LinkRevoker {
    * @param throwOut whether all who came by the link are removed too
    */
   Future<Void> revoke(Link link, boolean throwOut) {
-    return lists
-        .network()
-        .compose(
-            network -> {
-              if (network.isEmpty()) {
-                return asAdmin(link, throwOut);
-              }
-              Network known = network.get();
-              return link.chat().equals(known.id())
-                  ? fromRoster(link, throwOut)
-                  : fromGroup(known, link, throwOut);
-            });
-  }
-
-  /** In the roster the link ends with that in its group, also if the user is no admin there. */
-  private Future<Void> fromGroup(Network network, Link link, boolean throwOut) {
     return asAdmin(link, throwOut)
-        .compose(done -> revokeTwins(network.isAdmin() ? network.id() : null, link, throwOut));
+        .compose(done -> lists.network())
+        .compose(network -> revokeTwins(otherChat(network.orElse(null), link), link, throwOut));
   }
 
-  private Future<Void> fromRoster(Link link, boolean throwOut) {
-    return asAdmin(link, throwOut).compose(done -> revokeTwins(link.group(), link, throwOut));
+  /** The link's group or its network, whichever does not list this entry; null for none. */
+  private static Hash otherChat(Network network, Link link) {
+    if (network == null || !network.isAdmin()) {
+      return null;
+    }
+    return link.chat().equals(network.id()) ? link.group() : network.id();
   }
 
   private Future<Void> revokeTwins(Hash chat, Link link, boolean throwOut) {

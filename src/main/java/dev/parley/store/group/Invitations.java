@@ -17,7 +17,6 @@ import dev.parley.protocol.Role;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
-import dev.parley.store.rows.OpPlace;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -127,12 +126,7 @@ public final class Invitations {
   /** Who made the link by which a user has the current role; null if it was no link. */
   public Address makerOfLink(Hash chat, MemberRow member) {
     Grant origin = member.membership() == null ? null : member.membership().origin();
-    OpPlace place =
-        origin == null || origin.isAdmin() ? null : rows.place(chat, origin.place().op());
-    LimitedAdd link =
-        place == null || place.prev().size() != 1
-            ? null
-            : rows.limited(chat, origin.by(), place.prev().get(0));
+    LimitedAdd link = origin == null ? null : rows.linkOf(chat, origin);
     return link == null ? null : link.maker();
   }
 

@@ -196,6 +196,14 @@ public final class GroupRows {
     return ids(GroupKeys.leavesOf(chat, author));
   }
 
+  /** The invitation by which a grant counts; null if it is an admin's op. */
+  public LimitedAdd linkOf(Hash chat, Grant grant) {
+    OpPlace place = grant.isAdmin() ? null : place(chat, grant.place().op());
+    return place == null || place.prev().size() != 1
+        ? null
+        : limited(chat, grant.by(), place.prev().get(0));
+  }
+
   /** The former admins, junior to this place, whose ops may still count. */
   public Stream<Address> leftAfter(Hash chat, Seniority place) {
     return scan(

@@ -33,7 +33,8 @@ public final class RetiredKeys {
   /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
   public boolean isLockedOut(Address key) {
     Membership its = roster == null ? null : groups.member(roster, key).membership();
-    return its != null && its.isRemoved(grant -> linkOf(grant) != null) || contains(key);
+    return its != null && its.isRemoved(grant -> groups.linkOf(roster, grant) != null)
+        || contains(key);
   }
 
   /** An op that retires a key; null if it is not retired. */
@@ -65,15 +66,7 @@ public final class RetiredKeys {
           || row.isMember() && groups.limited(roster, row.by()).findAny().isEmpty();
     }
     return row.membership().grants().stream()
-        .anyMatch(grant -> grant.isOpen() && linkOf(grant) == null);
-  }
-
-  /** The invitation by which a grant counts; null if it is an admin's op. */
-  private LimitedAdd linkOf(Grant grant) {
-    OpPlace place = grant.isAdmin() ? null : groups.place(roster, grant.place().op());
-    return place == null || place.prev().size() != 1
-        ? null
-        : groups.limited(roster, grant.by(), place.prev().get(0));
+        .anyMatch(grant -> grant.isOpen() && groups.linkOf(roster, grant) == null);
   }
 
   /** A key's leaves with a successor: one for each of the first two successors. */
@@ -120,7 +113,7 @@ public final class RetiredKeys {
     if (first == null) {
       return null;
     }
-    LimitedAdd link = linkOf(first);
+    LimitedAdd link = groups.linkOf(roster, first);
     Address old = link == null ? first.by() : link.maker();
     return first(GroupKeys.of(roster, GroupKeys.SUCCESSOR, old, key)) == null ? null : old;
   }
