@@ -14,7 +14,6 @@ import dev.parley.http.server.ErrorCode;
 import dev.parley.http.server.HttpCall;
 import dev.parley.http.server.HttpError;
 import dev.parley.http.server.QueryParameters;
-import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.JsonWriter;
@@ -63,14 +62,18 @@ public final class StorageApi {
             call.addressParameter("address"),
             query.limit(),
             after == null ? null : Hash.of(after.view()));
+    ifAdmin(
+        call, () -> call.then(reader.unusedGroups(asked), page -> call.answer(200, json(page))));
+  }
+
+  private void ifAdmin(HttpCall call, Runnable answer) {
     call.then(
         reader.standings(List.of(call.credentials().user())),
         standings -> {
           if (standings.get(0) != Standing.ADMIN) {
-            throw HttpError.because(
-                ErrorCode.NOT_ADMIN, "only the network's admins see unused groups");
+            throw HttpError.because(ErrorCode.NOT_ADMIN, "this is for the network's admins");
           }
-          call.then(reader.unusedGroups(asked), page -> call.answer(200, json(page)));
+          answer.run();
         });
   }
 
@@ -90,21 +93,11 @@ public final class StorageApi {
     QueryParameters query = call.query();
     Query.LargestAuthors asked =
         new Query.LargestAuthors(query.limit(MAX_AUTHORS), standing(query.text("standing")));
-    Address user = call.credentials().user();
     if (operators.contains(call.credentials())) {
       answer(call, asked);
-      return;
+    } else {
+      ifAdmin(call, () -> answer(call, asked));
     }
-    call.then(
-        reader.standings(List.of(user)),
-        standings -> {
-          if (standings.get(0) != Standing.ADMIN) {
-            throw HttpError.because(
-                ErrorCode.NOT_ADMIN,
-                "only the network's admins and the node's operators see who stores how much");
-          }
-          answer(call, asked);
-        });
   }
 
   private static Standing standing(String name) {
