@@ -286,6 +286,18 @@ test('a removal ends the link that the person came by, and those who came by it 
   assert.ok((await everybody()).includes(other));
 });
 
+test('who is removed with a group’s link is out of the group, and returns by no other link', async () => {
+  const id = await ada.groups.create('group', 'Leaked', []);
+  const leaked = await ada.links.forGroup(id);
+  const eve = await newcomer('Evi', leaked);
+
+  await ada.links.revoke(leaked, { throwOut: true });
+
+  assert.equal((await openGroup(ada, id)).members.value.length, 1);
+  await until(() => isOutside(eve).value, 'that she is out');
+  await assert.rejects(eve.joining.join(codeOf(await ada.links.forNetwork())), endedBy('removed'));
+});
+
 test('with an admin go those whom she has let in and their new accounts, but not whom these have let in', async () => {
   const promoted = await joinQuietly(await ada.links.forNetwork());
   const first = await newAdmin('First', ada);

@@ -8,7 +8,16 @@ import { writeTerms } from '../terms';
 import type { User } from '../user';
 import { isAddress } from '../wire';
 import { awaitFriend, checkLinks } from './friends';
-import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, type Place, voidLink } from './invitations';
+import {
+  changeAsAdmin,
+  endLink,
+  explained,
+  type Invitation,
+  invitationsOf,
+  MAX_NAMED_UNASKED,
+  type Place,
+  voidLink,
+} from './invitations';
 import { type Form, JoinLink } from './link';
 
 const DAY = 86_400_000;
@@ -195,15 +204,19 @@ export class LinkActions implements Links {
       const roster = await this.freshRoster();
       const group = link.group && this.groupAt(link.group.id);
       const places: Place[] = [
-        ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
         ...(group?.isAdmin ? [group] : []),
+        ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
       ];
       if (places.length === 0) throw new Refusal({ code: 'not_admin' });
       for (const place of places) {
         const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
         if (!invitation) continue;
-        if (throwOut) await voidLink(session, place, invitation);
-        else await endLink(session, place, link.id, confirmed);
+        // A void join would not keep its key from joining the network again. But a flood is too large to be named.
+        const removesEach = place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_NAMED_UNASKED;
+        if (throwOut && !removesEach) await voidLink(session, place, invitation);
+        else await endLink(session, place, link.id, confirmed || throwOut);
+        if (throwOut && removesEach)
+          await new (await import('./admin')).AdminActions(this.user).remove(link.id, { withLetIn: true });
       }
       if (group) await this.user.groups.refresh(group.id).then(() => this.user.chats.group(group.id));
     });

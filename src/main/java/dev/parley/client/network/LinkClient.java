@@ -138,7 +138,14 @@ public final class LinkClient {
 
   /** Turns a link off, and removes all who came by it wherever the user is an admin. */
   public Future<Void> throwOut(Link link) {
-    return revoker.revoke(link, true);
+    return lists
+        .network()
+        .map(network -> network.filter(Network::isAdmin).orElse(null))
+        .compose(
+            network ->
+                network == null
+                    ? revoker.revoke(link, true)
+                    : new Removal(client, network, link.address()).throwOut(link));
   }
 
   /**

@@ -39,7 +39,7 @@ final class LinkRevoker {
   Future<Void> revoke(Link link, boolean throwOut) {
     return asAdmin(link, throwOut)
         .compose(done -> lists.network())
-        .compose(network -> revokeTwins(otherChat(network.orElse(null), link), link, throwOut));
+        .compose(network -> revokeIn(otherChat(network.orElse(null), link), link, throwOut));
   }
 
   /** The link's group or its network, whichever does not list this entry; null for none. */
@@ -50,7 +50,8 @@ final class LinkRevoker {
     return link.chat().equals(network.id()) ? link.group() : network.id();
   }
 
-  private Future<Void> revokeTwins(Hash chat, Link link, boolean throwOut) {
+  /** Revokes the entries of a link in a chat, if that is not null. */
+  Future<Void> revokeIn(Hash chat, Link link, boolean throwOut) {
     return chat == null
         ? Future.succeededFuture()
         : twins(chat, link).compose(twins -> Lists.forEach(twins, twin -> asAdmin(twin, throwOut)));

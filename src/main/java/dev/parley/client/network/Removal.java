@@ -267,6 +267,12 @@ final class Removal {
         .map(done -> List.copyOf(people));
   }
 
+  /** The target is this link. In its group all joins become void. */
+  Future<Void> throwOut(Link link) {
+    Hash group = link.chat().equals(network.id()) ? link.group() : link.chat();
+    return revoker.revokeIn(group, link, true).compose(done -> throwOut().mapEmpty());
+  }
+
   private Future<Void> endLinks(boolean voidJoins) {
     return revokeOwnLinks()
         .compose(done -> network.hasNode(target) ? voidNodes() : Future.succeededFuture())

@@ -174,10 +174,13 @@ class LinkClientTest {
   void throwing_out_removes_those_who_came_by_this_link_and_no_others() {
     JoinLink leaked = groupLink(LinkOptions.GROUP);
     Address stays = club.join(groupLink(LinkOptions.GROUP), 1).get(0);
-    club.join(leaked, 3);
+    club.join(leaked, 2);
+    ChatClient eve = club.stranger();
+    await(eve.links().join(leaked));
 
     await(ada.links().throwOut(listed(ada, club.network.id(), leaked)));
 
+    assertThat(refusal(eve, groupLink(LinkOptions.GROUP)).reason()).isEqualTo(Reason.REMOVED);
     assertThat(members()).containsExactlyInAnyOrder(ada.address(), stays);
     assertThat(club.people()).containsExactlyInAnyOrder(ada.address(), stays);
   }
