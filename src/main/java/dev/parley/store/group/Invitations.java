@@ -62,15 +62,12 @@ public final class Invitations {
   }
 
   private Status status(Hash chat, LimitedAdd add) {
-    Address gone =
-        add.makers().stream()
-            .sorted()
-            .filter(maker -> !isIn(chat, add, maker))
-            .findFirst()
-            .orElse(null);
+    Address author = add.author();
+    boolean isGone =
+        (rows.role(chat, author) == null || roster.retired().isLockedOut(author))
+            && !isNode(chat, author);
     if (!add.isOpen()) {
-      return new Status(
-          gone == null ? State.REVOKED : State.INVITER_LEFT, Hlc.physicalMs(add.until()));
+      return new Status(isGone ? State.INVITER_LEFT : State.REVOKED, Hlc.physicalMs(add.until()));
     }
     if (add.used() >= add.uses()) {
       return new Status(State.USED_UP, Hlc.physicalMs(Math.max(add.from(), add.lastUsed())));
@@ -78,12 +75,12 @@ public final class Invitations {
     if (nowMs.getAsLong() >= add.expires()) {
       return new Status(State.EXPIRED, Math.max(1, add.expires()));
     }
-    if (gone != null) {
+    if (isGone) {
       return new Status(
           State.INVITER_LEFT,
-          Hlc.physicalMs(Math.max(add.from(), rows.member(chat, gone).removedAt())));
+          Hlc.physicalMs(Math.max(add.from(), rows.member(chat, author).removedAt())));
     }
-    if (rows.role(chat, add.author()) != Role.ADMIN) {
+    if (rows.role(chat, author) != Role.ADMIN) {
       // A node has signed it. Only the successor for whom it did so may join.
       return new Status(State.REVOKED, Hlc.physicalMs(add.from()));
     }
@@ -98,11 +95,6 @@ public final class Invitations {
     return there == null
         ? new Status(State.REVOKED, Hlc.physicalMs(add.from()))
         : status(add.group(), there);
-  }
-
-  private boolean isIn(Hash chat, LimitedAdd add, Address maker) {
-    return rows.role(chat, maker) != null && !roster.retired().isLockedOut(maker)
-        || !maker.equals(add.inviter()) && isNode(chat, maker);
   }
 
   boolean isNode(Hash chat, Address key) {
