@@ -35,7 +35,6 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -105,10 +104,10 @@ class InvitationVectorsTest {
     assertSame(
         new RosterRows(store.database).purges().stream().map(MemberOp::key), result.get("purges"));
     Terms settings = Terms.NONE;
-    for (Map.Entry<String, JsonNode> setting : result.get("settings").properties()) {
-      settings =
-          settings.with(
-              Term.valueOf(setting.getKey().toUpperCase(Locale.ROOT)), setting.getValue().asLong());
+    // A vector may also set a term that has no meaning here.
+    for (Term term : NetworkSettings.TERMS) {
+      JsonNode value = result.get("settings").get(term.name().toLowerCase(Locale.ROOT));
+      settings = value == null ? settings : settings.with(term, value.asLong());
     }
     assertThat(store.roster.current().settings())
         .isEqualTo(NetworkSettings.DEFAULTS.with(settings));
