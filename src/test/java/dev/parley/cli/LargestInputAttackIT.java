@@ -100,6 +100,9 @@ class LargestInputAttackIT {
   /** How often each kind of input has got through. */
   private final Map<String, Integer> hits = new ConcurrentSkipListMap<>();
 
+  /** How long each text of the honest member took, with reading it. */
+  private final List<Long> honestMillis = new ArrayList<>();
+
   private volatile boolean isOver;
   private Path data;
   private Hash network;
@@ -155,7 +158,10 @@ class LargestInputAttackIT {
       isOver = true;
       attacks.forEach(CompletableFuture::join);
 
-      System.out.println(hits);
+      Collections.sort(honestMillis);
+      System.out.printf(
+          "%s%nhonest texts: median %d ms, slowest %d ms%n",
+          hits, honestMillis.get(honestMillis.size() / 2), Collections.max(honestMillis));
       assertServes(node);
       node.kill();
     }
@@ -206,6 +212,7 @@ class LargestInputAttackIT {
         List.of(
             () -> Crowd.send(honest, honest.address(), "text " + System.nanoTime()),
             () -> Crowd.get(honest, path));
+    long start = System.nanoTime();
     try (Crowd crowd = new Crowd(url)) {
       crowd.add(requests.iterator()).retries();
       await()
@@ -219,6 +226,7 @@ class LargestInputAttackIT {
           .answers()
           .forEach((status, count) -> hits.merge("honest " + status, count, Integer::sum));
     }
+    honestMillis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
   }
 
   private CompletableFuture<Void> repeat(Attack attack) {
