@@ -53,11 +53,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -235,7 +234,7 @@ class LargestInputAttackIT {
           while (!isOver) {
             try {
               attack.run();
-            } catch (IOException | ExecutionException | TimeoutException refused) {
+            } catch (IOException | CompletionException refused) {
               hits.merge(refused.toString().replaceAll("\\w*\\d\\w*", "#"), 1, Integer::sum);
             } catch (Exception e) {
               throw new AssertionError(e);
@@ -423,26 +422,19 @@ class LargestInputAttackIT {
   }
 
   private HostileGuest connect(PrivateKey key) throws Exception {
-    return get(
+    return await(
         Libp2p.host(vertx, HostOptions.of(key))
             .compose(
                 host ->
                     host.connect(address)
                         .onFailure(refused -> host.close())
-                        .map(connection -> new HostileGuest(host, connection, network))));
+                        .map(connection -> new HostileGuest(host, connection, network))), PATIENCE);
   }
 
   /** Runs a step on the peer's loop, and waits for it. */
   private static <T> T on(HostileGuest peer, Supplier<Future<? extends T>> step) throws Exception {
     Promise<T> done = Promise.promise();
     peer.host().loop().execute(() -> step.get().onComplete(done::complete, done::fail));
-    return get(done.future());
-  }
-
-  private static <T> T get(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return await(done.future(), PATIENCE);
   }
 }
