@@ -20,9 +20,16 @@ public final class TokenBuckets<K> {
 
   /** The same for several tokens. */
   public boolean tryTake(K key, int tokens, long now) {
-    return buckets
-        .computeIfAbsent(key, absent -> new TokenBucket(perSecond, burst, now))
-        .tryTake(tokens, now);
+    return bucketOf(key, now).tryTake(tokens, now);
+  }
+
+  /** Takes tokens even if there are too few. */
+  public void takeInAdvance(K key, int tokens, long now) {
+    bucketOf(key, now).takeInAdvance(tokens, now);
+  }
+
+  private TokenBucket bucketOf(K key, long now) {
+    return buckets.computeIfAbsent(key, absent -> new TokenBucket(perSecond, burst, now));
   }
 
   /** Removes full buckets, since they are equal to new ones. */

@@ -4,12 +4,9 @@ import dev.parley.base.BoundedMap;
 import dev.parley.base.TokenBuckets;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Roster;
-import dev.parley.bus.Standing;
-import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.HybridClock;
-import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -24,8 +21,6 @@ import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.FileRows;
-import dev.parley.store.rows.GroupRows;
-import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.RosterRows;
 import java.util.List;
 import java.util.Map;
@@ -47,24 +42,29 @@ final class ClientLimits {
   /** What a user above the quota may still store at once, and then again each day. */
   static final int MAX_BYTES_A_DAY = 1_000_000;
 
-  /** The same for the ops of anybody at a private node: about 9 000 adds, or 900 pictures. */
+  /** The same for anybody's ops in the groups of a private node: about 9 000, or 900 pictures. */
   private static final int MAX_OP_BYTES_A_DAY = 5_000_000;
+
+  /** An op also pays for each row that the writer scans for it, even if it is refused. */
+  private static final int BYTES_A_ROW = 10;
 
   /** How many users each of these limits remembers. */
   private static final int MAX_USERS = 10_000;
 
   private static final int DAY_SECONDS = 86_400;
 
+  /** Removals have an allowance of their own, so that nothing else uses it up. */
+  private record OpAllowance(Address user, boolean isForRemovals) {}
+
   private final Database database;
   private final Batch batch;
   private final HybridClock clock;
   private final RosterTracker roster;
   private final RosterRows rosterRows;
-  private final GroupRows groups;
   private final FileRows files;
   private final TokenBuckets<Address> allowances =
       new TokenBuckets<>(MAX_BYTES_A_DAY / DAY_SECONDS, MAX_BYTES_A_DAY, MAX_USERS);
-  private final TokenBuckets<Address> opAllowances =
+  private final TokenBuckets<OpAllowance> opAllowances =
       new TokenBuckets<>(MAX_OP_BYTES_A_DAY / DAY_SECONDS, MAX_OP_BYTES_A_DAY, MAX_USERS);
   private boolean isDiskLow;
 
@@ -79,7 +79,6 @@ final class ClientLimits {
     this.clock = clock;
     this.roster = roster;
     this.rosterRows = new RosterRows(database);
-    this.groups = new GroupRows(database);
     this.files = new FileRows(database);
   }
 
@@ -93,7 +92,7 @@ final class ClientLimits {
   }
 
   /** Why a client's record is refused; null if it is not. */
-  Refusal check(SignedRecord record, Source source) throws RocksDBException {
+  Refusal check(SignedRecord record) throws RocksDBException {
     Roster network = roster.current();
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
@@ -114,20 +113,35 @@ final class ClientLimits {
     Address payer = quota > 0 ? payer(record) : null;
     int bytes = AuthorBytes.sizeOf(record);
     boolean isOver = payer != null && bytesOf(payer) + bytes + Pieces.charged(fileBytes) > quota;
-    boolean hasDailyLimit = record instanceof MemberOp && network.id() != null;
-    if (!isOver && !hasDailyLimit && !(isLarge && isDiskLow) || takesNoSpace(record)) {
+    if (record instanceof MemberOp op && network.id() != null) {
+      // In the roster only admins, links and leaves write, and a lock-out must always work.
+      if (op.chat().equals(network.id()) || takesNoSpace(op)) {
+        return null;
+      } else if (!opAllowances.tryTake(allowanceOf(op), bytes, clock.nowMs())) {
+        return Refusal.TOO_MANY_OPS;
+      } else if (op.type() == OpType.REMOVE) {
+        return null;
+      }
+    }
+    if (!isOver && !(isLarge && isDiskLow) || takesNoSpace(record)) {
       return null;
     }
     if (isLarge) {
       return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
     }
-    if (record instanceof MemberOp op && isAlwaysAllowed(op, source)) {
-      return null;
+    return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
+  }
+
+  /** Call it after a client's op was applied or refused. */
+  void chargeWork(MemberOp op, long scannedRows) {
+    if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
+      int bytes = (int) Math.min(MAX_OP_BYTES_A_DAY, scannedRows * BYTES_A_ROW);
+      opAllowances.takeInAdvance(allowanceOf(op), bytes, clock.nowMs());
     }
-    if (isOver) {
-      return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
-    }
-    return opAllowances.tryTake(payer(record), bytes, clock.nowMs()) ? null : Refusal.TOO_MANY_OPS;
+  }
+
+  private OpAllowance allowanceOf(MemberOp op) {
+    return new OpAllowance(payer(op), op.type() == OpType.REMOVE);
   }
 
   /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */
@@ -163,32 +177,5 @@ final class ClientLimits {
   private boolean takesNoSpace(SignedRecord record) throws RocksDBException {
     batch.flushIfTouched(record.key());
     return database.get(Column.seen(record.domain()), record.key().view()) != null;
-  }
-
-  /**
-   * A removal is free only if it ends a role, so each was paid for by an add. An undo may leave the
-   * role as it is, and could be repeated for ever.
-   */
-  private boolean isAlwaysAllowed(MemberOp op, Source source) throws RocksDBException {
-    batch.flushIfTouched(op.chat());
-    if (op.chat().equals(rosterRows.id()) && rosterRows.standing(op.author()) == Standing.ADMIN) {
-      return true;
-    }
-    if (op.type() != OpType.REMOVE || source == Source.UNDO) {
-      return false;
-    }
-    return op.role().isLimited()
-        ? groups.limited(op.chat(), op.target()).anyMatch(add -> ends(add, op))
-        : isSureToRemove(groups.member(op.chat(), op.target()));
-  }
-
-  /** If the target has too many grants for a row, the node cannot check that the op ends them. */
-  private static boolean isSureToRemove(MemberRow target) {
-    return target.isMember() && target.membership() != null;
-  }
-
-  /** A link that has removed itself still needs an admin's removal as its end. */
-  private static boolean ends(LimitedAdd add, MemberOp by) {
-    return add.role() == by.role() && !add.ended();
   }
 }

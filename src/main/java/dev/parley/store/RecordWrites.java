@@ -94,7 +94,7 @@ public final class RecordWrites implements AutoCloseable {
       // Other nodes would refuse the record, and penalize this node for it.
       return Outcome.refused(record.key(), Refusal.STALE);
     } else {
-      Refusal refusal = limits.check(record, source);
+      Refusal refusal = limits.check(record);
       if (refusal != null) {
         return Outcome.refused(record.key(), refusal);
       }
@@ -102,7 +102,11 @@ public final class RecordWrites implements AutoCloseable {
     if (isPurged(record)) {
       return Outcome.refused(record.key(), Refusal.PURGED);
     }
+    long scanned = members.scannedRows();
     Outcome outcome = writers.get(record.domain()).apply(record, source);
+    if (source != Source.REPLICA && record instanceof MemberOp op) {
+      limits.chargeWork(op, members.scannedRows() - scanned);
+    }
     if (outcome.status() == Outcome.Status.STORED) {
       retention.stored(record.domain(), outcome.hlc());
     }

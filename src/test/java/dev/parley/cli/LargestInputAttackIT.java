@@ -52,8 +52,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -428,7 +428,8 @@ class LargestInputAttackIT {
                 host ->
                     host.connect(address)
                         .onFailure(refused -> host.close())
-                        .map(connection -> new HostileGuest(host, connection, network))), PATIENCE);
+                        .map(connection -> new HostileGuest(host, connection, network))),
+        PATIENCE);
   }
 
   /** Runs a step on the peer's loop, and waits for it. */

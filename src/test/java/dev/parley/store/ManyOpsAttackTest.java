@@ -21,6 +21,7 @@ import dev.parley.store.rows.RosterRows;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +81,43 @@ class ManyOpsAttackTest {
     group.accepted(group.remove(mallory, ben, Role.MEMBER, List.of()));
     group.accepted(group.remove(mallory, link, Role.INVITATION, List.of()));
     group.accepted(group.remove(mallory, mallory, Role.MEMBER, List.of()));
+  }
+
+  @Test
+  void removals_end_too_also_if_they_are_refused() {
+    ScriptedGroup group = group(mallory, 1);
+
+    int refused = refusedRemovals(() -> group.remove(mallory, ben, Role.MEMBER, List.of()));
+
+    assertThat(refused).isBetween(9_000, 10_000);
+    roster.accepted(roster.remove(mallory, mallory, Role.MEMBER, List.of()));
+  }
+
+  @Test
+  void ops_that_make_the_writer_scan_many_rows_end_soon() {
+    ScriptedGroup group = group(mallory, 1);
+    Address link = Records.user(9);
+    List<Hash> beforeLast = null;
+    for (int i = 0; i < 1_000; i++) {
+      beforeLast = group.heads();
+      group.accepted(group.add(mallory, link, Role.INVITATION, Terms.NONE));
+    }
+    List<Hash> prev = beforeLast;
+
+    int refused =
+        refusedRemovals(
+            () -> group.op(mallory, OpType.REMOVE, link, Role.INVITATION, Terms.NONE, prev));
+
+    assertThat(refused).isLessThan(500);
+  }
+
+  /** How many are refused for another reason, before the allowance is used up. */
+  private int refusedRemovals(Supplier<MemberOp> removals) {
+    int refused = 0;
+    while (refused <= 10_000 && store.local(removals.get()).refusal() != Refusal.TOO_MANY_OPS) {
+      refused++;
+    }
+    return refused;
   }
 
   @Test

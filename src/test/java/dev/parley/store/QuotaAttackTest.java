@@ -15,7 +15,6 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
@@ -147,38 +146,6 @@ class QuotaAttackTest {
   }
 
   @Test
-  void removals_that_end_nothing_are_not_free() {
-    MemberOp link = group.accepted(group.add(mallory, mallory, Role.INVITATION, NONE));
-    group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
-    flood(i -> text(mallory, 1));
-    List<Hash> old = List.of(group.create.key());
-    long before = bytesOfAll();
-    for (int i = 0; i < 20; i++) {
-      group.undo(group.op(mallory, OpType.REMOVE, ben, Role.MEMBER, NONE, old));
-      store.local(group.op(mallory, OpType.REMOVE, ben, Role.MEMBER, NONE, old));
-      store.local(group.op(mallory, OpType.REMOVE, link.target(), Role.INVITATION, NONE, old));
-      store.local(group.remove(mallory, user(100), Role.MEMBER, List.of()));
-      store.local(group.remove(mallory, user(100), Role.INVITATION, List.of()));
-      store.local(roster.remove(mallory, mallory, Role.NODE, List.of()));
-    }
-    assertThat(bytesOfAll() - before).isLessThan(2_000);
-  }
-
-  @Test
-  void removals_of_somebody_who_was_added_very_often_are_not_free() {
-    for (int i = 0; i < 65; i++) {
-      group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
-    }
-    flood(i -> text(mallory, 1));
-    long before = bytesOfAll();
-    for (int i = 0; i < 20; i++) {
-      store.local(
-          group.op(mallory, OpType.REMOVE, ben, Role.MEMBER, NONE, List.of(group.create.key())));
-    }
-    assertThat(bytesOfAll() - before).isLessThan(2_000);
-  }
-
-  @Test
   void a_join_counts_for_the_newcomer_since_each_link_has_a_new_key() {
     ScriptedGroup other = new ScriptedGroup(store, Records.create(ben, 1, ChatKind.GROUP, "", NOW));
     MemberOp link = other.accepted(other.add(ben, user(9), Role.INVITATION, NONE));
@@ -188,7 +155,7 @@ class QuotaAttackTest {
   }
 
   @Test
-  void removals_revocations_leaves_and_the_admins_of_the_roster_are_never_refused() {
+  void removals_revocations_leaves_and_ops_of_the_roster_go_on() {
     roster.accepted(roster.add(root, mallory, Role.ADMIN, NONE));
     group.accepted(group.add(mallory, ben, Role.MEMBER, NONE));
     group.accepted(group.add(mallory, user(9), Role.INVITATION, NONE));

@@ -121,6 +121,11 @@ public final class MemberWrites {
     }
   }
 
+  /** A measure of the work that all ops have caused. */
+  public long scannedRows() {
+    return groups.scannedRows();
+  }
+
   public Outcome apply(MemberOp op, Source source) throws RocksDBException {
     if (postponed.size() >= MAX_WAITING_GROUPS && !op.chat().equals(rosterRows.id())) {
       return Outcome.refused(op.key(), Refusal.OVERLOADED);

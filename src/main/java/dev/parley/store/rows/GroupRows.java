@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -36,9 +37,15 @@ public final class GroupRows {
   private static final byte[] NOTHING = {};
 
   private final Database database;
+  private final LongAdder scannedRows = new LongAdder();
 
   public GroupRows(Database database) {
     this.database = database;
+  }
+
+  /** How many rows its streams have yielded. */
+  public long scannedRows() {
+    return scannedRows.sum();
   }
 
   /** The group, null if it has no Create. */
@@ -236,7 +243,8 @@ public final class GroupRows {
   <T> Stream<T> scan(byte[] prefix, byte[] first, BiFunction<byte[], byte[], T> read) {
     Iterator<T> rows = new PagedRows<>(database, prefix, first, read);
     return StreamSupport.stream(
-        Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false);
+            Spliterators.spliteratorUnknownSize(rows, Spliterator.ORDERED), false)
+        .peek(row -> scannedRows.increment());
   }
 
   public static MemberOp decode(byte[] op) {
