@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -90,17 +89,6 @@ public record Membership(List<Grant> grants) {
         .mapToLong(Grant::until)
         .max()
         .orElse(0);
-  }
-
-  /**
-   * Whether the user has left or was removed, and no admin has added the user again. In a roster, a
-   * join by a link does not bring such a user back.
-   *
-   * @param isJoin tells the grants that count by a link
-   */
-  public boolean isRemoved(Predicate<Grant> isJoin) {
-    return !grants.stream().allMatch(Grant::isOpen)
-        && grants.stream().filter(Grant::isOpen).allMatch(isJoin);
   }
 
   /** The time at which the unbroken membership began, 0 for a non-member. */

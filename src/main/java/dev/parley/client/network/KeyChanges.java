@@ -108,19 +108,26 @@ public final class KeyChanges {
 
   /** Whether a key has named a successor, or an admin has replaced it. */
   public boolean isRetired(Address key) {
-    return successors.containsKey(key)
-        || replacements.containsKey(key)
-            && state.membership(key).grants().stream()
-                .noneMatch(grant -> grant.isOpen() && !isJoin(grant));
+    return successors.containsKey(key) || replacements.containsKey(key) && !isHeldByAdmin(key);
+  }
+
+  /** Whether a key has left or was removed. A join by a link does not bring it back. */
+  private boolean isRemoved(Address key) {
+    return !state.membership(key).grants().stream().allMatch(Grant::isOpen) && !isHeldByAdmin(key);
+  }
+
+  private boolean isHeldByAdmin(Address key) {
+    return state.membership(key).grants().stream()
+        .anyMatch(grant -> grant.isOpen() && !isJoin(grant));
   }
 
   /** Whether signed ops show that a key is no longer in. A key that they don't name is not out. */
   public boolean isOut(Address key) {
-    return isRetired(key) || countsRemovals && state.membership(key).isRemoved(this::isJoin);
+    return isRetired(key) || countsRemovals && isRemoved(key);
   }
 
   public boolean isIn(Address key) {
-    return wasIn(key) && !isRetired(key) && !state.membership(key).isRemoved(this::isJoin);
+    return wasIn(key) && !isRetired(key) && !isRemoved(key);
   }
 
   private boolean isJoin(Grant grant) {

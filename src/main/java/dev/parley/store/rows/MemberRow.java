@@ -18,10 +18,12 @@ import java.util.List;
  * @param since when the unbroken membership began, 0 for a non-member
  * @param by the author of the op that gave the user the current role, null for a non-member
  * @param rank the place of the oldest op that still makes the user admin, null if none does
+ * @param hasLostRole whether one of the user's grants has ended
  * @param membership all grants of the user; null if there are too many for a row, which happens
- *     only if an admin adds the same user again and again
+ *     only if an admin or a hostile node adds the same user again and again
  */
-public record MemberRow(Role role, long since, Address by, Seniority rank, Membership membership) {
+public record MemberRow(
+    Role role, long since, Address by, Seniority rank, boolean hasLostRole, Membership membership) {
 
   public static final MemberRow STRANGER = of(Membership.NONE);
 
@@ -30,6 +32,9 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
 
   private static final int HEAD = 1 + 8 + Address.LENGTH + 4 + Hash.LENGTH + 1;
   private static final int GRANT = 4 + Hash.LENGTH + 1 + Address.LENGTH + 8 + 8 + 2;
+
+  // In place of the number of grants.
+  private static final int TOO_MANY_OPEN = 254;
   private static final int TOO_MANY = 255;
 
   public static MemberRow of(Membership membership) {
@@ -40,6 +45,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
         membership.since(),
         origin == null ? null : origin.by(),
         senior == null ? null : senior.place(),
+        !membership.grants().stream().allMatch(Grant::isOpen),
         membership.grants().size() > MAX_GRANTS ? null : membership);
   }
 
@@ -80,7 +86,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     out.put((byte) (role == null ? -1 : role.ordinal())).putLong(since);
     out.put(by == null ? new byte[Address.LENGTH] : by.view());
     put(out, rank == null ? new Seniority(-1, Hash.of(new byte[Hash.LENGTH])) : rank);
-    out.put((byte) (membership == null ? TOO_MANY : grants.size()));
+    out.put((byte) (membership != null ? grants.size() : hasLostRole ? TOO_MANY : TOO_MANY_OPEN));
     for (Grant grant : grants) {
       put(out, grant.place()).put((byte) grant.role().ordinal()).put(grant.by().view());
       out.putLong(grant.from()).putLong(grant.until());
@@ -97,7 +103,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
   public static MemberRow decode(byte[] value) {
     int grantBytes = value.length - HEAD;
     int number = grantBytes < 0 ? -1 : value[HEAD - 1] & 0xff;
-    if (number < 0 || grantBytes != (number == TOO_MANY ? 0 : number * GRANT)) {
+    if (number < 0 || grantBytes != (number >= TOO_MANY_OPEN ? 0 : number * GRANT)) {
       throw new Malformed("member", "has a wrong length");
     }
     ByteBuffer in = ByteBuffer.wrap(value);
@@ -107,7 +113,7 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
     Seniority rank = seniority(in);
     int count = in.get() & 0xff;
     List<Grant> grants = new ArrayList<>();
-    for (int left = count == TOO_MANY ? 0 : count; left > 0; left--) {
+    for (int left = count >= TOO_MANY_OPEN ? 0 : count; left > 0; left--) {
       grants.add(
           new Grant(
               seniority(in),
@@ -123,7 +129,8 @@ public record MemberRow(Role role, long since, Address by, Seniority rank, Membe
         since,
         role == null ? null : by,
         rank.depth() < 0 ? null : rank,
-        count == TOO_MANY ? null : new Membership(grants));
+        count == TOO_MANY || !grants.stream().allMatch(Grant::isOpen),
+        count >= TOO_MANY_OPEN ? null : new Membership(grants));
   }
 
   static Role role(byte number) {

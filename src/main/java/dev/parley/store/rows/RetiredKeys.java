@@ -32,8 +32,7 @@ public final class RetiredKeys {
 
   /** Whether a key is out whatever joins it has: it is retired, or has left, or was removed. */
   public boolean isLockedOut(Address key) {
-    Membership its = roster == null ? null : groups.member(roster, key).membership();
-    return its != null && its.isRemoved(grant -> groups.linkOf(roster, grant) != null)
+    return roster != null && groups.member(roster, key).hasLostRole() && !isHeldByAdmin(key)
         || contains(key);
   }
 

@@ -255,6 +255,21 @@ class InvitationsTest {
   }
 
   @Test
+  void more_joins_than_a_row_holds_neither_bring_a_removed_key_back_nor_lock_a_member_out() {
+    MemberOp add = link(roster, NONE);
+    roster.accepted(roster.join(add, cem));
+    roster.accepted(roster.add(ada, ben, MEMBER, NONE));
+    roster.accepted(roster.remove(ada, ben, MEMBER, List.of()));
+
+    for (int i = 0; i < 65; i++) {
+      roster.replica(roster.join(add, ben));
+      roster.replica(roster.join(add, cem));
+    }
+
+    assertThat(standings(ben, cem)).containsExactly(Standing.FORMER, Standing.MEMBER);
+  }
+
+  @Test
   void leaving_first_does_not_escape_a_removal() {
     MemberOp add = link(roster, NONE);
     MemberOp join = roster.accepted(roster.join(add, ben));
