@@ -90,6 +90,16 @@ test('attack: a link for an admin makes one admin, also after it has ended, and 
   assert.deepEqual(roster.keys.promisedBy('ada'), []);
 });
 
+test('attack: a demoted admin does not end as an admin by a leave with an early date', () => {
+  const roster = new Roster();
+  roster.sign('root', 'add', 'eve', 'admin');
+  const demotion = roster.sign('root', 'add', 'eve', 'member');
+
+  Object.assign(roster.sign('eve', 'remove', 'eve', 'member', [demotion]), { ts: 1, hlc: hlcAt(1) });
+
+  assert.deepEqual([roster.keys.endedAsAdmin('eve'), roster.keys.endedAsAdmin('ada')], [false, true]);
+});
+
 test('attack: a link for an admin promotes nobody who was in the network before', () => {
   const roster = new Roster();
   roster.sign('ada', 'add', 'eve', 'member');

@@ -4,7 +4,7 @@
  */
 import type { Address, ChatId, Time } from '../../model';
 import { hex } from '../bytes';
-import { type Grant, type GroupState, membershipsOf, type Op, removedAt, roleOf } from '../group';
+import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { append } from '../rules/graph';
 import { isSignedBy } from '../signing';
@@ -40,7 +40,7 @@ export class KeyChanges {
   constructor(
     private readonly network: ChatId,
     private readonly state: GroupState,
-    ops: readonly Op[],
+    private readonly ops: readonly Op[],
   ) {
     const byId = new Map(ops.map(op => [op.op_id, op]));
     for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
@@ -93,16 +93,16 @@ export class KeyChanges {
     return membershipsOf(this.state, key).some(({ role }) => role === 'admin');
   }
 
-  /** Whether a key is an admin, or was one when it went out. */
+  /** Whether the last role that admins gave a key is that of an admin. Dates could be forged. */
   endedAsAdmin(key: Address): boolean {
-    return (roleOf(this.state, key) ?? roleOf(this.state, key, removedAt(this.state, key) - 1n)) === 'admin';
+    return membershipsOf(this.state, key).findLast(({ byLink }) => !byLink)?.role === 'admin';
   }
 
-  /** The newcomers whom an admin's links have promised the role of an admin. A link with two joins makes none. */
+  /** The newcomers whom an admin's links have promised the role of an admin. A link that has signed twice makes none. */
   promisedBy(admin: Address): Address[] {
-    return this.forAdmins.flatMap(({ add, signer }) => {
-      const [join, ...others] = this.joins.get(add) ?? [];
-      if (signer !== admin || !join || others.length > 0) return [];
+    return this.forAdmins.flatMap(({ add, signer, user: link }) => {
+      const [join] = this.joins.get(add) ?? [];
+      if (signer !== admin || !join || this.ops.filter(({ author }) => author === link).length > 1) return [];
       return this.isMember(join.user) && membershipsOf(this.state, join.user).length === 1 ? join.user : [];
     });
   }

@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -144,13 +143,13 @@ public final class KeyChanges {
     return state.membership(key).isMember();
   }
 
-  /** Whether a key is an admin, or was one when it went out. */
+  /** Whether the last role that admins gave a key is that of an admin. Dates could be forged. */
   boolean wasAdmin(Address key) {
-    return state.membership(key).standings().stream()
-            .map(Membership.Standing::role)
-            .filter(Objects::nonNull)
-            .reduce(Role.MEMBER, (earlier, later) -> later)
-        == Role.ADMIN;
+    return state.membership(key).grants().stream()
+        .filter(grant -> !isJoin(grant))
+        .max(Comparator.comparing(Grant::place))
+        .filter(Grant::isAdmin)
+        .isPresent();
   }
 
   /** All keys that have a new one, ordered by address. */

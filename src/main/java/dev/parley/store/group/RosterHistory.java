@@ -93,12 +93,13 @@ public final class RosterHistory {
         .toList();
   }
 
-  /** A link with a second join appoints nobody: its holder may have signed that at any time. */
+  /** A link with a second join, even a void one, appoints nobody: its holder can sign more. */
   private List<Hash> joinsOfNewAdmins(GroupRow roster) {
     return groups
         .madeBy(id, groups.op(id, roster.created()).author())
         .filter(link -> link.used() == 1 && groups.op(id, link.id()).terms().has(Term.ADMIN))
-        .filter(link -> link.inviter() == null)
+        .filter(
+            link -> link.inviter() == null && groups.signedBy(id, link.key()).limit(2).count() == 1)
         .flatMap(link -> groups.addedBy(id, link.id()))
         .filter(join -> hasOnlyJoined(join.getValue()))
         .map(Map.Entry::getKey)

@@ -307,8 +307,11 @@ class InvitationsTest {
     MemberOp join = roster.accepted(roster.join(add, ben));
     assertThat(joinsOfNewAdmins()).containsExactly(join.key());
 
-    roster.replica(roster.join(add, cem));
+    MemberOp second = roster.replica(roster.join(add, cem));
+    assertThat(joinsOfNewAdmins()).isEmpty();
 
+    roster.replica(roster.remove(ada, link, INVITATION, List.of(second.key())));
+    assertThat(standings(ben)).containsExactly(Standing.STRANGER);
     assertThat(joinsOfNewAdmins()).isEmpty();
   }
 
