@@ -86,7 +86,13 @@ final class Removal {
   /** The links that the target came by, and that it could use again. Who leaves ends none. */
   private Future<List<Link>> ownLinks() {
     if (network.hasNode(target)) {
-      return links(link -> link.forNodes() && link.joined().contains(target));
+      return orNoneIfFlooded(fromRoster((ops, roster) -> linksOfNode(roster)))
+          .compose(
+              used ->
+                  links(
+                      link ->
+                          used.contains(link.address())
+                              || link.forNodes() && link.joined().contains(target)));
     } else if (isSelf()) {
       return Future.succeededFuture(List.of());
     }
@@ -109,13 +115,21 @@ final class Removal {
         : Future.succeededFuture(List.of());
   }
 
+  private List<Address> linksOfNode(GroupState roster) {
+    return roster.limited().values().stream()
+        .filter(
+            add ->
+                add.key().equals(target)
+                    && add.role() == Role.NODE
+                    && roster.limitedOps().contains(add.id()))
+        .map(LimitedAdd::author)
+        .toList();
+  }
+
   private List<Address> otherNodes(List<MemberOp> ops, GroupState roster) {
     Map<Address, Set<Address>> addedBy = new TreeMap<>();
-    Set<Address> links = new HashSet<>();
+    Set<Address> links = new HashSet<>(linksOfNode(roster));
     for (LimitedAdd add : roster.limited().values()) {
-      if (add.key().equals(target) && roster.limitedOps().contains(add.id())) {
-        links.add(add.author());
-      }
       if (add.role() == Role.NODE && add.isOpen()) {
         addedBy.computeIfAbsent(add.key(), key -> new HashSet<>()).add(add.author());
       }
@@ -249,12 +263,12 @@ final class Removal {
    */
   Future<List<Address>> throwOut() {
     Set<Address> people = new LinkedHashSet<>();
-    return orNoneIfFlooded(letIn())
+    Future<List<Address>> letIn = letIn();
+    return orNoneIfFlooded(letIn)
         .compose(
             found -> {
               people.addAll(found);
-              // The list is also empty if a flood has made the roster unreadable.
-              boolean areFew = !found.isEmpty() && found.size() <= FEW;
+              boolean areFew = letIn.succeeded() && found.size() <= FEW;
               return Lists.forEach(areFew ? found : List.of(), this::removeIfIn)
                   .compose(done -> endLinks(!areFew));
             })

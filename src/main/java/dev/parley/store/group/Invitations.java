@@ -92,7 +92,8 @@ public final class Invitations {
     Group group = rows.group(add.group());
     LimitedAdd there =
         group == null || group.kind() == ChatKind.NETWORK ? null : best(add.group(), add.key());
-    return there == null
+    // Otherwise any admin of the group could make the link live again.
+    return there == null || !there.author().equals(add.author())
         ? new Status(State.REVOKED, Hlc.physicalMs(add.from()))
         : status(add.group(), there);
   }

@@ -131,6 +131,19 @@ class NetworkClientTest {
   }
 
   @Test
+  void throwing_out_an_inviter_does_not_undo_the_removal_of_his_guest() {
+    await(admin.add(ben.address(), Role.ADMIN));
+    ChatClient eve = club.stranger();
+    await(eve.links().join(await(ben.links().forPerson(LinkOptions.PERSON)).link()));
+    await(admin.remove(eve.address()));
+
+    await(admin.throwOut(ben.address()));
+
+    JoinLink other = await(ada.links().forPerson(LinkOptions.GROUP)).link();
+    assertThatThrownBy(() -> await(eve.links().join(other))).hasMessageContaining("were removed");
+  }
+
+  @Test
   void a_new_key_neither_escapes_a_throw_out_nor_saves_the_link_of_the_old_one() {
     JoinLink link = await(ada.links().forPerson(LinkOptions.GROUP)).link();
     ChatClient eve = club.stranger();

@@ -293,6 +293,19 @@ class InvitationsTest {
   }
 
   @Test
+  void another_admin_of_a_group_cannot_revive_a_link_into_the_network() {
+    link(group, NONE);
+    MemberOp add = link(roster, NONE.with(Term.GROUP, group.id));
+    roster.accepted(roster.add(ada, ben, MEMBER, NONE));
+    group.accepted(group.add(ada, ben, ADMIN, NONE));
+    group.accepted(group.remove(ben, link, INVITATION, List.of()));
+
+    group.accepted(group.add(ben, link, INVITATION, NONE));
+
+    assertThat(store.local(roster.join(add, cem)).refusal()).isEqualTo(Refusal.INVITATION_REVOKED);
+  }
+
+  @Test
   void a_removal_from_the_network_ends_the_links_to_groups() {
     MemberOp add = link(group, NONE);
 
