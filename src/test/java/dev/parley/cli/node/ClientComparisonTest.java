@@ -121,7 +121,8 @@ class ClientComparisonTest {
     "/worker.js, Sec-Fetch-Dest, serviceworker",
     "/worker.js, User-Agent, Mozilla",
     "/client/main-, Sec-Fetch-Dest, script",
-    "/client/main-, Accept-Encoding, gzip",
+    "/client/main-, Accept-Encoding, 'gzip, deflate, br'",
+    "/, Sec-CH-UA-Mobile, ?0",
     "/client/style-, Sec-Fetch-Dest, style"
   })
   void a_file_that_is_changed_only_for_browsers_is_named(String path, String header, String value) {
