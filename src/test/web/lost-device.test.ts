@@ -315,7 +315,9 @@ test('an admin who has lost her account comes back as an admin, and a former adm
   await admin.remove(addressOf(una));
 
   const member = await newcomer('Vic', await admin.replace(addressOf(vic)));
-  const again = await newcomer('Una', await admin.replace(addressOf(una)));
+  const link = await admin.replace(addressOf(una));
+  assert.equal((await ada.links.list()).find(({ id }) => id === link.id)!.leadsTo, 'admin');
+  const again = await newcomer('Una', link);
   await admin.overview();
 
   await until(() => again.network.value?.role === 'admin', 'her role');

@@ -59,7 +59,7 @@ export type LinkState = 'live' | 'expired' | 'used_up' | 'revoked' | 'inviter_le
 export interface Link {
   /** The address of the link's key. */
   readonly id: Address;
-  readonly leadsTo: 'people' | 'group' | 'node';
+  readonly leadsTo: 'people' | 'admin' | 'group' | 'node';
   /** The group; its title is empty if the user is not in it. */
   readonly group?: { readonly id: ChatId; readonly title: string };
   /** Absent if it was made in the server's shell. */

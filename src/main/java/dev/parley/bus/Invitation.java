@@ -28,6 +28,7 @@ public record Invitation(
     long uses,
     int used,
     boolean forNodes,
+    boolean forAdmin,
     Hash group,
     State state,
     long ended,

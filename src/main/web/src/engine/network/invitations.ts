@@ -31,6 +31,7 @@ export interface Invitation {
   readonly uses: number | null;
   readonly used: number;
   readonly for_nodes: boolean;
+  readonly admin?: boolean;
   readonly group: ChatId | null;
   readonly state: LinkState;
   readonly ended: Time | null;

@@ -175,7 +175,7 @@ export class LinkActions implements Links {
     const url = this.ownLink(invitation)?.url(this.session.api.url);
     return {
       id: address,
-      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : 'people',
+      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : invitation.admin ? 'admin' : 'people',
       ...(group && { group: { id: group, title } }),
       ...(maker !== this.user.network.roster?.root && { maker: person(maker) }),
       created,

@@ -63,7 +63,7 @@ export function Invitations(): JSX.Element {
 
 function purposeOf({ leadsTo, group, uses }: Link): string {
   if (leadsTo === 'people') return t(uses === 1 ? 'links.person' : 'links.people');
-  return leadsTo === 'node' ? t('links.node') : group?.title || t('links.group');
+  return leadsTo === 'group' ? group?.title || t('links.group') : t(`links.${leadsTo}`);
 }
 
 function LinkRow({ link }: { link: Link }): JSX.Element {

@@ -100,6 +100,7 @@ class PrivateNetworkCommandsIT {
       await().until(() -> ok(network("status")).contains(PUBLIC_URL));
       String first = ok(network("invite", "--admin", "--expires", "2h"));
       assertThat(first).matches(PUBLIC_URL + "/#join=\\S+");
+      assertThat(ok(network("links"))).contains("for an admin");
       assertThat(ok(chat("Nobody", "join", first, "--look"))).contains("\"Riverside\"");
       assertThat(ok(join("Ada", first))).isEqualTo("You joined the network \"Riverside\".");
       assertThat(failure(join("Eve", first))).contains("used up. Ask");

@@ -62,7 +62,7 @@ public final class LinkFormat {
                 link.used(),
                 uses,
                 until,
-                target,
+                link.forAdmin() ? ", for an admin" : target,
                 user(link.maker(), names.get(link.maker()))));
     if (secret != null && link.state() == Link.State.LIVE) {
       lines.add("  " + secret.url());
@@ -93,6 +93,7 @@ public final class LinkFormat {
         .put("uses", link.uses() == Link.NO_LIMIT ? null : link.uses())
         .put("used", link.used())
         .put("for_nodes", link.forNodes())
+        .put("admin", link.forAdmin())
         .put("group", link.group() == null ? null : link.group().toHex())
         .put("joined", new JsonArray(link.joined().stream().map(Address::toString).toList()))
         .put("url", secret == null ? null : secret.url());

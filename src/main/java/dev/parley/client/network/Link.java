@@ -32,6 +32,7 @@ public record Link(
     long uses,
     int used,
     boolean forNodes,
+    boolean forAdmin,
     Hash group,
     State state,
     long ended,

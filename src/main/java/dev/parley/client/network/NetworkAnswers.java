@@ -173,6 +173,7 @@ final class NetworkAnswers {
         number(json, "uses", Link.NO_LIMIT),
         RecordJson.number(json, "used").intValue(),
         json.getBoolean("for_nodes", false),
+        json.getBoolean("admin", false),
         group == null ? null : Hash.parse(group),
         RecordJson.constant(Link.State.class, text(json, "state"), "state"),
         number(json, "ended", 0),

@@ -161,7 +161,7 @@ public final class InvitationsApi {
     json.field("author", link.author()).field("maker", link.maker());
     limit(json.field("created", link.created()).name("expires"), link.expires());
     limit(json.name("uses"), link.uses()).field("used", link.used());
-    json.field("for_nodes", link.forNodes()).name("group");
+    json.field("for_nodes", link.forNodes()).field("admin", link.forAdmin()).name("group");
     (link.group() == null ? json.nullValue() : json.hex(link.group()))
         .field("state", link.state().toString());
     json.name("ended");

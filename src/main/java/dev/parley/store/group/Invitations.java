@@ -1,5 +1,7 @@
 package dev.parley.store.group;
 
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Term;
 import dev.parley.bus.Invitation;
 import dev.parley.bus.Invitation.State;
 import dev.parley.bus.Query;
@@ -192,6 +194,7 @@ public final class Invitations {
             .limit(Invitation.MAX_JOINED)
             .distinct()
             .toList();
+    MemberOp op = rows.op(chat, add.id()); // A purge may have deleted it.
     return new Invitation(
         add.key(),
         add.id(),
@@ -202,6 +205,7 @@ public final class Invitations {
         add.uses(),
         add.used(),
         add.forNodes(),
+        op != null && op.terms().has(Term.ADMIN),
         add.group(),
         status.state(),
         status.sinceMs(),
