@@ -11,6 +11,12 @@ import dev.parley.shell.Command;
 /** {@code parley network invite}: makes a link for people or for a node. */
 final class InviteCommand extends Command implements Runnable {
 
+  private static final String FOR_NODE =
+      """
+      On the new machine, run: parley node --join LINK
+      Its operator gets a copy of all records: names, groups, and who writes to whom. They can let
+      people in, and take the keys of those who use the page of that node.""";
+
   private final NetworkCommand parent;
   private final LinkLimits limits = new LinkLimits(this, "1", "7d; for a node 1d");
   private final Argument<Boolean> forNode =
@@ -30,6 +36,9 @@ final class InviteCommand extends Command implements Runnable {
       throw wrongUsage("a link with --admin is for one person");
     }
     parent.run(this, session -> parent.print(session, make(session, options)));
+    if (forNode.get()) {
+      err().println(FOR_NODE);
+    }
   }
 
   private NewLink make(Session session, LinkOptions options) {
