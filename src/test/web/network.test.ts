@@ -358,6 +358,8 @@ test('a member is told of a shorter time, and her link works for colleagues only
   await assert.rejects((await browser(privateNode)).joining.look(codeOf(link)), endedBy('members_only'));
   assert.equal(await jon.joining.join(codeOf(link)), id);
   assert.equal(rowOf(jon, id)!.role, 'member');
+  const { outsiders, storedByStrangers } = await admin.overview();
+  assert.deepEqual([outsiders.filter(({ standing }) => standing === 'stranger'), storedByStrangers], [[], 0]);
   await ida.links.revoke(link);
   assert.deepEqual(await ida.links.list(id), []);
   const { colleagues } = await ida.colleagues.find({ adminsOnly: true, limit: 10 });

@@ -6,6 +6,7 @@ import type {
   Link,
   NetworkNode,
   NetworkSettings,
+  Outsider,
   Overview,
   Purge,
   RemoveOptions,
@@ -60,6 +61,10 @@ const removal = (target: Address, role: Change['role'] = 'member'): RosterChange
 
 /** Whether a node has published its identity, and no way to reach it. */
 const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
+
+/** The key of a member's link signs the joins of her group, but is not in the roster. It never has a name. */
+const isLink = ({ standing, person, stored }: Outsider): boolean =>
+  standing === 'stranger' && !person.name && stored < STRANGERS_MATTER_BYTES;
 
 const labelOf = ({ address, name, url }: WireNode): Leftovers['nodes'][number] => ({
   address,
@@ -139,14 +144,16 @@ export class AdminActions implements Admin {
         .sort((a, b) => b.bytes - a.bytes)
         .slice(0, MAX_OUTSIDERS);
       await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
+      const all = outsiders.map(({ address, standing, bytes }) => ({
+        person: this.user.people.at(address).peek(),
+        standing,
+        stored: bytes,
+      }));
+      const storedByStrangers = all.filter(isLink).reduce((rest, { stored }) => rest - stored, former.strangers);
       return {
-        nodes: nodes.map(node => nodeOf(node, nodes, former)),
-        storedByStrangers: former.strangers,
-        outsiders: outsiders.map(({ address, standing, bytes }) => ({
-          person: this.user.people.at(address).peek(),
-          standing,
-          stored: bytes,
-        })),
+        nodes: nodes.map(node => nodeOf(node, nodes, { ...former, strangers: storedByStrangers })),
+        storedByStrangers,
+        outsiders: all.filter(one => !isLink(one)),
       };
     });
   }

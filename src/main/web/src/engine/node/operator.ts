@@ -20,7 +20,7 @@ export class NodeOperator implements Operator {
     try {
       this.view.value = { access: 'operator', state: await this.api.get<NodeState>('/operator') };
     } catch (e) {
-      if (e instanceof ApiError && e.code === 'not_operator') {
+      if (e instanceof ApiError && (e.code === 'not_operator' || e.code === 'not_invited')) {
         this.view.value = { access: e.members['claimable'] === true ? 'claimable' : 'stranger' };
       } else if (e instanceof Refusal && e.problem.code === 'clock') {
         this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };

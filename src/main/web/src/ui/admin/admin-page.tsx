@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Admin, Network } from '../../network';
-import type { Operator } from '../../operator';
+import type { Operator, Peer } from '../../operator';
 import { LastBackup } from '../operator/last-backup';
 import { Mesh } from '../operator/mesh';
 import { Problems } from '../operator/problems';
@@ -31,7 +31,10 @@ export function AdminPage(props: Props): JSX.Element {
 
 function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Element {
   const { value: overview, problem } = usePolled(() => admin.overview());
-  const { state } = controls.view.value;
+  const view = controls.view.value;
+  // The node remembers a lost peer for hours, also if an admin has removed it.
+  const isListed = ({ lost, peer_id: id }: Peer) => !lost || overview?.nodes.some(({ peerId }) => peerId === id);
+  const state = view.state && { ...view.state, peers: view.state.peers.filter(isListed) };
   // A change may have removed the row that had the focus.
   useEffect(() => {
     if (document.activeElement === document.body)
@@ -39,13 +42,7 @@ function Board({ network, controls, admin }: Props & { admin: Admin }): JSX.Elem
   }, [changes.value, overview]);
   return (
     <div class="board">
-      <NetworkSummary
-        admin={admin}
-        network={network}
-        overview={overview}
-        problem={problem}
-        view={controls.view.value}
-      />
+      <NetworkSummary admin={admin} network={network} overview={overview} problem={problem} view={{ ...view, state }} />
       <div class="stack">
         {state && <Problems problems={state.problems} />}
         <People admin={admin} network={network} />

@@ -72,7 +72,8 @@ export function event(content: Content, author: string, own: boolean, { me, kind
 /** Who says that a new account is a person's. */
 export function describeConfirmation(admin: Person | undefined, me: Address | undefined): string {
   if (!admin) return t('newAccount.unconfirmed');
-  return admin.address === me ? t('newAccount.confirmedByYou') : t('newAccount.confirmed', { name: nameOf(admin) });
+  if (admin.address === me) return t('newAccount.confirmedByYou');
+  return admin.name ? t('newAccount.confirmed', { name: nameOf(admin) }) : t('newAccount.confirmedByAdmin');
 }
 
 /** A message in one line, for the list and for notifications. */

@@ -1,7 +1,5 @@
 package dev.parley.store.group;
 
-import dev.parley.protocol.MemberOp;
-import dev.parley.protocol.Term;
 import dev.parley.bus.Invitation;
 import dev.parley.bus.Invitation.State;
 import dev.parley.bus.Query;
@@ -14,8 +12,10 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
