@@ -4,12 +4,13 @@ import { secp256k1 } from '@noble/curves/secp256k1.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import { signal } from '@preact/signals';
 import { concat, hex, unhex, utf8 } from 'engine/bytes';
-import { readCopy, writeCopy } from 'engine/keys/copy';
+import { readCopy } from 'engine/keys/copy';
 import { codeLink, parseCode, showCode } from 'engine/keys/device-code';
 import { newPassphrase } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import { type Parley, Refusal } from 'model';
 import { random } from './environment';
+import { keyFile } from './key-file';
 import { startProxy } from './proxy';
 import { browser, closeAll, connected, dialog, localNode, person, restored, texts } from './people';
 import { until } from './wait.mjs';
@@ -25,7 +26,7 @@ describe('a key backup', () => {
   test('gets a passphrase of six words', () => assert.match(newPassphrase(random), /^([a-z]+ ){5}[a-z]+$/));
 
   test('restores the keys, but only with its passphrase', async () => {
-    const file = await writeCopy({ key, secret }, 'six words', random);
+    const file = keyFile({ key, secret }, 'six words');
     assert.deepEqual(await readCopy(file, 'six words'), { key, secret });
     await assert.rejects(readCopy(file, 'other words'), refuses('wrong_passphrase'));
   });
@@ -54,7 +55,7 @@ describe('a key backup', () => {
   });
 
   test('with an excessive key derivation cost is refused at once', async () => {
-    const { crypto, ...file } = JSON.parse(await writeCopy({ key }, '', random));
+    const { crypto, ...file } = JSON.parse(keyFile({ key }, ''));
     const costly = { n: 2 ** 24, r: 8, p: 1 };
     const slow = { n: 2 ** 17, r: 8, p: 1000 };
     for (const cost of [costly, slow, { n: 3, r: 8, p: 1 }, { n: '8', r: 8, p: 1 }]) {

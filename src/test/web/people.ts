@@ -6,7 +6,6 @@ import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import type { Device } from 'engine/device';
 import { openParley } from 'engine/index';
-import { writeCopy } from 'engine/keys/copy';
 import { entropyOf, signingKey } from 'engine/keys/words';
 import { Database } from 'engine/store/database';
 import type { DocumentType } from 'engine/store/documents';
@@ -14,6 +13,7 @@ import { RowCipher } from 'engine/store/row-cipher';
 import { openVault } from 'engine/store/vault';
 import type { Address, Arrival, Chat, ChatId, Conversation, Parley } from 'model';
 import { env, random, TestEnvironment } from './environment';
+import { keyFile } from './key-file';
 import { Node } from './nodes.mjs';
 import { idle, until, watchSignals } from './wait.mjs';
 
@@ -113,7 +113,7 @@ export const signingKeyOf = async (user: Parley): Promise<Uint8Array> =>
 /** A device that has a signing key from a wallet's file, and no secret for encryption. */
 export async function withImportedKey(key: Uint8Array): Promise<Parley> {
   const device = await browser();
-  await (await device.account.readCopy(new Blob([await writeCopy({ key }, '', random)]), '')).use();
+  await (await device.account.readCopy(new Blob([keyFile({ key }, '')]), '')).use();
   return device;
 }
 

@@ -22,7 +22,6 @@ import {
 import { actionsOn } from 'engine/conversation/actions';
 import type { ChatFacts } from 'engine/conversation/chat-facts';
 import { dialogTimer } from 'engine/conversation/chat-timer';
-import { chatView, type Row } from 'engine/conversation/chat-view';
 import { erasedOf, messageView } from 'engine/conversation/message-view';
 import type { Posted } from 'engine/conversation/posted';
 import { MAX_EMOJI } from 'engine/conversation/reactions';
@@ -30,6 +29,7 @@ import type { Op } from 'engine/group';
 import { hash, hlcAt } from 'engine/records';
 import { resolve } from 'engine/rules/resolve';
 import { writeTerms } from 'engine/terms';
+import { chatView, type Row } from './chat-view';
 
 declare const SOURCES: string;
 

@@ -9,16 +9,14 @@ import { scryptAsync } from '@noble/hashes/scrypt.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import { Refusal } from '../../model';
-import { concat, equal, hex, Malformed, uint, unhex, utf8 } from '../bytes';
+import { concat, equal, Malformed, uint, unhex, utf8 } from '../bytes';
 import { derive, type UserSecret } from '../e2ee/keys';
-import type { Random } from '../environment';
 import { addressOf, isPrivateKey } from '../signing';
 
 const MAX_CHARS = 16 * 1024;
 const MAX_SALT_BYTES = 256;
 const KEY_BYTES = 32;
 const SALT_BYTES = 16;
-const COST = { n: 2 ** 17, r: 8, p: 1 };
 /** Limits for a file's KDF parameters: 256 MiB of memory and a few seconds. */
 const MAX_BLOCKS = 2 ** 21;
 const MAX_WORK = 2 ** 22;
@@ -41,28 +39,6 @@ interface KeyFile {
     readonly mac: string;
   };
   readonly parley?: { readonly epoch: number; readonly secret: string };
-}
-
-export async function writeCopy({ key, secret }: Keys, passphrase: string, random: Random): Promise<string> {
-  const [salt, iv] = [random(32), random(16)];
-  const kdfparams = { dklen: KEY_BYTES, salt: hex(salt), ...COST };
-  const derived = await deriveKey('scrypt', kdfparams, passphrase);
-  const ciphertext = ctr(derived.subarray(0, 16), iv).encrypt(key);
-  const file: KeyFile & { readonly id: string; readonly address: string } = {
-    version: 3,
-    id: uuid(random),
-    address: addressOf(key).slice(2),
-    crypto: {
-      cipher: 'aes-128-ctr',
-      ciphertext: hex(ciphertext),
-      cipherparams: { iv: hex(iv) },
-      kdf: 'scrypt',
-      kdfparams,
-      mac: hex(macOf(derived, ciphertext)),
-    },
-    ...(secret && { parley: { epoch: secret.epoch, secret: hex(sealSecret(key, secret, random)) } }),
-  };
-  return JSON.stringify(file);
 }
 
 /** Decrypts a key file; rejects with a refusal if that fails or would be too expensive. */
@@ -96,7 +72,7 @@ function bytes(text: unknown, length: number): Uint8Array {
   return unhex(text);
 }
 
-const macOf = (derived: Uint8Array, ciphertext: Uint8Array): Uint8Array =>
+export const macOf = (derived: Uint8Array, ciphertext: Uint8Array): Uint8Array =>
   keccak_256(concat(derived.subarray(16), ciphertext));
 
 function deriveKey(kdf: string, parameters: KeyFile['crypto']['kdfparams'], passphrase: string): Promise<Uint8Array> {
@@ -119,15 +95,10 @@ export function isScrypt(n: unknown, r: unknown, p: unknown): boolean {
 }
 
 /** The cipher for the encryption secret; its key is derived from the signing key. */
-const secretCipher = (key: Uint8Array, salt: Uint8Array, epoch: number) => {
+export const secretCipher = (key: Uint8Array, salt: Uint8Array, epoch: number) => {
   const derived = derive(salt, key, 'copy', [], 44);
   return chacha20poly1305(derived.subarray(0, 32), derived.subarray(32), concat(unhex(addressOf(key)), uint(epoch, 4)));
 };
-
-function sealSecret(key: Uint8Array, { epoch, secret }: UserSecret, random: Random): Uint8Array {
-  const salt = random(SALT_BYTES);
-  return concat(salt, secretCipher(key, salt, epoch).encrypt(secret));
-}
 
 function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['parley']>): UserSecret {
   const sealed = bytes(secret, SALT_BYTES + KEY_BYTES + 16);
@@ -139,11 +110,4 @@ function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['par
   } catch {
     throw new Refusal({ code: 'not_a_copy' });
   }
-}
-
-function uuid(random: Random): string {
-  const id = random(16);
-  id[6] = (id[6]! & 0x0f) | 0x40;
-  id[8] = (id[8]! & 0x3f) | 0x80;
-  return hex(id).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
