@@ -51,6 +51,8 @@ const MAX_NAMES = 256;
 const STRANGERS_MATTER_BYTES = 100_000;
 /** The first look at a large roster takes longer than the admin's page should wait. */
 const ROSTER_WAIT_MS = 3_000;
+/** What a node counts for a join. */
+const JOIN_BYTES = 544;
 const MAX_ROUNDS = 3;
 /** The type and the length of a term. */
 const TERM_HEAD_BYTES = 3;
@@ -62,9 +64,9 @@ const removal = (target: Address, role: Change['role'] = 'member'): RosterChange
 /** Whether a node has published its identity, and no way to reach it. */
 const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
 
-/** The key of a member's link signs the joins of her group, but is not in the roster. It never has a name. */
+/** The key of a member's link signs the joins of her group, but is not in the roster. It signs nothing else. */
 const isLink = ({ standing, person, stored }: Outsider): boolean =>
-  standing === 'stranger' && !person.name && stored < STRANGERS_MATTER_BYTES;
+  standing === 'stranger' && !person.name && stored % JOIN_BYTES === 0 && stored < STRANGERS_MATTER_BYTES;
 
 const labelOf = ({ address, name, url }: WireNode): Leftovers['nodes'][number] => ({
   address,
