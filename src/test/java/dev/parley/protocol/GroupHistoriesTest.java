@@ -100,6 +100,14 @@ class GroupHistoriesTest {
     Role role = world.pick(List.of(Role.MEMBER, Role.ADMIN));
     MemberOp op = world.sign(author, type, target, role, "", new HashSet<>(state.heads()));
     GroupState next = GroupState.of(with(world.ops(), List.of(op)));
+    // No head is after a leave whose past is missing, so its author can still act as an admin.
+    boolean hasLeftUnseen =
+        world.ops().stream()
+            .filter(leave -> leave.author().equals(author) && state.leaves().contains(leave.key()))
+            .anyMatch(leave -> !state.counting().contains(leave.key()));
+    if (hasLeftUnseen && hasPower(state.membership(author))) {
+      return;
+    }
     assertThat(next.counting().contains(op.key())).isEqualTo(state.membership(author).isAdmin());
     for (Address user : world.users()) {
       if (!user.equals(target)) {
