@@ -35,6 +35,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           LiveEvents.class,
           Query.class,
           Query.Arrivals.Page.class,
+          Conditions.Changed.class,
           PeerClocks.class,
           SyncAnswer.class,
           MessagesPage.class,

@@ -13,6 +13,17 @@ import dev.parley.protocol.SignedRecord;
  * @param kind the kind of the chat; null for an identity
  * @param peer the other user of the dialog that a read position is about, null otherwise
  * @param standing for a membership op: the receiver's role after it, null for a non-member
+ * @param isResponse whether it is a message in a channel whose author is no admin
  */
 public record Event(
-    String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {}
+    String cursor,
+    SignedRecord record,
+    ChatKind kind,
+    Address peer,
+    Role standing,
+    boolean isResponse) {
+
+  public Event(String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {
+    this(cursor, record, kind, peer, standing, false);
+  }
+}

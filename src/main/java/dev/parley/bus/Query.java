@@ -32,6 +32,7 @@ public sealed interface Query
         Query.Arrivals,
         Query.Stats,
         Query.Condition,
+        Conditions.Check,
         RosterQuery,
         SyncQuery {
 
@@ -43,8 +44,14 @@ public sealed interface Query
    * @param chat which chat
    * @param peer the other user of a dialog, null for a group or channel
    * @param range which of its messages
+   * @param addressee asks for the messages that are addressed to this user; null for all others
    */
-  record Messages(Address reader, Hash chat, Address peer, MessageRange range) implements Query {}
+  record Messages(Address reader, Hash chat, Address peer, MessageRange range, Address addressee)
+      implements Query {
+    public Messages(Address reader, Hash chat, Address peer, MessageRange range) {
+      this(reader, chat, peer, range, null);
+    }
+  }
 
   /**
    * A user's conversations, latest activity first, answered by {@link ConversationsPage}.

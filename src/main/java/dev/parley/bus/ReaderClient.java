@@ -43,6 +43,10 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<Conditions.Changed> check(Conditions.Check query) {
+    return ask(query);
+  }
+
   public Future<ConversationsPage> conversations(Query.Conversations query) {
     return ask(query);
   }

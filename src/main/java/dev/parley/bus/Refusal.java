@@ -55,6 +55,10 @@ public enum Refusal {
   NOT_YET_READ,
   /** A purge of the network takes the record. */
   PURGED,
+  /** Another message of its author erases the message. */
+  ERASED,
+  /** The message's {@code until} has passed. */
+  EXPIRED,
   /** The file is not live. */
   NO_FILE,
   /** The bytes are not the piece or the list of this file. */

@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
 
 /**
  * Selects messages of a chat.
@@ -10,9 +11,16 @@ import dev.parley.base.Stable;
  * @param fromMs earliest time of the hlc, in Unix milliseconds
  * @param toMs latest time of the hlc; {@link Long#MAX_VALUE} for no limit
  * @param oldestFirst the order; otherwise newest first
+ * @param addressee selects the messages that are addressed to this user; null for all others
  */
 @Stable
-public record MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
+public record MessageFilter(
+    int limit, String after, long fromMs, long toMs, boolean oldestFirst, Address addressee) {
+
+  /** Selects messages that are addressed to nobody in particular. */
+  public MessageFilter(int limit, String after, long fromMs, long toMs, boolean oldestFirst) {
+    this(limit, after, fromMs, toMs, oldestFirst, null);
+  }
 
   public static MessageFilter latest(int limit) {
     return new MessageFilter(limit, null, 0, Long.MAX_VALUE, false);
@@ -25,7 +33,12 @@ public record MessageFilter(int limit, String after, long fromMs, long toMs, boo
 
   /** The next page, after one whose {@code next} is {@code cursor}. */
   public MessageFilter next(String cursor) {
-    return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst);
+    return new MessageFilter(limit, cursor, fromMs, toMs, oldestFirst, addressee);
+  }
+
+  /** The same range of the messages whose {@code to} names this user. */
+  public MessageFilter addressedTo(Address user) {
+    return new MessageFilter(limit, after, fromMs, toMs, oldestFirst, user);
   }
 
   String query() {
@@ -38,6 +51,9 @@ public record MessageFilter(int limit, String after, long fromMs, long toMs, boo
     }
     if (toMs < Long.MAX_VALUE) {
       query.append("&to_ts=").append(toMs);
+    }
+    if (addressee != null) {
+      query.append("&to=").append(addressee);
     }
     return oldestFirst ? query.append("&order=asc").toString() : query.toString();
   }

@@ -131,6 +131,13 @@ public final class ParleyClient {
   /** Sends a message that replaces one with this signed time, and so must be signed later. */
   @Internal
   public Future<Receipt> send(Recipient to, Draft draft, WriteConcern concern, long replacedTs) {
+    return send(to, draft, concern, replacedTs, Conditions.NONE);
+  }
+
+  /** The same, but it fails with {@code moved_on} if one of the conditions does not hold. */
+  @Internal
+  public Future<Receipt> send(
+      Recipient to, Draft draft, WriteConcern concern, long replacedTs, Conditions conditions) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
     if (!controlOnly) {
@@ -139,6 +146,8 @@ public final class ParleyClient {
     if (!draft.control().isEmpty()) {
       body.put("control", RecordJson.base64(draft.control()));
     }
+    RecordJson.put(body, draft.directive());
+    conditions.addTo(body);
     String path = to.path() + (controlOnly ? "/control" : "/messages");
     return kindOf(to)
         .compose(
@@ -154,10 +163,12 @@ public final class ParleyClient {
 
   private static Message message(Recipient to, ChatKind kind, Draft draft, Signed signed) {
     if (to instanceof Recipient.Peer peer) {
-      return Message.dialog(peer.address(), draft.type(), draft.text(), draft.control(), signed);
+      return Message.dialog(
+          peer.address(), draft.type(), draft.text(), draft.control(), draft.directive(), signed);
     }
     Hash chat = ((Recipient.Group) to).chat();
-    return Message.group(chat, kind, draft.type(), draft.text(), draft.control(), signed);
+    return Message.group(
+        chat, kind, draft.type(), draft.text(), draft.control(), draft.directive(), signed);
   }
 
   /** Writes the record of a file, and waits until it is committed. A size of 0 withdraws it. */
@@ -358,22 +369,18 @@ public final class ParleyClient {
       return identity(users.get(0)).map(one -> one.stream().toList());
     }
     JsonArray addresses = new JsonArray();
-    JsonArray known = new JsonArray();
+    Map<Address, Identity.Version> known = new TreeMap<>();
     for (Address user : users) {
       Identity.Version version = versions.get(user);
       if (version != null) {
-        known.add(
-            new JsonObject()
-                .put("address", user.toString())
-                .put("ts", version.ts())
-                .put("digest", version.digest().toHex()));
+        known.put(user, version);
       } else {
         addresses.add(user.toString());
       }
     }
     return requests.query(
         "/identities",
-        new JsonObject().put("addresses", addresses).put("known", known),
+        new JsonObject().put("addresses", addresses).put("known", RecordJson.versions(known)),
         json -> AnswerReader.identities(json, new TreeSet<>(users)));
   }
 

@@ -6,6 +6,7 @@ import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
@@ -27,6 +28,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Converts records from and to the API's JSON. Verifies the id and signature of those it reads. */
 public final class RecordJson {
@@ -47,7 +49,39 @@ public final class RecordJson {
     if (!message.control().isEmpty()) {
       json.put("control", base64(message.control()));
     }
+    put(json, message.directive());
     return putSigned(json, message.signed());
+  }
+
+  static void put(JsonObject json, Directive directive) {
+    if (directive.isAddressed()) {
+      json.put("to", new JsonArray(directive.to().stream().map(Address::toString).toList()));
+    } else if (!directive.erases().isEmpty()) {
+      json.put("erases", new JsonArray(directive.erases().stream().map(Hash::toHex).toList()));
+    } else if (directive.until() != 0) {
+      json.put("until", directive.until());
+    }
+  }
+
+  private static Directive directive(JsonObject json) {
+    JsonArray to = json.getJsonArray("to", new JsonArray());
+    return new Directive(
+        to.stream().map(user -> Address.parse((String) user)).toList(),
+        json.containsKey("erases") ? hashes(json, "erases") : List.of(),
+        json.getLong("until", 0L));
+  }
+
+  /** The identities that a client has, as a request names them. */
+  static JsonArray versions(Map<Address, Identity.Version> versions) {
+    JsonArray json = new JsonArray();
+    versions.forEach(
+        (user, version) ->
+            json.add(
+                new JsonObject()
+                    .put("address", user.toString())
+                    .put("ts", version.ts())
+                    .put("digest", version.digest().toHex())));
+    return json;
   }
 
   public static JsonObject identity(Identity identity) {
@@ -94,6 +128,7 @@ public final class RecordJson {
             number(json, "msg_type").intValue(),
             Utf8.encode(text(json, "text"), "text"),
             control(json),
+            directive(json),
             signed);
     if (!message.key().equals(hash(json, "msg_id"))) {
       throw new Malformed("msg_id", "does not belong to the message");

@@ -122,6 +122,8 @@ public final class Importer {
       known++;
     } else if (outcome.refusal() == Refusal.PURGED) {
       purged++;
+    } else if (outcome.refusal() == Refusal.ERASED || outcome.refusal() == Refusal.EXPIRED) {
+      expired++;
     } else if (outcome.refusal() == Refusal.INVALID && line.record().domain().expires()) {
       // It has passed all other rules of admission.
       expired++;

@@ -4,6 +4,7 @@ import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
@@ -57,7 +58,10 @@ final class RecordLine {
       json.field("peer", message.peer());
     }
     json.field("msg_type", message.type()).name("text").utf8(message.textUtf8());
-    return message.control().isEmpty() ? json : json.name("control").base64(message.control());
+    if (!message.control().isEmpty()) {
+      json.name("control").base64(message.control());
+    }
+    return message.directive().writeTo(json);
   }
 
   private static JsonWriter write(JsonWriter json, MemberOp op) {
@@ -121,6 +125,10 @@ final class RecordLine {
         in.oneByte("msg_type"),
         Utf8.encode(in.text("text"), "text"),
         in.has("control") ? base64(in, "control") : Bytes.EMPTY,
+        new Directive(
+            in.has("to") ? in.list("to", Address::parse) : List.of(),
+            in.has("erases") ? in.list("erases", Hash::parse) : List.of(),
+            in.has("until") ? in.number("until") : 0),
         signed);
   }
 

@@ -22,10 +22,11 @@ public record GroupOp(
     return of(op, op.terms());
   }
 
-  /** Leaves out the terms of a create or set_title: they are large, and decide no role. */
+  /** Leaves out the terms of a create or set_title that decide nothing, since they may be large. */
   public static GroupOp withoutPicture(MemberOp op) {
     boolean hasTitle = op.type() == OpType.CREATE || op.type() == OpType.SET_TITLE;
-    return of(op, hasTitle ? Terms.NONE : op.terms());
+    Terms deciding = op.terms().has(Term.RESPONSES) ? Terms.NONE.with(Term.RESPONSES) : Terms.NONE;
+    return of(op, hasTitle ? deciding : op.terms());
   }
 
   private static GroupOp of(MemberOp op, Terms terms) {

@@ -97,7 +97,7 @@ final class GroupResolver {
     leaves.removeIf(countingIds::contains);
     int titled = titled();
     return new GroupState(
-        new Group(graph.op(CREATE).kind(), graph.op(titled).title()),
+        Group.of(graph.op(CREATE), graph.op(titled).title()),
         graph.place(titled),
         heads(byAdmins),
         countingIds,

@@ -70,6 +70,11 @@ public record GroupState(
     return Duration.ZERO;
   }
 
+  /** Whether this is a channel in which all members may respond. */
+  public boolean takesResponses() {
+    return group != null && group.takesResponses();
+  }
+
   /** A user's current and past roles in the group. */
   public Membership membership(Address user) {
     return users.getOrDefault(user, Membership.NONE);

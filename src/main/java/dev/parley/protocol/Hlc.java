@@ -10,6 +10,8 @@ public final class Hlc {
 
   public static final int MAX_LOGICAL = 0xffff;
 
+  public static final long HOUR_MS = 3_600_000;
+
   /** One UTC day. Leap seconds aren't counted. */
   public static final long DAY_MS = 86_400_000;
 

@@ -32,6 +32,9 @@ public final class Limits {
   /** How many ops a membership op may name. */
   public static final int PREV_OPS = 16;
 
+  /** How many addresses or ids the {@code to} or {@code erases} of a message may have. */
+  public static final int DIRECTIVE_ENTRIES = 16;
+
   /** The size of an op's terms. */
   public static final int TERMS_BYTES = 600;
 

@@ -18,6 +18,7 @@ public final class Message implements SignedRecord {
   private final int type;
   private final byte[] text;
   private final Bytes control;
+  private final Directive directive;
   private final Signed signed;
   private final Hash id;
 
@@ -31,6 +32,7 @@ public final class Message implements SignedRecord {
       int type,
       byte[] text,
       Bytes control,
+      Directive directive,
       Signed signed,
       Hash digest,
       Hash id) {
@@ -40,6 +42,7 @@ public final class Message implements SignedRecord {
     this.type = type;
     this.text = text;
     this.control = control;
+    this.directive = directive;
     this.signed = signed;
     this.digest = digest;
     this.id = id;
@@ -47,31 +50,65 @@ public final class Message implements SignedRecord {
 
   /** A message to one user. */
   public static Message dialog(Address peer, int type, String text, Bytes control, Signed signed) {
+    return dialog(peer, type, text, control, Directive.NONE, signed);
+  }
+
+  /** The same with a directive. */
+  public static Message dialog(
+      Address peer, int type, String text, Bytes control, Directive directive, Signed signed) {
     Hash chat = Ids.dmChat(signed.author(), peer);
-    return checked(chat, ChatKind.DM, peer, type, Utf8.encode(text, "text"), control, signed);
+    return checked(
+        chat, ChatKind.DM, peer, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
   /** A message to a group or channel. */
   public static Message group(
       Hash chat, ChatKind kind, int type, String text, Bytes control, Signed signed) {
-    return checked(chat, kind, null, type, Utf8.encode(text, "text"), control, signed);
+    return group(chat, kind, type, text, control, Directive.NONE, signed);
+  }
+
+  /** The same with a directive. */
+  public static Message group(
+      Hash chat,
+      ChatKind kind,
+      int type,
+      String text,
+      Bytes control,
+      Directive directive,
+      Signed signed) {
+    return checked(chat, kind, null, type, Utf8.encode(text, "text"), control, directive, signed);
   }
 
   /** Creates and checks a message of any kind. {@code text} is UTF-8 and isn't copied. */
   @Internal
   public static Message checked(
-      Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
-    check(chat, kind, peer, type, text, control, signed);
-    return trusted(chat, kind, peer, type, text, control, signed);
+      Hash chat,
+      ChatKind kind,
+      Address peer,
+      int type,
+      byte[] text,
+      Bytes control,
+      Directive directive,
+      Signed signed) {
+    check(type, text, control, directive);
+    checkChat(chat, kind, peer, signed.author());
+    return trusted(chat, kind, peer, type, text, control, directive, signed);
   }
 
   /** Rebuilds a message that was checked before it was stored, and hashes it for its id. */
   @Internal
   public static Message trusted(
-      Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
-    Hash digest = digest(chat, kind, peer, type, text, control);
+      Hash chat,
+      ChatKind kind,
+      Address peer,
+      int type,
+      byte[] text,
+      Bytes control,
+      Directive directive,
+      Signed signed) {
+    Hash digest = digest(chat, kind, peer, type, text, control, directive);
     Hash id = Ids.message(signed.author(), signed.originTs(), digest);
-    return new Message(chat, kind, peer, type, text, control, signed, digest, id);
+    return new Message(chat, kind, peer, type, text, control, directive, signed, digest, id);
   }
 
   /** The same without hashing it, for a message that is stored under its id. */
@@ -84,12 +121,12 @@ public final class Message implements SignedRecord {
       int type,
       byte[] text,
       Bytes control,
+      Directive directive,
       Signed signed) {
-    return new Message(chat, kind, peer, type, text, control, signed, null, id);
+    return new Message(chat, kind, peer, type, text, control, directive, signed, null, id);
   }
 
-  private static void check(
-      Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
+  private static void check(int type, byte[] text, Bytes control, Directive directive) {
     if (type < 0 || type > 255) {
       throw new Malformed("msg_type", "must be 0 to 255");
     }
@@ -99,10 +136,9 @@ public final class Message implements SignedRecord {
     if (control.length() > Limits.CONTROL_BYTES) {
       throw new Malformed("control", "must be at most " + Limits.CONTROL_BYTES + " bytes");
     }
-    if (text.length == 0 && control.isEmpty()) {
+    if (text.length == 0 && control.isEmpty() && directive.erases().isEmpty()) {
       throw new Malformed("text", "must not be empty without control");
     }
-    checkChat(chat, kind, peer, signed.author());
   }
 
   static void checkChat(Hash chat, ChatKind kind, Address peer, Address author) {
@@ -118,14 +154,29 @@ public final class Message implements SignedRecord {
   }
 
   private static Hash digest(
-      Hash chat, ChatKind kind, Address peer, int type, byte[] text, Bytes control) {
+      Hash chat,
+      ChatKind kind,
+      Address peer,
+      int type,
+      byte[] text,
+      Bytes control,
+      Directive directive) {
+    byte[] end = directive.encode();
     ByteBuffer content =
         ByteBuffer.allocate(
-            Hash.LENGTH + 1 + Address.LENGTH + 1 + 4 + text.length + 4 + control.length());
+            Hash.LENGTH
+                + 1
+                + Address.LENGTH
+                + 1
+                + 4
+                + text.length
+                + 4
+                + control.length()
+                + end.length);
     content.put(chat.view()).put((byte) kind.ordinal());
     content.put(peer == null ? NO_PEER : peer.view()).put((byte) type);
     content.putInt(text.length).put(text);
-    content.putInt(control.length()).put(control.view());
+    content.putInt(control.length()).put(control.view()).put(end);
     return Hash.of(Blake3.hash(content.array()));
   }
 
@@ -161,6 +212,11 @@ public final class Message implements SignedRecord {
     return control;
   }
 
+  /** How nodes treat the message; {@link Directive#NONE} for most. */
+  public Directive directive() {
+    return directive;
+  }
+
   @Override
   public boolean isAtLeastAsNewAs(SignedRecord other) {
     return true; // The key is a hash of the content.
@@ -168,7 +224,7 @@ public final class Message implements SignedRecord {
 
   @Override
   public int contentBytes() {
-    return textUtf8().length + control().length();
+    return text.length + control.length() + directive.encode().length;
   }
 
   @Override
@@ -185,7 +241,7 @@ public final class Message implements SignedRecord {
   @Override
   public Hash digest() {
     if (digest == null) {
-      digest = digest(chat, kind, peer, type, text, control);
+      digest = digest(chat, kind, peer, type, text, control, directive);
     }
     return digest;
   }
@@ -197,6 +253,7 @@ public final class Message implements SignedRecord {
 
   @Override
   public Message stamped(long hlc) {
-    return new Message(chat, kind, peer, type, text, control, signed.withHlc(hlc), digest, id);
+    return new Message(
+        chat, kind, peer, type, text, control, directive, signed.withHlc(hlc), digest, id);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /** Encodes and decodes records as CBOR, for gossip, sync and the fingerprint. */
 public final class RecordCodec {
@@ -20,7 +21,10 @@ public final class RecordCodec {
           Field.PEER,
           Field.MSG_TYPE,
           Field.TEXT,
-          Field.CONTROL);
+          Field.CONTROL,
+          Field.TO,
+          Field.ERASES,
+          Field.UNTIL);
   private static final Layout MEMBER =
       new Layout(
           Field.CHAT_ID,
@@ -52,41 +56,29 @@ public final class RecordCodec {
   }
 
   private static byte[] encodeMessage(Message message) {
-    return encodeMessage(
-        message.key(),
-        message.chat(),
-        message.kind(),
-        message.peer(),
-        message.type(),
-        message.textUtf8(),
-        message.control(),
-        message.signed());
-  }
-
-  /** Encodes a message from its parts, if its id is known, without hashing it. */
-  public static byte[] encodeMessage(
-      Hash id,
-      Hash chat,
-      ChatKind kind,
-      Address peer,
-      int type,
-      byte[] textUtf8,
-      Bytes control,
-      Signed signed) {
-    int entries = 11 + (peer == null ? 0 : 1) + (control.isEmpty() ? 0 : 1);
-    CborOutput out = new CborOutput(448 + textUtf8.length + control.length()).map(entries);
-    out.key(Field.MSG_ID.key).bytes(id);
-    out.key(Field.CHAT_ID.key).bytes(chat);
-    out.key(Field.KIND.key).uint(kind.ordinal());
-    if (peer != null) {
-      out.key(Field.PEER.key).bytes(peer);
+    Directive directive = message.directive();
+    int entries = 11 + (message.peer() == null ? 0 : 1);
+    entries += (message.control().isEmpty() ? 0 : 1) + (directive.isNone() ? 0 : 1);
+    CborOutput out = new CborOutput(448 + message.contentBytes()).map(entries);
+    out.key(Field.MSG_ID.key).bytes(message.key());
+    out.key(Field.CHAT_ID.key).bytes(message.chat());
+    out.key(Field.KIND.key).uint(message.kind().ordinal());
+    if (message.peer() != null) {
+      out.key(Field.PEER.key).bytes(message.peer());
     }
-    out.key(Field.MSG_TYPE.key).uint(type);
-    out.key(Field.TEXT.key).text(textUtf8);
-    if (!control.isEmpty()) {
-      out.key(Field.CONTROL.key).bytes(control);
+    out.key(Field.MSG_TYPE.key).uint(message.type());
+    out.key(Field.TEXT.key).text(message.textUtf8());
+    if (!message.control().isEmpty()) {
+      out.key(Field.CONTROL.key).bytes(message.control());
     }
-    return signed(out, signed);
+    if (directive.isAddressed()) {
+      out.key(Field.TO.key).array(directive.to(), out::bytes);
+    } else if (!directive.erases().isEmpty()) {
+      out.key(Field.ERASES.key).array(directive.erases(), out::bytes);
+    } else if (directive.until() != 0) {
+      out.key(Field.UNTIL.key).uint(directive.until());
+    }
+    return signed(out, message.signed());
   }
 
   private static byte[] encodeMember(MemberOp op) {
@@ -181,6 +173,10 @@ public final class RecordCodec {
             values.small(Field.MSG_TYPE),
             values.array(Field.TEXT),
             values.optional(Field.CONTROL),
+            new Directive(
+                values.list(Field.TO, Address::of),
+                values.list(Field.ERASES, Hash::of),
+                values.has(Field.UNTIL) ? values.uint(Field.UNTIL) : 0),
             values.signed());
     if (!Arrays.equals(values.array(Field.MSG_ID), message.key().view())) {
       throw new Malformed("msg_id", "does not belong to the message");
@@ -197,7 +193,7 @@ public final class RecordCodec {
         ChatKind.of(values.small(Field.KIND)),
         values.optional(Field.NONCE),
         new String(values.optional(Field.TITLE).view(), StandardCharsets.UTF_8),
-        values.hashes(Field.PREV),
+        values.list(Field.PREV, Hash::of),
         values.has(Field.TERMS) ? new Terms(values.optional(Field.TERMS)) : Terms.NONE,
         values.signed());
   }
@@ -227,7 +223,8 @@ public final class RecordCodec {
     UINT,
     BYTES,
     TEXT,
-    OP_IDS
+    /** An array of ids or addresses. */
+    LIST
   }
 
   /** The fields of all records. The key of a field is its name in lower case. */
@@ -239,12 +236,15 @@ public final class RecordCodec {
     MSG_TYPE(Type.SMALL),
     TEXT(Type.TEXT, Limits.TEXT_BYTES),
     CONTROL(Type.BYTES, Limits.CONTROL_BYTES),
+    TO(Type.LIST, Limits.DIRECTIVE_ENTRIES),
+    ERASES(Type.LIST, Limits.DIRECTIVE_ENTRIES),
+    UNTIL(Type.UINT),
     TARGET(Type.BYTES),
     OP_TYPE(Type.SMALL),
     ROLE(Type.SMALL),
     NONCE(Type.BYTES),
     TITLE(Type.TEXT, Limits.TITLE_BYTES),
-    PREV(Type.OP_IDS),
+    PREV(Type.LIST, Limits.PREV_OPS),
     TERMS(Type.BYTES, Limits.TITLE_TERMS_BYTES),
     BLOB(Type.BYTES, Limits.BLOB_BYTES),
     POSITION(Type.UINT),
@@ -262,16 +262,18 @@ public final class RecordCodec {
 
     private final SerializedString key = new SerializedString(name().toLowerCase(Locale.ROOT));
     private final Type type;
-    private final int maxBytes;
+
+    /** The most bytes of a string, or entries of a list. */
+    private final int max;
 
     /** The record checks the exact length of a short string. */
     Field(Type type) {
       this(type, SHORT_BYTES);
     }
 
-    Field(Type type, int maxBytes) {
+    Field(Type type, int max) {
       this.type = type;
-      this.maxBytes = maxBytes;
+      this.max = max;
     }
   }
 
@@ -315,23 +317,23 @@ public final class RecordCodec {
             switch (field.type) {
               case SMALL -> (long) in.uint(255);
               case UINT -> in.uint();
-              case BYTES -> in.bytes(field.maxBytes);
-              case TEXT -> in.textUtf8(field.maxBytes);
-              case OP_IDS -> readOpIds(in);
+              case BYTES -> in.bytes(field.max);
+              case TEXT -> in.textUtf8(field.max);
+              case LIST -> readList(in, field);
             };
       }
     }
 
-    private static Hash[] readOpIds(CborReader in) {
+    private static byte[][] readList(CborReader in, Field field) {
       int count = in.array();
-      if (count == 0 || count > Limits.PREV_OPS) {
-        throw new Malformed("prev", "must have 1 to " + Limits.PREV_OPS + " op ids");
+      if (count == 0 || count > field.max) {
+        throw new Malformed(field.key.getValue(), "must have 1 to " + field.max + " entries");
       }
-      Hash[] ids = new Hash[count];
+      byte[][] entries = new byte[count][];
       for (int i = 0; i < count; i++) {
-        ids[i] = Hash.of(in.bytes(Hash.LENGTH));
+        entries[i] = in.bytes(Hash.LENGTH);
       }
-      return ids;
+      return entries;
     }
 
     boolean has(Field field) {
@@ -346,8 +348,8 @@ public final class RecordCodec {
       return has(field) ? Bytes.of(array(field)) : Bytes.EMPTY;
     }
 
-    List<Hash> hashes(Field field) {
-      return has(field) ? List.of((Hash[]) required(field)) : List.of();
+    <T> List<T> list(Field field, Function<byte[], T> read) {
+      return has(field) ? Arrays.stream((byte[][]) required(field)).map(read).toList() : List.of();
     }
 
     long uint(Field field) {

@@ -25,8 +25,12 @@ public enum Term {
   GROUP(9, Hash.LENGTH),
   /** Of a leave with a successor: that key's signature, by which it agrees. */
   CONSENT(10, Signature.LENGTH),
+  /** Of a create or set_title: 1 if new members may read earlier messages. */
+  HISTORY(11, 1),
   /** Of an invitation in the roster: its author will make the newcomer an admin. */
   ADMIN(12, 0),
+  /** Of a channel's create: nodes take the messages of all members, such as reactions. */
+  RESPONSES(14, 0),
 
   // Of a configure: see NetworkSettings.
   MESSAGE_DAYS(16, 8),

@@ -34,8 +34,7 @@ import org.rocksdb.RocksDBException;
 final class ClientLimits {
 
   /**
-   * The most content of a message that is not large. A text of 4 KiB, encrypted with a new key for
-   * a group of 256, has 23.1 KiB.
+   * The most content of a message that is not large. The largest grant of chat keys has 23.4 KiB.
    */
   static final int MAX_SHORT_BYTES = 24 * 1024;
 

@@ -24,8 +24,6 @@ final class Expiry {
   /** The delay of the first run, since a start has enough work. */
   static final long FIRST_RUN_MS = 60_000;
 
-  private static final long RUN_MS = 3_600_000;
-
   /** So many deletions take about as long as one send takes anyway. */
   static final int SLICE = 32;
 
@@ -111,7 +109,7 @@ final class Expiry {
       LOG.error("cannot expire records: {}", e.getMessage());
       writes.reset();
     }
-    schedule(RUN_MS);
+    schedule(writes.msToNextExpiry());
   }
 
   /** Answers an operator. A compaction that is running already ends before the new one begins. */

@@ -5,6 +5,7 @@ import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Group;
 import dev.parley.protocol.HybridClock;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Batch;
@@ -67,7 +68,7 @@ final class FileWrites {
       return null;
     }
     batch.flushIfTouched(record.chat());
-    return groups.refusalToWrite(record.chat(), record.kind(), record.author());
+    return groups.refusal(record.chat(), record.kind(), record.author(), Group::mayWrite);
   }
 
   private Outcome applyKnown(FileRecord record, IndexEntry seen) throws RocksDBException {

@@ -12,13 +12,14 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.store.db.Database;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.NodeIdCache;
 import dev.parley.store.rows.ReadPositions;
 import dev.parley.store.rows.Visibility;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +34,10 @@ final class MessageReads {
   /** A page ends at this size, so that hundreds of large messages don't fill the memory. */
   private static final int MAX_BYTES = 512 << 10;
 
-  private static final int CURSOR_KEY = MessageKeys.PLACE + MessageRange.CURSOR_LENGTH;
+  /** Reads the message of a row; null if the list leaves it out. */
+  private interface RowReader {
+    Message read(byte[] key, byte[] value);
+  }
 
   private final Database database;
   private final GroupRows groups;
@@ -52,19 +56,36 @@ final class MessageReads {
     Address peer = query.peer();
     Group group = peer == null ? groups.requireMember(chat, query.reader()).group() : null;
     ReadPosition read = peer == null ? null : positions.of(peer, chat);
+    if (query.addressee() != null) {
+      byte[] prefix =
+          DirectiveRows.addressedTo(MessageKeys.addressed(chat, peer != null), query.addressee());
+      try (RocksIterator rows = database.within(Column.DIRECTIVES)) {
+        return page(rows, prefix, query.range(), (key, nothing) -> addressed(key, group), read);
+      }
+    }
     try (RocksIterator rows = database.within(Column.MESSAGES);
         Visibility visibility = Visibility.of(database, group, chat)) {
       byte[] place = peer == null ? MessageKeys.group(chat) : MessageKeys.dialog(chat);
-      return page(rows, place, query.range(), visibility, read);
+      RowReader visible =
+          (key, value) ->
+              visibility.allows(key, value) ? MessageValue.read(key, value, origins::of) : null;
+      return page(rows, place, query.range(), visible, read);
     }
   }
 
+  /** The author need not be a member: a join that turns out to be void takes no keys with it. */
+  private Message addressed(byte[] row, Group group) {
+    StoredMessage held = StoredMessage.find(database, DirectiveRows.idOf(row));
+    return held == null || group != null && held.message().kind() != group.kind()
+        ? null
+        : held.message();
+  }
+
+  /**
+   * @param place what all keys begin with; a stamp and an id follow
+   */
   private MessagesPage page(
-      RocksIterator rows,
-      byte[] place,
-      MessageRange range,
-      Visibility visibility,
-      ReadPosition read) {
+      RocksIterator rows, byte[] place, MessageRange range, RowReader reader, ReadPosition read) {
     byte[] low = low(place, range);
     byte[] high = high(place, range);
     if (Arrays.compareUnsigned(low, high) >= 0) {
@@ -80,10 +101,10 @@ final class MessageReads {
       if (full && !hasCursorOf(key, last)) {
         return new MessagesPage(page, cursor(last), read);
       }
-      byte[] value = rows.value();
-      if (visibility.allows(key, value)) {
-        page.add(MessageValue.read(key, value, origins::of));
-        bytes += value.length;
+      Message message = reader.read(key, rows.value());
+      if (message != null) {
+        page.add(message);
+        bytes += message.contentBytes();
       }
       last = key;
       scanned++;
@@ -98,7 +119,7 @@ final class MessageReads {
 
   /** Messages with crafted ids may share a cursor, so no page ends between them. */
   private static boolean hasCursorOf(byte[] key, byte[] last) {
-    return last != null && Arrays.equals(key, 0, CURSOR_KEY, last, 0, CURSOR_KEY);
+    return last != null && cursor(key).equals(cursor(last));
   }
 
   private static void seek(RocksIterator rows, MessageRange range, byte[] low, byte[] high) {
@@ -125,9 +146,10 @@ final class MessageReads {
     if (range.after() == null) {
       return from;
     }
-    byte[] after = Arrays.copyOf(key(place, range.after()), MessageKeys.LENGTH);
     // After all messages with this cursor.
-    Arrays.fill(after, CURSOR_KEY, MessageKeys.LENGTH, (byte) -1);
+    byte[] highest = new byte[Hash.LENGTH];
+    Arrays.fill(highest, (byte) -1);
+    byte[] after = Keys.join(place, range.after().view(), highest);
     return Arrays.compareUnsigned(from, after) > 0 ? from : after;
   }
 
@@ -137,12 +159,8 @@ final class MessageReads {
     if (range.before() == null) {
       return to;
     }
-    byte[] before = key(place, range.before());
+    byte[] before = Keys.join(place, range.before().view());
     return Arrays.compareUnsigned(to, before) < 0 ? to : before;
-  }
-
-  private static byte[] key(byte[] place, Bytes cursor) {
-    return ByteBuffer.allocate(CURSOR_KEY).put(place).put(cursor.view()).array();
   }
 
   private static Bytes cursor(byte[] key) {

@@ -3,8 +3,10 @@ package dev.parley.store;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.Domain;
+import dev.parley.protocol.Group;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.sync.Fingerprint;
@@ -13,15 +15,20 @@ import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.ConflictOrder;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.Tag;
 import dev.parley.store.rows.Visibility;
+import java.util.List;
 import org.rocksdb.RocksDBException;
 
-/** Applies messages. Of two copies the one with the lowest (hlc, origin, sig) is kept. */
+/**
+ * Applies messages. Of two copies the one with the lowest (hlc, origin, sig) is kept. A message
+ * that another one erases is deleted or refused, whichever arrives first.
+ */
 final class MessageWrites {
 
   private final Database database;
@@ -44,12 +51,15 @@ final class MessageWrites {
     if (seen != null) {
       return applyKnown(message, IndexEntry.of(seen), source);
     }
+    if (DirectiveRows.isErased(database, message)) {
+      return Outcome.refused(message.key(), Refusal.ERASED);
+    }
     if (source == Source.REPLICA) {
-      return store(message, isVisible(message));
+      return add(message, isVisible(message));
     }
     Message stamped = message.stamped(clock.tick());
     Refusal refusal = authority(stamped);
-    return refusal == null ? store(stamped, true) : Outcome.refused(message.key(), refusal);
+    return refusal == null ? add(stamped, true) : Outcome.refused(message.key(), refusal);
   }
 
   /** Whether members see the message already; otherwise a later op may make it visible. */
@@ -61,16 +71,44 @@ final class MessageWrites {
     return Visibility.isVisible(database, message);
   }
 
-  private Outcome store(Message message, boolean visible) throws RocksDBException {
+  private Outcome add(Message message, boolean visible) throws RocksDBException {
+    // These go first: after a crash in between, nothing would delete them.
+    for (Hash id : message.directive().erases()) {
+      erase(id, message);
+    }
     Outcome stored = store(message);
-    if (message.kind() == ChatKind.DM) {
+    announce(message, visible);
+    return stored;
+  }
+
+  /** Deletes a message if it is stored, and if {@code by} may erase it. */
+  private void erase(Hash id, Message by) throws RocksDBException {
+    batch.flushIfTouched(id);
+    StoredMessage held = StoredMessage.find(database, id);
+    if (held != null
+        && held.message().author().equals(by.author())
+        && held.message().chat().equals(by.chat())
+        && held.message().directive().isErasable()) {
+      Waste.add(database, held.seen().bytes());
+      held.delete(batch, inbox);
+    }
+  }
+
+  private void announce(Message message, boolean visible) throws RocksDBException {
+    List<Address> to = message.directive().to();
+    if (!to.isEmpty()) {
+      // An arrival has room for two tags.
+      for (int i = 0; i < to.size(); i += 2) {
+        batch.arrived(
+            message, Tag.user(to.get(i)), i + 1 < to.size() ? Tag.user(to.get(i + 1)) : Tag.NONE);
+      }
+    } else if (message.kind() == ChatKind.DM) {
       batch.arrived(message, Tag.user(message.author()), Tag.user(message.peer()));
     } else if (visible) {
       batch.arrived(message, Tag.group(message.chat()), Tag.NONE);
     } else {
       batch.arrived(message);
     }
-    return stored;
   }
 
   /** Checks permissions. Dialogs need no check: their id is derived from both users. */
@@ -79,7 +117,7 @@ final class MessageWrites {
       return null;
     }
     batch.flushIfTouched(message.chat());
-    return groups.refusalToWrite(message.chat(), message.kind(), message.author());
+    return groups.refusal(message.chat(), message.kind(), message.author(), Group::maySend);
   }
 
   private Outcome applyKnown(Message message, IndexEntry seen, Source source)
@@ -88,29 +126,24 @@ final class MessageWrites {
       return Outcome.known(message.key(), seen.hlc());
     }
     byte[] key = MessageKeys.of(message.key(), seen);
-    Message held = MessageValue.decode(key, database.get(Column.MESSAGES, key));
+    Message held = MessageValue.read(key, database.get(Column.MESSAGES, key));
     if (ConflictOrder.ORDER.compare(message, held) >= 0) {
       return Outcome.known(message.key(), seen.hlc());
     }
     batch.write();
-    batch.delete(Column.MESSAGES, key);
-    batch.unindex(Domain.MESSAGES, message.key(), seen);
-    inbox.leaves(held, key);
+    new StoredMessage(held, seen).delete(batch, inbox);
     return store(message);
   }
 
   private Outcome store(Message message) throws RocksDBException {
-    byte[] place = MessageKeys.place(message);
+    byte[] key = MessageKeys.message(MessageKeys.place(message), message.hlc(), message.key());
     inbox.accept(message);
     batch.touch(message.key());
-    batch.put(
-        Column.MESSAGES,
-        MessageKeys.message(place, message.hlc(), message.key()),
-        MessageValue.encode(message));
-    batch.index(message, place, Fingerprint.of(message));
-    if (message.kind() == ChatKind.DM) {
-      inbox.arrived(message);
-    }
+    message.directive().erases().forEach(batch::touch);
+    batch.put(Column.MESSAGES, key, MessageValue.encode(message));
+    batch.index(message, MessageKeys.indexed(message), Fingerprint.of(message));
+    DirectiveRows.add(batch, message);
+    inbox.arrived(message, key);
     return Outcome.stored(message.key(), message.hlc());
   }
 }

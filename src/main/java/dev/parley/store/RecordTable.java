@@ -81,7 +81,7 @@ sealed interface RecordTable {
 
     @Override
     public byte[] encoded(byte[] rowKey, byte[] value) {
-      return MessageValue.toRecord(rowKey, value);
+      return RecordCodec.encode(MessageValue.read(rowKey, value));
     }
 
     @Override

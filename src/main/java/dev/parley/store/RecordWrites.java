@@ -102,13 +102,16 @@ public final class RecordWrites implements AutoCloseable {
     if (isPurged(record)) {
       return Outcome.refused(record.key(), Refusal.PURGED);
     }
+    if (record instanceof Message message && retention.hasDisappeared(message)) {
+      return Outcome.refused(record.key(), Refusal.EXPIRED);
+    }
     long scanned = members.scannedRows();
     Outcome outcome = writers.get(record.domain()).apply(record, source);
     if (source != Source.REPLICA && record instanceof MemberOp op) {
       limits.chargeWork(op, members.scannedRows() - scanned);
     }
     if (outcome.status() == Outcome.Status.STORED) {
-      retention.stored(record.domain(), outcome.hlc());
+      retention.stored(record, outcome.hlc());
     }
     return outcome;
   }
@@ -205,6 +208,11 @@ public final class RecordWrites implements AutoCloseable {
     expired.chats().forEach(recentMessages::forget);
     retention.storeTime();
     return expired.count();
+  }
+
+  /** The time until records can next expire. */
+  long msToNextExpiry() {
+    return retention.msToNextHour();
   }
 
   /** Discards a failed batch. Returns the records that were written before the failure. */

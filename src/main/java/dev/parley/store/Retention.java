@@ -1,8 +1,12 @@
 package dev.parley.store;
 
 import dev.parley.protocol.Admission;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import dev.parley.protocol.SignedRecord;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
 import dev.parley.store.db.StoreOptions;
@@ -11,6 +15,7 @@ import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
@@ -26,8 +31,9 @@ import java.util.function.Function;
 import org.rocksdb.RocksDBException;
 
 /**
- * Deletes the messages and file records that are older than their retention period, oldest first.
- * Any thread may ask for the cutoff; the rest is for the writer's thread.
+ * Deletes the messages and file records that are older than their retention period, oldest first,
+ * and the messages whose {@code until} has passed. Any thread may ask for the cutoff; the rest is
+ * for the writer's thread.
  */
 public final class Retention {
 
@@ -49,6 +55,7 @@ public final class Retention {
 
   private final ExpiredRows messages;
   private final ExpiredRows files;
+  private final ExpiredRows disappeared;
 
   /** How many records one call deletes, and the chats of the messages among them. */
   record Expired(int count, Set<Hash> chats) {}
@@ -57,8 +64,9 @@ public final class Retention {
     this.database = database;
     this.window = window;
     this.time = time;
-    this.messages = new ExpiredRows(database, Domain.MESSAGES);
-    this.files = new ExpiredRows(database, Domain.FILES);
+    this.messages = new ExpiredRows(database, Column.TIMELINE, Domain.MESSAGES.ordinal());
+    this.files = new ExpiredRows(database, Column.TIMELINE, Domain.FILES.ordinal());
+    this.disappeared = new ExpiredRows(database, Column.DIRECTIVES, DirectiveRows.UNTIL);
   }
 
   /** The retention of a private node's roster, or else that of the options. */
@@ -91,6 +99,17 @@ public final class Retention {
         : Admission.cutoffMs(time.nowMs(), window.apply(domain));
   }
 
+  /** Whether the {@code until} of a message has passed, so that it is deleted and refused. */
+  boolean hasDisappeared(Message message) {
+    return time != null && message.directive().hasPassed(time.nowMs());
+  }
+
+  /** The time until the next whole hour, at which messages disappear. */
+  long msToNextHour() {
+    long nowMs = time == null ? 0 : time.nowMs();
+    return Directive.lastPassed(nowMs) + Hlc.HOUR_MS - nowMs;
+  }
+
   /** How many days messages or files are kept now; 0 for ever. */
   long days(Domain domain) {
     long days = window.apply(domain).toDays();
@@ -113,10 +132,37 @@ public final class Retention {
 
   /** Adds the deletion of at most {@code limit} expired records to an empty batch. */
   Expired expire(Batch batch, InboxRows inbox, int limit) throws RocksDBException {
-    List<byte[]> rows = messages.next(cutoffMs(Domain.MESSAGES), limit);
+    Set<Hash> chats = new HashSet<>();
+    int count = expireDisappeared(batch, inbox, limit, chats);
+    batch.write();
+    count += expireMessages(batch, inbox, limit - count, chats);
+    return new Expired(count + expireFiles(batch, limit - count), chats);
+  }
+
+  private int expireDisappeared(Batch batch, InboxRows inbox, int limit, Set<Hash> chats)
+      throws RocksDBException {
+    long before = time == null ? 0 : Directive.lastPassed(time.nowMs()) + 1;
+    List<byte[]> rows = disappeared.next(before, limit);
+    long bytes = 0;
+    for (byte[] row : rows) {
+      StoredMessage held = StoredMessage.find(database, idOf(row));
+      if (held == null) {
+        batch.delete(Column.DIRECTIVES, row); // Only damage leaves such a row.
+      } else {
+        held.delete(batch, inbox);
+        bytes += held.seen().bytes();
+        chats.add(held.message().chat());
+      }
+    }
+    Waste.add(database, bytes);
+    return rows.size();
+  }
+
+  private int expireMessages(Batch batch, InboxRows inbox, int limit, Set<Hash> chats)
+      throws RocksDBException {
+    List<byte[]> rows = messages.next(Hlc.of(cutoffMs(Domain.MESSAGES), 0), limit);
     List<byte[]> entries =
         database.getReadable(Column.SEEN_MSG, rows.stream().map(row -> idOf(row).view()).toList());
-    Set<Hash> chats = new HashSet<>();
     long bytes = 0;
     for (int i = 0; i < rows.size(); i++) {
       byte[] row = rows.get(i);
@@ -138,12 +184,12 @@ public final class Retention {
     }
     // Before the batch is written: after a crash the waste is rather too high than too low.
     Waste.add(database, bytes);
-    return new Expired(rows.size() + expireFiles(batch, limit - rows.size()), chats);
+    return rows.size();
   }
 
   /** Deletes at most {@code limit} records of files; returns how many. */
   private int expireFiles(Batch batch, int limit) throws RocksDBException {
-    List<byte[]> rows = files.next(cutoffMs(Domain.FILES), limit);
+    List<byte[]> rows = files.next(Hlc.of(cutoffMs(Domain.FILES), 0), limit);
     FileRows stored = new FileRows(database);
     for (byte[] row : rows) {
       byte[] seen = database.get(Column.SEEN_FILE, idOf(row).view());
@@ -162,6 +208,10 @@ public final class Retention {
   private byte[] delete(Batch batch, byte[] row, IndexEntry seen) throws RocksDBException {
     Hash id = idOf(row);
     byte[] key = MessageKeys.of(id, seen);
+    StoredMessage held = MessageKeys.hasDirective(seen) ? StoredMessage.find(database, id) : null;
+    if (held != null) {
+      DirectiveRows.remove(batch, held.message());
+    }
     batch.delete(Column.MESSAGES, key);
     batch.unindex(Domain.MESSAGES, id, seen);
     if (seen.hlc() != Keys.longAt(row, 1)) {
@@ -169,16 +219,19 @@ public final class Retention {
       batch.delete(Column.TIMELINE, row);
     }
     if (random.nextInt(RANGE_EVERY) == 0) {
-      batch.deleteRange(Column.MESSAGES, MessageKeys.at(seen.place(), 0), key);
+      batch.deleteRange(Column.MESSAGES, MessageKeys.at(MessageKeys.placeOf(key), 0), key);
       batch.deleteRange(Column.TIMELINE, oldest(), row);
     }
     return key;
   }
 
   /** Notes a new record. */
-  void stored(Domain domain, long hlc) {
-    if (domain.expires()) {
-      (domain == Domain.FILES ? files : messages).stored(hlc);
+  void stored(SignedRecord record, long hlc) {
+    if (record.domain().expires()) {
+      (record.domain() == Domain.FILES ? files : messages).stored(hlc);
+    }
+    if (record instanceof Message message && message.directive().until() != 0) {
+      disappeared.stored(message.directive().until());
     }
   }
 
@@ -186,6 +239,7 @@ public final class Retention {
   void rewind() {
     messages.rewind();
     files.rewind();
+    disappeared.rewind();
   }
 
   private static byte[] oldest() {

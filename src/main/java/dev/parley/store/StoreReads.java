@@ -1,6 +1,7 @@
 package dev.parley.store;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.Conditions;
 import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.MessagesPage;
@@ -77,6 +78,7 @@ public final class StoreReads {
   private final InboxReads inbox;
   private final StorageReads storage;
   private final NotificationReads notifications;
+  private final ConditionReads conditions;
   private final OpCursors opCursors = new OpCursors();
 
   StoreReads(
@@ -102,6 +104,7 @@ public final class StoreReads {
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
+    conditions = new ConditionReads(database, roster, opCursors, this::identity);
     files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
     notifications = new NotificationReads(database, groups, origins, recentMessages);
@@ -110,6 +113,8 @@ public final class StoreReads {
   public Object answer(Query query) {
     if (query instanceof Query.Messages asked) {
       return withoutPurged(messages.page(asked));
+    } else if (query instanceof Conditions.Check asked) {
+      return conditions.check(asked);
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
     } else if (query instanceof Query.ShouldNotify asked) {

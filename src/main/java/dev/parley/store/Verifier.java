@@ -23,6 +23,7 @@ import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Arrival;
 import dev.parley.store.rows.AuthorCheck;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
@@ -116,6 +117,7 @@ public final class Verifier {
       each(Column.seen(table.domain()), (key, value) -> seen(table, key, value));
     }
     each(Column.TIMELINE, this::timeline);
+    each(Column.DIRECTIVES, this::directive);
     each(Column.USER_INBOX, this::inbox);
     each(Column.ARRIVALS, this::arrival);
     if (disagreements == 0) {
@@ -254,6 +256,18 @@ public final class Verifier {
         "has no such record");
   }
 
+  private void directive(byte[] key, byte[] value) {
+    derivedRows++;
+    StoredMessage held = StoredMessage.find(database, DirectiveRows.idOf(key));
+    expect(
+        held != null
+            && DirectiveRows.keysOf(held.message()).stream()
+                .anyMatch(row -> Arrays.equals(row, key)),
+        Column.DIRECTIVES,
+        key,
+        "has no such message");
+  }
+
   /** Checks only the format, because the record may have expired or been replaced. */
   private void arrival(byte[] key, byte[] value) {
     derivedRows++;
@@ -311,8 +325,20 @@ public final class Verifier {
       byte[] place = MessageKeys.place(message);
       byte[] wanted = MessageKeys.message(place, message.hlc(), message.key());
       expect(Arrays.equals(key, wanted), Column.MESSAGES, key, "is not in its place");
-      record(message, Column.MESSAGES, key, place);
-      if (message.peer() != null && isLatest(message)) {
+      record(message, Column.MESSAGES, key, MessageKeys.indexed(message));
+      for (byte[] row : DirectiveRows.keysOf(message)) {
+        expect(
+            database.get(Column.DIRECTIVES, row) != null,
+            Column.MESSAGES,
+            key,
+            "lacks a row of its directive");
+      }
+      expect(
+          !DirectiveRows.isErased(database, message),
+          Column.MESSAGES,
+          key,
+          "is erased by another message");
+      if (MessageKeys.isDialog(key) && isLatest(message)) {
         row(message.author(), message.peer(), message, key);
         row(message.peer(), message.author(), message, key);
       }

@@ -83,7 +83,8 @@ class GroupVectorsTest {
       GroupState state = GroupState.of(ofOneGroup(group, ops));
       assertThat(state.group())
           .isEqualTo(
-              new Group(ChatKind.of(group.get("kind").asInt()), result.get("title").asText()));
+              new Group(
+                  ChatKind.of(group.get("kind").asInt()), result.get("title").asText(), false));
       assertThat(state.heads()).extracting(Hash::toHex).isEqualTo(texts(result.get("heads")));
       assertThat(state.counting())
           .extracting(Hash::toHex)

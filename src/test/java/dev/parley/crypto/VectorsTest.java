@@ -9,6 +9,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
@@ -185,6 +186,7 @@ class VectorsTest {
         fields.get("msg_type").asInt(),
         fields.path("text").asText().getBytes(StandardCharsets.UTF_8),
         Bytes.of(hex(fields.path("control_hex"))),
+        Directive.NONE,
         signed);
   }
 

@@ -75,9 +75,14 @@ class MessageTest {
     Hash chat = Ids.dmChat(signed.author(), peer);
 
     assertRefused(
-        "peer", () -> Message.checked(chat, ChatKind.DM, null, 0, text, Bytes.EMPTY, signed));
+        "peer",
+        () ->
+            Message.checked(chat, ChatKind.DM, null, 0, text, Bytes.EMPTY, Directive.NONE, signed));
     assertRefused(
-        "peer", () -> Message.checked(group, ChatKind.GROUP, peer, 0, text, Bytes.EMPTY, signed));
+        "peer",
+        () ->
+            Message.checked(
+                group, ChatKind.GROUP, peer, 0, text, Bytes.EMPTY, Directive.NONE, signed));
   }
 
   @Test
@@ -87,7 +92,9 @@ class MessageTest {
 
     assertRefused(
         "chat_id",
-        () -> Message.checked(elsewhere, ChatKind.DM, peer, 0, text, Bytes.EMPTY, signed));
+        () ->
+            Message.checked(
+                elsewhere, ChatKind.DM, peer, 0, text, Bytes.EMPTY, Directive.NONE, signed));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.parley.export.FeedWriter;
 import dev.parley.node.FailureText;
 import dev.parley.node.Parley;
 import dev.parley.node.ParleyOptions;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.shell.Argument;
 import dev.parley.shell.Command;
@@ -133,9 +134,13 @@ public final class ExportCommand extends Command implements Callable<Integer> {
   private void writeAll(RecordSnapshot records, Consumer<SignedRecord> writer) {
     Progress progress = new Progress(err());
     long all = records.count();
+    long nowMs = System.currentTimeMillis();
     records.forEach(
         record -> {
-          writer.accept(record);
+          // A node that was off has not deleted it yet.
+          if (!(record instanceof Message message && message.directive().hasPassed(nowMs))) {
+            writer.accept(record);
+          }
           written++;
           progress.show(() -> written + " of " + all + " records");
         });

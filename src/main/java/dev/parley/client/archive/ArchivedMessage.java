@@ -9,6 +9,7 @@ import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.history.Kept;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
@@ -62,6 +63,7 @@ record ArchivedMessage(
             type,
             text,
             control,
+            Directive.NONE,
             Fields.unsigned(json, author)),
         json.getBoolean("encrypted", false),
         Fields.addresses(json, "readers", ArchivedChat.MAX_READERS),

@@ -211,6 +211,7 @@ final class Opener {
         content.type(),
         Utf8.encode(content.text(), "text"),
         content.control(),
+        message.directive(),
         message.signed());
   }
 

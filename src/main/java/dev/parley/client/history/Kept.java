@@ -5,6 +5,7 @@ import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class Kept {
             old.type(),
             new byte[0],
             Bytes.EMPTY,
+            Directive.NONE,
             old.signed());
     return new ReadMessage(empty, empty, read.protection());
   }

@@ -10,6 +10,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
@@ -218,7 +219,8 @@ final class MessageBatch {
             in.uint(255),
             Signature.of(in.bytes(Signature.LENGTH)),
             in.uint());
-    Message message = Message.stored(id, chat, kind, peer, type, text, control, signed);
+    Message message =
+        Message.stored(id, chat, kind, peer, type, text, control, Directive.NONE, signed);
     Protection protection =
         in.bool()
             ? new Protection.Encrypted(addresses(in), addresses(in), in.bool())

@@ -151,6 +151,7 @@ public final class WholeHistory {
             it.type(),
             it.text().getBytes(StandardCharsets.UTF_8),
             it.control(),
+            it.directive(),
             new Signed(author, by.originTs(), by.origin(), by.version(), by.signature(), by.hlc()));
     return new ReadMessage(moved, moved, read.protection());
   }

@@ -2,6 +2,7 @@ package dev.parley.http.api;
 
 import static dev.parley.http.server.IdentitiesSize.MAX_USERS;
 
+import dev.parley.bus.Conditions;
 import dev.parley.http.server.HttpError;
 import dev.parley.http.server.JsonReader;
 import dev.parley.protocol.Address;
@@ -27,7 +28,13 @@ record IdentitiesBody(Map<Address, Version> versions) {
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "addresses" -> addresses = in.strings(MAX_USERS, Address::parse);
-          case "known" -> in.objects(MAX_USERS, () -> readKnown(in, versions));
+          case "known" ->
+              in.objects(
+                  MAX_USERS,
+                  () -> {
+                    Conditions.Known known = readKnown(in);
+                    versions.put(known.user(), known.version());
+                  });
           default -> throw in.unknown();
         }
       }
@@ -39,7 +46,7 @@ record IdentitiesBody(Map<Address, Version> versions) {
     return new IdentitiesBody(versions);
   }
 
-  private static void readKnown(JsonReader in, Map<Address, Version> versions) {
+  static Conditions.Known readKnown(JsonReader in) {
     Address address = null;
     Long ts = null;
     Hash digest = null;
@@ -51,7 +58,7 @@ record IdentitiesBody(Map<Address, Version> versions) {
         default -> throw in.unknown();
       }
     }
-    versions.put(
+    return new Conditions.Known(
         in.required(address, "address"),
         new Version(in.required(ts, "ts"), in.required(digest, "digest")));
   }

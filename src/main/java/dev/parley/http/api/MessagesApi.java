@@ -1,5 +1,6 @@
 package dev.parley.http.api;
 
+import dev.parley.bus.Conditions;
 import dev.parley.bus.MessageRange;
 import dev.parley.bus.MessagesPage;
 import dev.parley.bus.Outcome;
@@ -8,10 +9,12 @@ import dev.parley.bus.ReaderClient;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.Endpoint;
 import dev.parley.http.server.HttpCall;
+import dev.parley.http.server.HttpError;
 import dev.parley.http.server.JsonReader;
 import dev.parley.http.server.MessageCursor;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
@@ -63,8 +66,14 @@ public final class MessagesApi {
     MessageBody body = parser.apply(call.body());
     Message message =
         Message.dialog(
-            peer, body.type(), body.text(), body.control(), call.credentials().toSigned());
-    submitter.submit(call, message, sent(message));
+            peer,
+            body.type(),
+            body.text(),
+            body.control(),
+            body.directive(),
+            call.credentials().toSigned());
+    authenticator.requireRecord(call, message);
+    submit(call, message, body.conditions());
   }
 
   private void toGroup(HttpCall call, Function<byte[], MessageBody> parser) {
@@ -75,8 +84,31 @@ public final class MessagesApi {
         call,
         chat,
         GroupKindCache.WITH_MESSAGES,
-        kind -> Message.group(chat, kind, body.type(), body.text(), body.control(), signed),
-        message -> submitter.submitVerified(call, message, sent(message)));
+        kind ->
+            Message.group(
+                chat, kind, body.type(), body.text(), body.control(), body.directive(), signed),
+        message -> submit(call, message, body.conditions()));
+  }
+
+  /** Submits a verified message if its conditions hold. */
+  private void submit(HttpCall call, Message message, Conditions conditions) {
+    Runnable submit = () -> submitter.submitVerified(call, message, sent(message));
+    // A stale request stores nothing, and anybody who has seen the record could have sent it.
+    if (conditions == null || !call.credentials().isFresh()) {
+      submit.run();
+      return;
+    }
+    boolean inDialog = message.kind() == ChatKind.DM;
+    call.then(
+        reader.check(
+            new Conditions.Check(
+                message.key(), message.author(), message.chat(), inDialog, conditions)),
+        changed -> {
+          if (!changed.parts().isEmpty()) {
+            throw HttpError.movedOn(changed.parts());
+          }
+          submit.run();
+        });
   }
 
   /** Writes the fields of the response to a send. */
@@ -100,8 +132,10 @@ public final class MessagesApi {
 
   private void read(HttpCall call, Hash chat, Address peer) {
     MessageRange range = call.query().range();
+    Address addressee = call.query().address("to");
     call.then(
-        reader.messages(new Query.Messages(call.credentials().user(), chat, peer, range)),
+        reader.messages(
+            new Query.Messages(call.credentials().user(), chat, peer, range, addressee)),
         page -> call.answer(200, json(page)));
   }
 

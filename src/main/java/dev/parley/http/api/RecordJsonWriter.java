@@ -35,7 +35,7 @@ public final class RecordJsonWriter {
     if (!message.control().isEmpty()) {
       json.name("control").base64(message.control());
     }
-    proof(json, signed).end();
+    proof(message.directive().writeTo(json), signed).end();
   }
 
   public static void signal(JsonWriter json, Signal signal) {

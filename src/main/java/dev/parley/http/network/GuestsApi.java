@@ -114,7 +114,7 @@ public final class GuestsApi {
 
   private boolean send(HttpCall call, Address mailbox, Address peer) {
     MessageBody body = MessageBody.ofMessage(call.body());
-    if (body.type() != TYPE || !body.text().isEmpty()) {
+    if (body.type() != TYPE || !body.text().isEmpty() || !body.directive().isNone()) {
       return false;
     }
     if (!call.credentials().isFresh()) {

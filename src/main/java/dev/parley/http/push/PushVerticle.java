@@ -160,7 +160,9 @@ public final class PushVerticle extends VerticleBase {
         push.subscriptions().news(user).markRead(read.chat(), read.position());
       }
     } else if (event.record() instanceof Message message) {
-      takeMessage(user, message);
+      if (!event.isResponse() && !message.directive().isAddressed()) {
+        takeMessage(user, message);
+      }
     } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {
       // An open page shows the new group, and its user may have joined there by a link.
       consider(user, new News(op.chat(), false, op.author(), null, op.hlc()), false);

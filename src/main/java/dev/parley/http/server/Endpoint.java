@@ -98,7 +98,7 @@ public enum Endpoint {
   }
 
   private static final class Range {
-    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order"};
+    static final String[] NAMES = {"limit", "after", "from_ts", "to_ts", "order", "to"};
   }
 
   private final HttpMethod method;

@@ -1,6 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.Conditions;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Hash;
@@ -17,19 +18,28 @@ public final class HttpError extends RuntimeException {
   private final String field;
   private final int retryAfterSeconds;
 
-  private final transient List<Hash> unseen;
+  /** The name of a further field of the answer, and its entries; none if they are empty. */
+  private final String listName;
+
+  private final transient List<String> list;
 
   private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
-    this(code, field, detail, retryAfterSeconds, List.of());
+    this(code, field, detail, retryAfterSeconds, null, List.of());
   }
 
   private HttpError(
-      ErrorCode code, String field, String detail, int retryAfterSeconds, List<Hash> unseen) {
+      ErrorCode code,
+      String field,
+      String detail,
+      int retryAfterSeconds,
+      String listName,
+      List<String> list) {
     super(detail, null, false, false);
     this.code = code;
     this.field = field;
     this.retryAfterSeconds = retryAfterSeconds;
-    this.unseen = unseen;
+    this.listName = listName;
+    this.list = list;
   }
 
   public static HttpError because(ErrorCode code, String detail) {
@@ -81,7 +91,25 @@ public final class HttpError extends RuntimeException {
       return by(refused.refusal());
     }
     String detail = "the op would undo ops that it is not after: name those in unseen too";
-    return new HttpError(ErrorCode.STALE_PREV, null, detail, 0, refused.unseen());
+    return new HttpError(
+        ErrorCode.STALE_PREV,
+        null,
+        detail,
+        0,
+        "unseen",
+        refused.unseen().stream().map(Hash::toHex).toList());
+  }
+
+  /** The error for a message whose conditions do not hold. */
+  public static HttpError movedOn(List<Conditions.Part> changed) {
+    String detail = "nothing is stored: fetch what has changed, and send again";
+    return new HttpError(
+        ErrorCode.MOVED_ON,
+        null,
+        detail,
+        0,
+        "changed",
+        changed.stream().map(Object::toString).toList());
   }
 
   /** The error for a refusal by the store. */
@@ -117,7 +145,7 @@ public final class HttpError extends RuntimeException {
           because(
               ErrorCode.INVITATION_ENDED,
               "you were removed, or have left: ask an admin to add you again");
-      case GROUP_FULL -> because(ErrorCode.INVITATION_ENDED, "the group is full");
+      case GROUP_FULL -> because(ErrorCode.GROUP_FULL, "a link lets nobody into a group of 1000");
       case TOO_MANY_INVITATIONS ->
           because(
               ErrorCode.TOO_MANY_INVITATIONS,
@@ -170,6 +198,8 @@ public final class HttpError extends RuntimeException {
               ErrorCode.PURGED,
               "an admin has purged this message or file, its chat or its author's earlier records,"
                   + " so no node of the network stores it");
+      case ERASED -> because(ErrorCode.ERASED, "another message of yours erases this one");
+      case EXPIRED -> because(ErrorCode.EXPIRED, "the time in until has passed");
       case NO_FILE ->
           because(
               ErrorCode.NO_FILE,
@@ -233,14 +263,14 @@ public final class HttpError extends RuntimeException {
       json.name("errors").array().object().field("field", field).field("message", getMessage());
       json.end().endArray();
     }
-    return writeUnseen(json);
+    return writeList(json);
   }
 
-  /** Adds the field {@code unseen} if an op was refused for lack of other ops. */
-  public JsonWriter writeUnseen(JsonWriter json) {
-    if (!unseen.isEmpty()) {
-      json.name("unseen").array();
-      unseen.forEach(json::hex);
+  /** Adds the field {@code unseen} or {@code changed}, if the error has one. */
+  public JsonWriter writeList(JsonWriter json) {
+    if (!list.isEmpty()) {
+      json.name(listName).array();
+      list.forEach(json::string);
       json.endArray();
     }
     return json;

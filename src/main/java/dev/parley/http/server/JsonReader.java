@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads a JSON object from a request body, field by field. Refuses unknown and repeated fields,
@@ -72,6 +73,16 @@ public final class JsonReader implements AutoCloseable {
     return null;
   }
 
+  /** Reads an object; {@code fields} reads it field by field. */
+  public <T> T object(Supplier<T> fields) {
+    expect(next(), JsonToken.START_OBJECT, "must be an object");
+    String outer = prefix;
+    prefix = outer + name + ".";
+    T value = fields.get();
+    prefix = outer;
+    return value;
+  }
+
   /** Reads an array of at most {@code max} objects; {@code item} reads one field by field. */
   public void objects(int max, Runnable item) {
     String arrayName = name;
@@ -84,9 +95,10 @@ public final class JsonReader implements AutoCloseable {
       }
       name = arrayName + "[" + index + "]";
       expect(token, JsonToken.START_OBJECT, "must be an object");
-      prefix = name + ".";
+      String outer = prefix;
+      prefix = outer + name + ".";
       item.run();
-      prefix = "";
+      prefix = outer;
       index++;
     }
     name = arrayName;

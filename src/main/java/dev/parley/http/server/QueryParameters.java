@@ -132,9 +132,11 @@ public final class QueryParameters {
   /** The same for a cursor of several parts, each of this size. */
   public Bytes cursor(String name, int bytes, int maxParts) {
     String text = values.get(name);
-    if (text == null) {
-      return null;
-    }
+    return text == null ? null : parseCursor(name, text, bytes, maxParts);
+  }
+
+  /** Parses such a cursor, wherever the request has it. */
+  public static Bytes parseCursor(String name, String text, int bytes, int maxParts) {
     int parts = text.length() / (2 * bytes);
     if (parts >= 1 && parts <= maxParts && text.length() == 2 * bytes * parts) {
       try {

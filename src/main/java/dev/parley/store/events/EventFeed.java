@@ -127,7 +127,8 @@ final class EventFeed {
   /** Turns the position of an event in the arrival log into a cursor for clients. */
   private static Event withCursor(Event event, UnaryOperator<String> cursorAt) {
     String cursor = cursorAt.apply(event.cursor());
-    return new Event(cursor, event.record(), event.kind(), event.peer(), event.standing());
+    return new Event(
+        cursor, event.record(), event.kind(), event.peer(), event.standing(), event.isResponse());
   }
 
   /** Why a stream cannot be resumed at a cursor, null if it can. */

@@ -3,6 +3,7 @@ package dev.parley.store.events;
 import dev.parley.bus.Event;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
@@ -81,9 +82,12 @@ final class EventReads {
     return switch (record.domain()) {
       case MESSAGES -> {
         Message message = (Message) record;
-        yield event.kind() == ChatKind.DM
-            ? user.equals(message.author()) || user.equals(message.peer())
-            : subscriber.groups().contains(message.chat());
+        boolean isInChat =
+            event.kind() == ChatKind.DM
+                ? user.equals(message.author()) || user.equals(message.peer())
+                : subscriber.groups().contains(message.chat());
+        Directive directive = message.directive();
+        yield isInChat && (!directive.isAddressed() || directive.to().contains(user));
       }
       // A former member is no longer subscribed to the group, so only the user tag can match.
       case MEMBERS ->
@@ -118,8 +122,17 @@ final class EventReads {
       return null;
     }
     Message message = MessageValue.read(key, value, origins::of);
-    return message.kind() == ChatKind.DM || Visibility.isVisible(database, message)
-        ? new Event(arrival.cursor(), message, message.kind(), null, null)
+    if (message.kind() == ChatKind.DM || message.directive().isAddressed()) {
+      return new Event(arrival.cursor(), message, message.kind(), null, null);
+    }
+    return Visibility.isVisible(database, message)
+        ? new Event(
+            arrival.cursor(),
+            message,
+            message.kind(),
+            null,
+            null,
+            Visibility.isResponse(database, message))
         : null;
   }
 

@@ -41,7 +41,7 @@ final class SignalRules {
     if (role == null) {
       throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not a member");
     }
-    if (group.kind() == ChatKind.CHANNEL && role != Role.ADMIN) {
+    if (!group.mayWrite(role)) {
       throw new RefusedQuery(Refusal.NOT_ADMIN, "only admins write in a channel");
     }
   }

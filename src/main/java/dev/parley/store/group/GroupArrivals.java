@@ -66,7 +66,7 @@ final class GroupArrivals {
     }
     notifyRoleChanges(batch, cause, true);
     // Skips users who could already write: all their messages were visible.
-    members.values().removeIf(change -> Visibility.mayWrite(group, change.before().role()));
+    members.values().removeIf(change -> group.maySend(change.before().role()));
     if (!members.isEmpty()) {
       for (Hash message : early(database, chat, group)) {
         batch.arrived(Domain.MESSAGES, message, Tag.group(chat), Tag.NONE);
@@ -113,8 +113,7 @@ final class GroupArrivals {
   }
 
   private static boolean mayHaveWritten(Group group, MemberRow author, long hlc) {
-    return Visibility.mayWrite(group, author.role())
-        || author.membership() != null
-            && Visibility.mayWrite(group, author.membership().roleAt(hlc));
+    return group.maySend(author.role())
+        || author.membership() != null && group.maySend(author.membership().roleAt(hlc));
   }
 }

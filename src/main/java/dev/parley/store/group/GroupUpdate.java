@@ -96,7 +96,7 @@ final class GroupUpdate {
       return op.id().compareTo(group.created()) >= 0;
     }
     place = OpPlace.after(List.of(), op, Part.COVERED);
-    Group created = new Group(op.kind(), op.title());
+    Group created = Group.of(op, op.title());
     group = new GroupRow(created, op.id(), seniority(), List.of(op.id()), 0, false);
     return count(group, false);
   }
@@ -345,7 +345,7 @@ final class GroupUpdate {
     heads.sort(null);
     boolean titles = op.type() == OpType.SET_TITLE && group.titled().isOlderThan(seniority());
     return new GroupRow(
-        titles ? new Group(group.group().kind(), op.title()) : group.group(),
+        titles ? group.group().withTitle(op.title()) : group.group(),
         group.created(),
         titles ? seniority() : group.titled(),
         heads,

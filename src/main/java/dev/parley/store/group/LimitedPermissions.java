@@ -4,7 +4,6 @@ import dev.parley.bus.Invitation.State;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
@@ -21,7 +20,7 @@ import java.util.Objects;
 final class LimitedPermissions {
 
   /** The most members of a group whose messages can be encrypted. */
-  private static final int MAX_MEMBERS_BY_LINK = 256;
+  private static final int MAX_MEMBERS_BY_LINK = 1_000;
 
   private final GroupRows rows;
   private final Invitations invitations;
@@ -88,7 +87,7 @@ final class LimitedPermissions {
       return Refusal.NEWCOMER_REMOVED;
     }
     GroupRow group = rows.row(where);
-    if (group.group().kind() == ChatKind.GROUP && group.members() >= MAX_MEMBERS_BY_LINK) {
+    if (group.group().maySend(Role.MEMBER) && group.members() >= MAX_MEMBERS_BY_LINK) {
       return Refusal.GROUP_FULL;
     }
     // Who cannot get into the link's group does not get into the network by it either.

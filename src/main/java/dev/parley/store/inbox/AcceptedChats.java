@@ -62,7 +62,7 @@ public final class AcceptedChats {
    */
   public static Hash acceptedBy(SignedRecord record) {
     if (record instanceof Message message) {
-      return message.chat();
+      return message.directive().isAddressed() ? null : message.chat();
     } else if (record instanceof ReadMark mark) {
       return mark.chat();
     } else if (record instanceof MemberOp op) {

@@ -112,21 +112,24 @@ final class ChatSummaries {
     byte[] place = place(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
-        Visibility visibility = Visibility.of(database, group, chat)) {
+        Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
       messages.seekForPrev(MessageKeys.end(place));
       for (int i = 0; messages.isValid(); i++, messages.prev()) {
         byte[] key = messages.key();
         if (!Keys.startsWith(key, place)) {
           break;
         }
-        if (i == MAX_INVISIBLE
+        // Each announcement may be followed by a response of every member.
+        boolean isInResponses = last == null && group != null && group.takesResponses();
+        if (i >= (isInResponses ? MAX_COUNTED : MAX_INVISIBLE)
             || lines.size() == RecentMessages.LINES
             || bytes > MAX_RECENT_BYTES) {
           return new RecentMessages(last, last == null ? newest : last.hlc(), lines, false);
         }
         long hlc = MessageKeys.hlcOf(key);
         newest = Math.max(newest, hlc);
-        bytes += messages.value(head);
+        int length = messages.value(head);
+        bytes += isInResponses ? 0 : length;
         if (visibility.allows(key, head)) {
           last = last == null ? preview(key, messages.value()) : last;
           lines.add(
@@ -185,7 +188,7 @@ final class ChatSummaries {
     byte[] place = place(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
     try (RocksIterator messages = database.within(Column.MESSAGES);
-        Visibility visibility = Visibility.of(database, group, chat)) {
+        Visibility visibility = Visibility.withoutResponses(database, group, chat)) {
       // The last read message is shown if messages of non-members hide all others.
       messages.seek(MessageKeys.at(place, newest.last() == null ? position : position + 1));
       for (int i = 0; !capped && messages.isValid(); i++, messages.next()) {

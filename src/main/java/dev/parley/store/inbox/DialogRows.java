@@ -76,9 +76,6 @@ public final class DialogRows {
    * @param key the key of {@code message}, which is in the store until the batch is written
    */
   void removed(Message message, byte[] key) throws RocksDBException {
-    if (message.peer() == null) {
-      return;
-    }
     Latest left = latestBut(message.chat(), key);
     latest.put(message.chat(), left);
     moveRows(message, Math.max(left.hlc(), message.hlc()), left.hlc());

@@ -67,9 +67,11 @@ public final class InboxRows {
     }
   }
 
-  /** Updates the rows for a new message in a dialog. */
-  public void arrived(Message message) throws RocksDBException {
-    dialogs.arrived(message);
+  /** Updates the rows for a new message, which is stored under {@code key}. */
+  public void arrived(Message message, byte[] key) throws RocksDBException {
+    if (MessageKeys.isDialog(key)) {
+      dialogs.arrived(message);
+    }
   }
 
   /** The other user of a dialog; null if it has no message or {@code user} is not part of it. */
@@ -77,19 +79,15 @@ public final class InboxRows {
     return dialogs.peer(chat, user);
   }
 
-  /** Updates the rows for the removal of a message, which is still stored under {@code key}. */
-  public void leaves(Message message, byte[] key) throws RocksDBException {
-    dialogs.removed(message, key);
-  }
-
   /**
-   * The same for one of many removals in a batch. Only the latest message of a dialog changes rows,
-   * and then the batch is written first, so that the message before it is the right one.
+   * Updates the rows for the removal of a message, which is still stored under {@code key}. Only
+   * the latest message of a dialog changes rows, and then the batch is written first, so that the
+   * message before it is the right one.
    */
-  public void purged(Message message, byte[] key) throws RocksDBException {
+  public void leaves(Message message, byte[] key) throws RocksDBException {
     if (MessageKeys.isDialog(key) && message.hlc() >= dialogs.latest(message.chat())) {
       batch.write();
-      leaves(message, key);
+      dialogs.removed(message, key);
     }
   }
 

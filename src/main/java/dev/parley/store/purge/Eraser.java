@@ -18,6 +18,7 @@ import dev.parley.store.purge.Sweep.Row;
 import dev.parley.store.rows.AuthorBytes;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.FileRows;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
@@ -131,7 +132,8 @@ final class Eraser {
       return;
     }
     if (record instanceof Message message) {
-      inbox.purged(message, row.key());
+      inbox.leaves(message, row.key());
+      DirectiveRows.remove(batch, message);
       chats.add(message.chat());
     }
     byte[] seen = database.get(Column.seen(record.domain()), record.key().view());

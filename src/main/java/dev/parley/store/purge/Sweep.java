@@ -67,7 +67,7 @@ final class Sweep {
   }
 
   private void addMessagesOf(Hash chat) {
-    for (byte[] place : List.of(MessageKeys.dialog(chat), MessageKeys.group(chat))) {
+    for (byte[] place : MessageKeys.places(chat)) {
       parts.add(new Part(Column.MESSAGES, place));
     }
   }

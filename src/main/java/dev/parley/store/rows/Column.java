@@ -3,6 +3,7 @@ package dev.parley.store.rows;
 import dev.parley.protocol.Domain;
 import dev.parley.store.db.DatabaseLayout;
 import dev.parley.store.db.DatabaseLayout.Family;
+import dev.parley.store.db.Migration;
 import dev.parley.store.inbox.InboxKeys;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
 public enum Column implements Family {
   /** {@code place[33] hlc[8] msg_id[32]} to {@link MessageValue}: see {@link MessageKeys}. */
   MESSAGES(MessageKeys.PLACE),
-  /** {@code msg_id[32]} to an {@link IndexEntry} with {@code place[33]}. */
+  /** {@code msg_id[32]} to an {@link IndexEntry} with {@link MessageKeys#indexed}. */
   SEEN_MSG(2),
   /** {@code domain[1] hlc[8] key[32]} to {@code fingerprint[8]}: every record in time order. */
   TIMELINE(0),
@@ -40,12 +41,18 @@ public enum Column implements Family {
   FILES(FileRows.PREFIX),
   /** {@code key[32]} to an {@link IndexEntry} with the key of the row in {@link #FILES}. */
   SEEN_FILE(2),
+  /** The index of {@code to}, {@code erases} and {@code until}: see {@link DirectiveRows}. */
+  DIRECTIVES(DirectiveRows.PREFIX),
   /** The saved copy of the Merkle trees and range digests: see {@link DigestKeys}. */
   DIGESTS(0);
 
   /** The database of the network's records. A new format needs a migration in the last list. */
   public static final DatabaseLayout LAYOUT =
-      new DatabaseLayout(9, List.of(values()), List.of(ToFormat9.MIGRATION));
+      new DatabaseLayout(
+          10,
+          List.of(values()),
+          List.of(
+              ToFormat9.MIGRATION, new Migration(9, "add the index of directives", rows -> {})));
 
   private final int prefixLength;
 

@@ -31,12 +31,16 @@ public record GroupRow(
 
   private static final int FIXED = 1 + Hash.LENGTH + 4 + Hash.LENGTH + 4 + 2;
 
+  private static final int NEEDS_REPLAY = 1;
+  private static final int TAKES_RESPONSES = 2;
+
   public byte[] encode() {
     byte[] title = group.title().getBytes(StandardCharsets.UTF_8);
     ByteBuffer out = ByteBuffer.allocate(FIXED + heads.size() * Hash.LENGTH + title.length);
     out.put((byte) group.kind().ordinal()).put(created.view());
     out.putInt(titled.depth()).put(titled.op().view());
-    out.putInt(members).put((byte) (needsReplay ? 1 : 0)).put((byte) heads.size());
+    int flags = (needsReplay ? NEEDS_REPLAY : 0) | (group.takesResponses() ? TAKES_RESPONSES : 0);
+    out.putInt(members).put((byte) flags).put((byte) heads.size());
     heads.forEach(head -> out.put(head.view()));
     return out.put(title).array();
   }
@@ -50,13 +54,14 @@ public record GroupRow(
     Hash created = hash(in);
     Seniority titled = new Seniority(in.getInt(), hash(in));
     int members = in.getInt();
-    boolean needsReplay = in.get() != 0;
+    int flags = in.get();
     List<Hash> heads = new ArrayList<>();
     for (int left = in.get(); left > 0; left--) {
       heads.add(hash(in));
     }
     String title = Utf8.decode(value, in.position(), in.remaining(), "title");
-    return new GroupRow(new Group(kind, title), created, titled, heads, members, needsReplay);
+    Group group = new Group(kind, title, (flags & TAKES_RESPONSES) != 0);
+    return new GroupRow(group, created, titled, heads, members, (flags & NEEDS_REPLAY) != 0);
   }
 
   public GroupRow withMembers(int count) {

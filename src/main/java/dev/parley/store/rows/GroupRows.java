@@ -27,6 +27,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.rocksdb.RocksIterator;
@@ -69,17 +70,15 @@ public final class GroupRows {
     return group;
   }
 
-  /** Why a user may not write in a chat of this kind now; null if the user may. */
-  public Refusal refusalToWrite(Hash chat, ChatKind kind, Address user) {
+  /** Why a user lacks a permission in a chat of this kind now; null if the user has it. */
+  public Refusal refusal(
+      Hash chat, ChatKind kind, Address user, BiPredicate<Group, Role> permission) {
     Group group = group(chat);
-    if (group == null || group.kind() != kind) {
+    Role role = group == null || group.kind() != kind ? null : role(chat, user);
+    if (role == null) {
       return Refusal.NOT_MEMBER;
     }
-    MemberRow author = member(chat, user);
-    if (!author.isMember()) {
-      return Refusal.NOT_MEMBER;
-    }
-    return kind == ChatKind.CHANNEL && !author.isAdmin() ? Refusal.NOT_ADMIN : null;
+    return permission.test(group, role) ? null : Refusal.NOT_ADMIN;
   }
 
   /** A user's current role, with the grants that it is based on. */

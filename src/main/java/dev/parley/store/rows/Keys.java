@@ -64,6 +64,12 @@ public final class Keys {
     return Arrays.copyOfRange(bytes, offset, offset + length);
   }
 
+  public static byte[] join(byte[]... parts) {
+    ByteBuffer out = ByteBuffer.allocate(Arrays.stream(parts).mapToInt(part -> part.length).sum());
+    Arrays.stream(parts).forEach(out::put);
+    return out.array();
+  }
+
   public static boolean startsWith(byte[] key, byte[] prefix) {
     return key.length >= prefix.length
         && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);

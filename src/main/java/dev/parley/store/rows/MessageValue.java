@@ -5,11 +5,11 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.CborOutput;
 import dev.parley.protocol.CborReader;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.NodeId;
-import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import java.util.function.Function;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 /**
  * A stored message: a CBOR array without chat, stamp and id, which are in its key. The origin's
  * peer id is kept as its public key, and the signed time as its distance from the stamp, which is
- * at most a few seconds.
+ * at most a few seconds. A directive is an item of its own at the end.
  */
 public final class MessageValue {
 
@@ -31,9 +31,10 @@ public final class MessageValue {
 
   public static byte[] encode(Message message) {
     Signed signed = message.signed();
+    Directive directive = message.directive();
     CborOutput out =
-        new CborOutput(192 + message.textUtf8().length + message.control().length())
-            .array(ITEMS)
+        new CborOutput(192 + message.contentBytes())
+            .array(directive.isNone() ? ITEMS : ITEMS + 1)
             .bytes(signed.author())
             .uint(message.type())
             .uint(message.kind().ordinal());
@@ -42,77 +43,62 @@ public final class MessageValue {
     } else {
       out.bytes(message.peer());
     }
-    return out.bytes(signed.origin().publicKey())
+    out.bytes(signed.origin().publicKey())
         .uint(zigzag(signed.originTs() - Hlc.physicalMs(signed.hlc())))
         .uint(signed.version())
         .bytes(signed.signature())
         .text(message.textUtf8())
-        .bytes(message.control())
-        .toArray();
+        .bytes(message.control());
+    return (directive.isNone() ? out : out.bytes(directive.encode())).toArray();
   }
 
   /** Rebuilds the message from its row, and computes its id instead of taking it from the key. */
   public static Message decode(byte[] key, byte[] value) {
-    Parts parts = Parts.of(key, value, NodeId::ofPublicKey);
+    Message message = read(key, value);
     return Message.trusted(
-        MessageKeys.chatOf(key),
-        parts.kind,
-        parts.peer,
-        parts.type,
-        parts.text,
-        parts.control,
-        parts.signed);
+        message.chat(),
+        message.kind(),
+        message.peer(),
+        message.type(),
+        message.textUtf8(),
+        message.control(),
+        message.directive(),
+        message.signed());
   }
 
-  /** Rebuilds the message without hashing. {@code origins} looks up peer ids by public key. */
+  /** Rebuilds the message without hashing. */
+  public static Message read(byte[] key, byte[] value) {
+    return read(key, value, NodeId::ofPublicKey);
+  }
+
+  /** The same for many messages: {@code origins} looks up peer ids by public key. */
   public static Message read(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
-    Parts parts = Parts.of(key, value, origins);
+    long hlc = MessageKeys.hlcOf(key);
+    CborReader in = new CborReader(value);
+    boolean hasDirective = in.array() > ITEMS;
+    Address author = Address.of(in.bytes(Address.LENGTH));
+    int type = in.uint(255);
+    ChatKind kind = ChatKind.of(in.uint(2));
+    Address peer = in.nil() ? null : Address.of(in.bytes(Address.LENGTH));
+    NodeId origin = origins.apply(in.bytes(PUBLIC_KEY));
+    long originTs = Hlc.physicalMs(hlc) + unzigzag(in.uint());
+    int version = in.uint(255);
+    Signature signature = Signature.of(in.bytes(Signature.LENGTH));
+    byte[] text = in.trustedUtf8(Limits.TEXT_BYTES);
+    Bytes control = Bytes.of(in.bytes(Limits.CONTROL_BYTES));
+    Directive directive = hasDirective ? Directive.decode(in.bytes(value.length)) : Directive.NONE;
+    in.end();
+    Signed signed = new Signed(author, originTs, origin, version, signature, hlc);
     return Message.stored(
         MessageKeys.idOf(key),
         MessageKeys.chatOf(key),
-        parts.kind,
-        parts.peer,
-        parts.type,
-        parts.text,
-        parts.control,
-        parts.signed);
-  }
-
-  /** The encoding that peers get. */
-  public static byte[] toRecord(byte[] key, byte[] value) {
-    Parts parts = Parts.of(key, value, NodeId::ofPublicKey);
-    return RecordCodec.encodeMessage(
-        MessageKeys.idOf(key),
-        MessageKeys.chatOf(key),
-        parts.kind,
-        parts.peer,
-        parts.type,
-        parts.text,
-        parts.control,
-        parts.signed);
-  }
-
-  private record Parts(
-      ChatKind kind, Address peer, int type, byte[] text, Bytes control, Signed signed) {
-
-    static Parts of(byte[] key, byte[] value, Function<byte[], NodeId> origins) {
-      long hlc = MessageKeys.hlcOf(key);
-      CborReader in = new CborReader(value);
-      in.array();
-      Address author = Address.of(in.bytes(Address.LENGTH));
-      int type = in.uint(255);
-      ChatKind kind = ChatKind.of(in.uint(2));
-      Address peer = in.nil() ? null : Address.of(in.bytes(Address.LENGTH));
-      NodeId origin = origins.apply(in.bytes(PUBLIC_KEY));
-      long originTs = Hlc.physicalMs(hlc) + unzigzag(in.uint());
-      int version = in.uint(255);
-      Signature signature = Signature.of(in.bytes(Signature.LENGTH));
-      byte[] text = in.trustedUtf8(Limits.TEXT_BYTES);
-      Bytes control = Bytes.of(in.bytes(Limits.CONTROL_BYTES));
-      in.end();
-      Signed signed = new Signed(author, originTs, origin, version, signature, hlc);
-      return new Parts(kind, peer, type, text, control, signed);
-    }
+        kind,
+        peer,
+        type,
+        text,
+        control,
+        directive,
+        signed);
   }
 
   /** Whether the message can count as unread. */

@@ -1,0 +1,89 @@
+package dev.parley.store;
+
+import dev.parley.bus.Conditions;
+import dev.parley.bus.Conditions.Part;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.store.db.Database;
+import dev.parley.store.group.RosterTracker;
+import dev.parley.store.rows.Column;
+import dev.parley.store.rows.GroupKeys;
+import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.IndexEntry;
+import dev.parley.store.rows.Keys;
+import dev.parley.store.rows.MessageKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.rocksdb.RocksIterator;
+
+/** Checks whether the sender of a message knows what this node knows. */
+final class ConditionReads {
+
+  private final Database database;
+  private final GroupRows groups;
+  private final RosterTracker roster;
+  private final OpCursors cursors;
+  private final Function<Address, Identity> identities;
+
+  ConditionReads(
+      Database database,
+      RosterTracker roster,
+      OpCursors cursors,
+      Function<Address, Identity> identities) {
+    this.database = database;
+    this.groups = new GroupRows(database);
+    this.roster = roster;
+    this.cursors = cursors;
+    this.identities = identities;
+  }
+
+  Conditions.Changed check(Conditions.Check asked) {
+    Hash chat = asked.chat();
+    if (has(chat, asked.message())) {
+      return new Conditions.Changed(List.of());
+    }
+    Conditions believed = asked.conditions();
+    List<Part> changed = new ArrayList<>();
+    if (!asked.inDialog()) {
+      groups.requireMember(chat, asked.author());
+      if (hasOpsAfter(chat, believed.ops())) {
+        changed.add(Part.OPS);
+      }
+    }
+    Hash network = roster.current().id();
+    if (network != null && hasOpsAfter(network, believed.roster())) {
+      changed.add(Part.ROSTER);
+    }
+    if (believed.identities().stream().anyMatch(this::hasNewer)) {
+      changed.add(Part.IDENTITIES);
+    }
+    if (believed.record() != null && !has(chat, believed.record())) {
+      changed.add(Part.RECORD);
+    }
+    return new Conditions.Changed(changed);
+  }
+
+  private boolean has(Hash chat, Hash message) {
+    byte[] seen = database.get(Column.SEEN_MSG, message.view());
+    return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).place()).equals(chat);
+  }
+
+  private boolean hasOpsAfter(Hash chat, Bytes cursor) {
+    if (cursor == null) {
+      return false;
+    }
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      rows.seek(GroupKeys.listed(chat, cursors.numberOf(cursor) + 1));
+      return rows.isValid()
+          && Keys.startsWith(rows.key(), GroupKeys.prefix(chat, GroupKeys.LISTED));
+    }
+  }
+
+  private boolean hasNewer(Conditions.Known known) {
+    Identity stored = identities.apply(known.user());
+    return stored != null && stored.version().compareTo(known.version()) > 0;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.parley.store.rows;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import dev.parley.store.db.Database;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/**
+ * The index of the messages that have a {@link Directive}. Its rows have no values, and each key
+ * ends with the id of its message:
+ *
+ * <pre>
+ * to       00 place[33] addressee[20] hlc[8] msg_id[32]
+ * erases   01 erased_id[32] author[20] chat[32] msg_id[32]
+ * until    02 until[8] msg_id[32]
+ * </pre>
+ */
+public final class DirectiveRows {
+
+  /** The length of the prefix in the bloom filter. It covers a place or an erased id. */
+  static final int PREFIX = 1 + MessageKeys.PLACE;
+
+  private static final byte TO = 0;
+  private static final byte ERASES = 1;
+
+  /** The first byte of the rows that are sorted by {@code until}. */
+  public static final byte UNTIL = 2;
+
+  private static final byte[] NOTHING = {};
+
+  private DirectiveRows() {}
+
+  /** The keys of all rows of a message. */
+  public static List<byte[]> keysOf(Message message) {
+    Directive directive = message.directive();
+    Hash id = message.key();
+    if (directive.isAddressed()) {
+      byte[] place = MessageKeys.place(message);
+      return directive.to().stream()
+          .map(user -> MessageKeys.message(addressedTo(place, user), message.hlc(), id))
+          .toList();
+    }
+    if (directive.until() != 0) {
+      return List.of(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
+    }
+    return directive.erases().stream()
+        .map(erased -> Keys.join(erasing(erased, message), id.view()))
+        .toList();
+  }
+
+  /** The id of the message that a row belongs to. */
+  public static Hash idOf(byte[] key) {
+    return Keys.hash(key, key.length - Hash.LENGTH);
+  }
+
+  /** The prefix of the rows of the messages in a place that are addressed to a user. */
+  public static byte[] addressedTo(byte[] place, Address user) {
+    return Keys.join(new byte[] {TO}, place, user.view());
+  }
+
+  private static byte[] erasing(Hash erased, Message from) {
+    return Keys.join(new byte[] {ERASES}, erased.view(), from.author().view(), from.chat().view());
+  }
+
+  /** Whether a stored message erases this one. */
+  public static boolean isErased(Database database, Message message) {
+    if (!message.directive().isErasable()) {
+      return false;
+    }
+    byte[] prefix = erasing(message.key(), message);
+    try (RocksIterator rows = database.within(Column.DIRECTIVES)) {
+      rows.seek(prefix);
+      return rows.isValid() && Keys.startsWith(rows.key(), prefix);
+    }
+  }
+
+  public static void add(Batch batch, Message message) throws RocksDBException {
+    for (byte[] key : keysOf(message)) {
+      batch.put(Column.DIRECTIVES, key, NOTHING);
+    }
+  }
+
+  public static void remove(Batch batch, Message message) throws RocksDBException {
+    for (byte[] key : keysOf(message)) {
+      batch.delete(Column.DIRECTIVES, key);
+    }
+  }
+}
