@@ -215,15 +215,7 @@ class DocsTest {
     String page = Files.readString(DOCS.resolve("protocol/encryption.md"));
 
     assertThat(hexOf(page, "and the `control`")).isEqualTo(message.getString("control"));
-    assertThat(page).contains(vectors.getJsonArray("pairs").getJsonObject(0).getString("secret"));
-    for (int user = 0; user < 2; user++) {
-      JsonObject keys = vectors.getJsonArray("users").getJsonObject(user);
-      assertThat(page)
-          .contains(
-              keys.getString("secret"),
-              keys.getString("private_key"),
-              keys.getString("public_key"));
-    }
+    assertThat(hexOf(page, "The key of the dialog is")).isEqualTo(message.getString("key"));
   }
 
   private static JsonObject vector() throws IOException {
