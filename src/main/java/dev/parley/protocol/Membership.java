@@ -44,6 +44,11 @@ public record Membership(List<Grant> grants) {
     return role() == Role.ADMIN;
   }
 
+  /** Whether an add of the user was ever taken back. */
+  public boolean hasEndedGrant() {
+    return !grants.stream().allMatch(Grant::isOpen);
+  }
+
   /** The oldest open grant as admin, null if there is none. */
   public Grant seniorGrant() {
     return grants.stream()

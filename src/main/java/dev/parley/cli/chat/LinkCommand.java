@@ -14,7 +14,7 @@ final class LinkCommand extends Command implements Runnable {
 
   private final ChatCommand chat;
   private final Argument<Hash> group = parameter("GROUP", Hash.class);
-  private final LinkLimits limits = new LinkLimits(this, "100", "7d");
+  private final LinkLimits limits = new LinkLimits(this, LinkOptions.GROUP, "");
   private final Argument<Boolean> list =
       flag("--list", "List the links and who came by them, instead of making one.");
   private final Argument<Address> revoke =

@@ -87,7 +87,7 @@ public record LinkActions(Command command, ParleyClient client, boolean json, bo
       if (!yes && link.used() > 0) {
         command.confirm("Remove all who came by this link (" + link.used() + ")?");
       }
-      Await.await(LinkClient.of(client).throwOut(link));
+      confirmingJoins(allowed -> LinkClient.of(allowed).throwOut(link));
     } else {
       confirmingJoins(allowed -> LinkClient.of(allowed).revoke(link));
     }

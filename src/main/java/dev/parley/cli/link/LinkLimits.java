@@ -15,16 +15,17 @@ public final class LinkLimits {
   private final Argument<Duration> lifetime;
 
   /**
-   * @param defaultUses the defaults, as the help names them
+   * @param exception what the help adds to the default lifetime
    */
-  public LinkLimits(Command command, String defaultUses, String defaultLifetime) {
+  public LinkLimits(Command command, LinkOptions defaults, String exception) {
+    String defaultLifetime = defaults.lifetime().toDays() + "d" + exception;
     this.command = command;
     uses =
         command.option(
             "--uses",
             "N",
             Integer.class,
-            "How many may join by it (default: " + defaultUses + ").");
+            "How many may join by it (default: " + defaults.uses() + ").");
     lifetime =
         command
             .option(

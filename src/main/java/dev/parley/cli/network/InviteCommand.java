@@ -18,7 +18,9 @@ final class InviteCommand extends Command implements Runnable {
       people in, and take the keys of those who use the page of that node.""";
 
   private final NetworkCommand parent;
-  private final LinkLimits limits = new LinkLimits(this, "1", "7d; for a node 1d");
+  private final LinkLimits limits =
+      new LinkLimits(
+          this, LinkOptions.PERSON, "; for a node " + LinkOptions.NODE.lifetime().toDays() + "d");
   private final Argument<Boolean> forNode =
       flag("--for-node", "A link for `parley node --join`, and not for people.");
   private final Argument<Boolean> admin =

@@ -112,7 +112,7 @@ public final class KeyChanges {
 
   /** Whether a key has left or was removed. A join by a link does not bring it back. */
   private boolean isRemoved(Address key) {
-    return !state.membership(key).grants().stream().allMatch(Grant::isOpen) && !isHeldByAdmin(key);
+    return state.membership(key).hasEndedGrant() && !isHeldByAdmin(key);
   }
 
   private boolean isHeldByAdmin(Address key) {

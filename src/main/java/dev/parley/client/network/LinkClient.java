@@ -136,7 +136,10 @@ public final class LinkClient {
     return revoker.revoke(link, false);
   }
 
-  /** Turns a link off, and removes all who came by it wherever the user is an admin. */
+  /**
+   * Turns a link off, and removes all who came by it wherever the user is an admin. For an admin of
+   * the network it reads the roster, and may fail with {@link ManyJoinsException}.
+   */
   public Future<Void> throwOut(Link link) {
     return lists
         .network()

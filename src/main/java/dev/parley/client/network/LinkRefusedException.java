@@ -15,7 +15,7 @@ public final class LinkRefusedException extends RuntimeException {
     USED_UP("This link has been used up. Ask %s for a new one."),
     REVOKED("This link was turned off. Ask %s for a new one."),
     INVITER_LEFT(
-        "This link no longer works, because %s is no longer a member. Ask another member for a new one."),
+        "This link no longer works, because %s is no longer a member. Ask an admin for a new one."),
     /** The user has been in the network before, or was removed from the group since. */
     REMOVED(
         "You were removed or have left, so this link does not work for you. Ask %s to add you again."),

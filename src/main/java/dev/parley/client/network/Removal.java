@@ -49,6 +49,9 @@ final class Removal {
   private final LinkRevoker revoker;
   private final OpSender sender;
 
+  /** The ops of the roster that were read so far. A later step downloads only the new ones. */
+  private volatile History read = History.NONE;
+
   Removal(ParleyClient client, Network network, Address target) {
     this.client = client;
     this.network = network;
@@ -204,7 +207,8 @@ final class Removal {
   private <T> Future<T> fromRoster(BiFunction<List<MemberOp>, GroupState, T> compute) {
     return client
         .groups()
-        .history(network.id(), History.NONE)
+        .history(network.id(), read)
+        .map(history -> read = history)
         .compose(history -> lists.successors(network.id()).map(history::with))
         .map(history -> history.requireComplete().ops())
         .compose(ops -> client.compute(() -> compute.apply(ops, GroupState.of(ops))));

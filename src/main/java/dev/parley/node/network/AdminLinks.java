@@ -94,11 +94,21 @@ final class AdminLinks {
           inTurn(
               () -> {
                 isCheckWaiting = false;
-                return RootOps.load(node, network)
-                    .compose(root -> root == null ? Future.succeededFuture() : appointAll(root));
+                return reader
+                    .rosterOps(new RosterQuery.JoinsOfNewAdmins())
+                    .compose(
+                        joins ->
+                            joins.isEmpty() && !file.awaitsAdmin()
+                                ? Future.succeededFuture()
+                                : appointAll());
               });
     }
     return nextCheck;
+  }
+
+  private Future<Void> appointAll() {
+    return RootOps.load(node, network)
+        .compose(root -> root == null ? Future.succeededFuture() : appointAll(root));
   }
 
   private Future<Void> appointAll(RootOps root) {

@@ -45,7 +45,7 @@ public record MemberRow(
         membership.since(),
         origin == null ? null : origin.by(),
         senior == null ? null : senior.place(),
-        !membership.grants().stream().allMatch(Grant::isOpen),
+        membership.hasEndedGrant(),
         membership.grants().size() > MAX_GRANTS ? null : membership);
   }
 
@@ -129,7 +129,7 @@ public record MemberRow(
         since,
         role == null ? null : by,
         rank.depth() < 0 ? null : rank,
-        count == TOO_MANY || !grants.stream().allMatch(Grant::isOpen),
+        count == TOO_MANY || new Membership(grants).hasEndedGrant(),
         count >= TOO_MANY_OPEN ? null : new Membership(grants));
   }
 
