@@ -36,8 +36,8 @@ public record Conditions(Bytes ops, Bytes roster, List<Known> identities, Hash r
 
   /**
    * Asks which conditions of a message do not hold, answered by {@link Changed}. All hold for a
-   * message that is stored already. Fails with {@link Refusal#NOT_MEMBER} if the author is not in
-   * the group.
+   * message that is stored already, or erased. Fails with {@link Refusal#NOT_MEMBER} if the author
+   * is not in the group.
    */
   public record Check(
       Hash message, Address author, Hash chat, boolean inDialog, Conditions conditions)

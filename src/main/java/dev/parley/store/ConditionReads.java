@@ -9,6 +9,7 @@ import dev.parley.protocol.Identity;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
@@ -42,7 +43,9 @@ final class ConditionReads {
 
   Conditions.Changed check(Conditions.Check asked) {
     Hash chat = asked.chat();
-    if (has(chat, asked.message())) {
+    // The writer answers a repeat. After moved_on, the client would send an erased text anew.
+    if (has(chat, asked.message())
+        || DirectiveRows.isErased(database, asked.message(), asked.author(), chat)) {
       return new Conditions.Changed(List.of());
     }
     Conditions believed = asked.conditions();

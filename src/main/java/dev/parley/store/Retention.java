@@ -57,6 +57,9 @@ public final class Retention {
   private final ExpiredRows files;
   private final ExpiredRows disappeared;
 
+  /** The whole hour up to which the last deletion has looked for disappeared messages. */
+  private long disappearedUpTo;
+
   /** How many records one call deletes, and the chats of the messages among them. */
   record Expired(int count, Set<Hash> chats) {}
 
@@ -104,10 +107,13 @@ public final class Retention {
     return time != null && message.directive().hasPassed(time.nowMs());
   }
 
-  /** The time until the next whole hour, at which messages disappear. */
+  /**
+   * The time until the next whole hour, at which messages disappear. It is 1 if an hour has begun
+   * since the last deletion looked at the clock.
+   */
   long msToNextHour() {
-    long nowMs = time == null ? 0 : time.nowMs();
-    return Directive.lastPassed(nowMs) + Hlc.HOUR_MS - nowMs;
+    long left = disappearedUpTo + Hlc.HOUR_MS - time.nowMs();
+    return Math.max(1, Math.min(left, Hlc.HOUR_MS));
   }
 
   /** How many days messages or files are kept now; 0 for ever. */
@@ -141,8 +147,8 @@ public final class Retention {
 
   private int expireDisappeared(Batch batch, InboxRows inbox, int limit, Set<Hash> chats)
       throws RocksDBException {
-    long before = time == null ? 0 : Directive.lastPassed(time.nowMs()) + 1;
-    List<byte[]> rows = disappeared.next(before, limit);
+    disappearedUpTo = time == null ? 0 : Directive.lastPassed(time.nowMs());
+    List<byte[]> rows = disappeared.next(disappearedUpTo + 1, limit);
     long bytes = 0;
     for (byte[] row : rows) {
       StoredMessage held = StoredMessage.find(database, idOf(row));

@@ -4,6 +4,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import dev.parley.store.db.Database;
+import dev.parley.store.db.StoreException;
 import dev.parley.store.inbox.InboxRows;
 import dev.parley.store.rows.Batch;
 import dev.parley.store.rows.Column;
@@ -32,7 +33,11 @@ record StoredMessage(Message message, IndexEntry seen) {
   /** Deletes the message with all its rows. It may write the batch first. */
   void delete(Batch batch, InboxRows inbox) throws RocksDBException {
     byte[] key = MessageKeys.of(message.key(), seen);
-    inbox.leaves(message, key);
+    try {
+      inbox.leaves(message, key);
+    } catch (StoreException damaged) {
+      // The node warns of the table, and its repair rebuilds the inboxes.
+    }
     batch.touch(message.key());
     batch.delete(Column.MESSAGES, key);
     batch.unindex(Domain.MESSAGES, message.key(), seen);

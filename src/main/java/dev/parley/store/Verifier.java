@@ -266,6 +266,7 @@ public final class Verifier {
         Column.DIRECTIVES,
         key,
         "has no such message");
+    expect(value.length == 0, Column.DIRECTIVES, key, "has a value");
   }
 
   /** Checks only the format, because the record may have expired or been replaced. */

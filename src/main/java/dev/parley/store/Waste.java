@@ -44,6 +44,7 @@ final class Waste {
           Column.MESSAGES,
           Column.TIMELINE,
           Column.SEEN_MSG,
+          Column.DIRECTIVES,
           Column.USER_INBOX,
           Column.FILES,
           Column.SEEN_FILE);

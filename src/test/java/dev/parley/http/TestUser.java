@@ -1,13 +1,17 @@
 package dev.parley.http;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.JsonWriter;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -17,6 +21,7 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
+import dev.parley.protocol.Terms;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,6 +29,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -117,6 +123,68 @@ public final class TestUser {
     Message message = Message.group(chat, kind, 0, text, Bytes.EMPTY, unsigned(++ts));
     String body = new JsonObject().put("text", text).encode();
     return post("/groups/" + chat + "/messages", body, headers(message));
+  }
+
+  /** A control message for {@link #send(Message)}. */
+  public Message message(Address peer, Directive directive) {
+    return Message.dialog(peer, 17, "", Bytes.of(new byte[] {1}), directive, unsigned(++ts));
+  }
+
+  /** A text for {@link #send(Message)}. */
+  public Message message(Hash chat, ChatKind kind, Directive directive) {
+    return Message.group(chat, kind, 0, "hi", Bytes.EMPTY, directive, unsigned(++ts));
+  }
+
+  public Reply send(Message message) {
+    return sendIf(message, null);
+  }
+
+  /**
+   * @param conditions null for none
+   */
+  public Reply sendIf(Message message, JsonObject conditions) {
+    JsonWriter fields = new JsonWriter(256).object().field("msg_type", message.type());
+    fields.name("control").base64(message.control());
+    JsonObject body = new JsonObject(message.directive().writeTo(fields).end().toString());
+    if (conditions != null) {
+      body.put("if", conditions);
+    }
+    String chat =
+        message.peer() == null ? "/groups/" + message.chat() : "/dialogs/" + message.peer();
+    return message.text().isEmpty()
+        ? post(chat + "/control", body.encode(), headers(message))
+        : post(chat + "/messages", body.put("text", message.text()).encode(), headers(message));
+  }
+
+  /** The ids in a list of messages. */
+  public List<Hash> listed(String path) {
+    return get(path).json().getJsonArray("messages").stream()
+        .map(json -> Hash.parse(((JsonObject) json).getString("msg_id")))
+        .toList();
+  }
+
+  /** Creates a group or channel, and adds members. */
+  public Hash found(ChatKind kind, Terms terms, TestUser... members) {
+    Bytes nonce = Bytes.of(ByteBuffer.allocate(16).putLong(++ts).array());
+    Hash chat = Ids.groupChat(address(), kind, nonce);
+    MemberOp create =
+        MemberOp.of(
+            chat,
+            address(),
+            OpType.CREATE,
+            Role.ADMIN,
+            kind,
+            nonce,
+            "",
+            List.of(),
+            terms,
+            unsigned(ts));
+    node.newestOps.put(chat, create.key());
+    assertThat(ops(chat, json(create)).status()).isEqualTo(202);
+    for (TestUser member : members) {
+      assertThat(ops(chat, add(chat, kind, member.address(), Role.MEMBER)).status()).isEqualTo(202);
+    }
+    return chat;
   }
 
   public Reply announce(Address peer, Hash fileId, long size) {

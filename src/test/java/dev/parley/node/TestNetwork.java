@@ -246,7 +246,7 @@ public final class TestNetwork implements AutoCloseable {
     return ask(node.addresses().network(), new NetworkQuery());
   }
 
-  <T> T ask(String address, Object query) {
+  public <T> T ask(String address, Object query) {
     return await(vertx.eventBus().<T>request(address, query)).body();
   }
 

@@ -4,6 +4,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -18,6 +19,8 @@ import dev.parley.protocol.Role;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,6 +77,57 @@ public final class Records {
     return Message.group(chat, kind, 0, text, Bytes.EMPTY, signed(from, ts));
   }
 
+  public static Message addressed(Address from, Hash chat, ChatKind kind, long ts, Address... to) {
+    Directive directive = Directive.to(List.of(to));
+    return Message.group(chat, kind, 17, "grant", Bytes.EMPTY, directive, signed(from, ts));
+  }
+
+  /** The same content with a directive. */
+  public static Message with(Message message, Directive directive) {
+    return Message.checked(
+        message.chat(),
+        message.kind(),
+        message.peer(),
+        message.type(),
+        message.textUtf8(),
+        message.control(),
+        directive,
+        message.signed());
+  }
+
+  /** The delete of messages by the author of the first, in its chat. */
+  public static Message erasing(List<Message> messages, long ts) {
+    Message first = messages.get(0);
+    return Message.checked(
+        first.chat(),
+        first.kind(),
+        first.peer(),
+        13,
+        new byte[0],
+        Bytes.EMPTY,
+        Directive.erases(messages.stream().map(Message::key).toList()),
+        signed(first.author(), ts));
+  }
+
+  /**
+   * Mostly the message itself. Otherwise it is addressed, or disappears in an hour, or a delete of
+   * some earlier messages takes its place.
+   */
+  static Message varied(Message message, Random random, List<SignedRecord> before) {
+    List<Message> earlier =
+        before.stream().filter(Message.class::isInstance).map(Message.class::cast).toList();
+    int choice = random.nextInt(8);
+    if (choice == 0) {
+      return with(message, Directive.to(random.ints(3, 0, 5).mapToObj(Records::user).toList()));
+    } else if (choice == 1) {
+      return with(message, Directive.until(NOW + Hlc.HOUR_MS));
+    } else if (choice == 2 && !earlier.isEmpty()) {
+      List<Message> named = random.ints(6, 0, earlier.size()).mapToObj(earlier::get).toList();
+      return erasing(named, message.signed().originTs());
+    }
+    return message;
+  }
+
   public static Hash fileId(int number) {
     return Hash.of(Blake3.hash(new byte[] {(byte) (number >> 8), (byte) number}));
   }
@@ -103,6 +157,21 @@ public final class Records {
     return MemberOp.create(kind, nonce(number), title, signed(creator, ts));
   }
 
+  /** The create of a channel that takes responses. */
+  public static MemberOp createWithResponses(Address creator, int number, long ts) {
+    return MemberOp.of(
+        group(creator, number, ChatKind.CHANNEL),
+        creator,
+        OpType.CREATE,
+        Role.ADMIN,
+        ChatKind.CHANNEL,
+        nonce(number),
+        "t" + number,
+        List.of(),
+        Terms.NONE.with(Term.RESPONSES),
+        signed(creator, ts));
+  }
+
   /** An op that names {@link #HEADS}. */
   public static MemberOp op(
       Address author, Hash chat, OpType type, Address target, Role role, ChatKind kind, long ts) {
@@ -125,15 +194,18 @@ public final class Records {
 
   /**
    * Stamped records of a few users, chats and groups, so that they meet: repeated ids with other
-   * stamps, same stamps, removed authors, late ops.
+   * stamps, same stamps, removed authors, late ops, deletes. With an odd seed the channel takes
+   * responses.
    */
   public static List<SignedRecord> random(long seed, int count) {
     Random random = new Random(seed);
     List<SignedRecord> records = new ArrayList<>();
-    for (int number = 0; number < 2; number++) {
-      ChatKind kind = number == 0 ? ChatKind.GROUP : ChatKind.CHANNEL;
-      records.add(create(user(number), number, kind, "t" + number, NOW).stamped(stamp(random)));
-    }
+    records.add(create(user(0), 0, ChatKind.GROUP, "t0", NOW).stamped(stamp(random)));
+    MemberOp channel =
+        seed % 2 == 0
+            ? create(user(1), 1, ChatKind.CHANNEL, "t1", NOW)
+            : createWithResponses(user(1), 1, NOW);
+    records.add(channel.stamped(stamp(random)));
     while (records.size() < count) {
       if (random.nextInt(10) == 0) {
         records.add(restamped(records.get(random.nextInt(records.size())), random));
@@ -172,8 +244,12 @@ public final class Records {
     ChatKind kind = number == 0 ? ChatKind.GROUP : ChatKind.CHANNEL;
     Hash chat = group(user(number), number, kind);
     return switch (random.nextInt(7)) {
-      case 0 -> dialog(author, other, "m" + random.nextInt(50), ts).stamped(stamp(random));
-      case 1 -> toGroup(author, chat, kind, "g" + random.nextInt(50), ts).stamped(stamp(random));
+      case 0 ->
+          varied(dialog(author, other, "m" + random.nextInt(50), ts), random, before)
+              .stamped(stamp(random));
+      case 1 ->
+          varied(toGroup(author, chat, kind, "g" + random.nextInt(50), ts), random, before)
+              .stamped(stamp(random));
       case 2 ->
           Identity.of(Bytes.of(new byte[] {(byte) random.nextInt(3)}), signed(author, ts))
               .stamped(stamp(random));

@@ -145,7 +145,7 @@ public final class HttpError extends RuntimeException {
           because(
               ErrorCode.INVITATION_ENDED,
               "you were removed, or have left: ask an admin to add you again");
-      case GROUP_FULL -> because(ErrorCode.GROUP_FULL, "a link lets nobody into a group of 1000");
+      case GROUP_FULL -> because(ErrorCode.GROUP_FULL, "the group has too many members for a link");
       case TOO_MANY_INVITATIONS ->
           because(
               ErrorCode.TOO_MANY_INVITATIONS,

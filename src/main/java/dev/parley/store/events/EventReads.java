@@ -122,18 +122,22 @@ final class EventReads {
       return null;
     }
     Message message = MessageValue.read(key, value, origins::of);
-    if (message.kind() == ChatKind.DM || message.directive().isAddressed()) {
-      return new Event(arrival.cursor(), message, message.kind(), null, null);
+    if (!isListed(message)) {
+      return null;
     }
-    return Visibility.isVisible(database, message)
-        ? new Event(
-            arrival.cursor(),
-            message,
-            message.kind(),
-            null,
-            null,
-            Visibility.isResponse(database, message))
-        : null;
+    boolean isResponse = Visibility.isResponse(database, message);
+    return new Event(arrival.cursor(), message, message.kind(), null, null, isResponse);
+  }
+
+  private boolean isListed(Message message) {
+    if (message.kind() == ChatKind.DM) {
+      return true;
+    }
+    if (message.directive().isAddressed()) {
+      Group group = groups.group(message.chat());
+      return group != null && group.kind() == message.kind();
+    }
+    return Visibility.isVisible(database, message);
   }
 
   private Event read(Arrival arrival, IndexEntry entry) {

@@ -31,6 +31,9 @@ final class ChatSummaries {
   /** The most bytes of messages to read for the recent messages of a chat. */
   private static final int MAX_RECENT_BYTES = 256 << 10;
 
+  /** The same for the responses after the latest message of a channel's admin. */
+  private static final int MAX_RESPONSES_BYTES = 4 << 20;
+
   private static final int UNREAD_CAP = 1_000;
 
   /** The most rows to read when counting, since own and control messages don't count. */
@@ -121,15 +124,16 @@ final class ChatSummaries {
         }
         // Each announcement may be followed by a response of every member.
         boolean isInResponses = last == null && group != null && group.takesResponses();
-        if (i >= (isInResponses ? MAX_COUNTED : MAX_INVISIBLE)
-            || lines.size() == RecentMessages.LINES
-            || bytes > MAX_RECENT_BYTES) {
+        boolean isTooFar =
+            isInResponses
+                ? i >= MAX_COUNTED || bytes > MAX_RESPONSES_BYTES
+                : i >= MAX_INVISIBLE || bytes > MAX_RECENT_BYTES;
+        if (isTooFar || lines.size() == RecentMessages.LINES) {
           return new RecentMessages(last, last == null ? newest : last.hlc(), lines, false);
         }
         long hlc = MessageKeys.hlcOf(key);
         newest = Math.max(newest, hlc);
-        int length = messages.value(head);
-        bytes += isInResponses ? 0 : length;
+        bytes += messages.value(head);
         if (visibility.allows(key, head)) {
           last = last == null ? preview(key, messages.value()) : last;
           lines.add(
@@ -183,7 +187,7 @@ final class ChatSummaries {
   private Unread count(
       Address user, Hash chat, Group group, RecentMessages newest, long position, Budget budget) {
     int unread = 0;
-    byte[] last = null;
+    Preview last = newest.last();
     boolean capped = false;
     byte[] place = place(chat, group);
     byte[] head = new byte[MessageValue.HEAD];
@@ -199,7 +203,7 @@ final class ChatSummaries {
         capped = i > MAX_COUNTED || budget.isExhausted();
         budget.spend(messages.value(head));
         if (!capped && visibility.allows(key, head)) {
-          last = key;
+          last = newest.last() == null ? preview(key, messages.value()) : last;
           boolean isNew = MessageKeys.hlcOf(key) > position;
           if (isNew && MessageValue.isRegular(head) && !MessageValue.author(head).equals(user)) {
             capped = unread == UNREAD_CAP;
@@ -209,10 +213,6 @@ final class ChatSummaries {
       }
     }
     return new Unread(
-        capped ? Math.max(unread, newest.unread(user, position)) : unread,
-        capped,
-        newest.last() != null || last == null
-            ? newest.last()
-            : preview(last, database.get(Column.MESSAGES, last)));
+        capped ? Math.max(unread, newest.unread(user, position)) : unread, capped, last);
   }
 }

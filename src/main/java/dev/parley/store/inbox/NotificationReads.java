@@ -7,6 +7,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.store.db.Database;
 import dev.parley.store.inbox.ChatSummaries.Budget;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.NodeIdCache;
@@ -33,6 +34,7 @@ public final class NotificationReads {
    */
   private record Chat(News news, boolean accepted, Address starter, long since) {}
 
+  private final Database database;
   private final GroupRows groups;
   private final InboxChats inbox;
   private final Rejoining rejoining;
@@ -42,6 +44,7 @@ public final class NotificationReads {
 
   public NotificationReads(
       Database database, GroupRows groups, NodeIdCache origins, RecentMessagesCache recent) {
+    this.database = database;
     this.groups = groups;
     this.inbox = new InboxChats(database);
     this.rejoining = new Rejoining(database, groups);
@@ -97,6 +100,12 @@ public final class NotificationReads {
     ReadPosition read = positions.of(user, id);
     long after = ChatSummaries.unreadAfter(read == null ? 0 : read.position(), chat.since());
     return chat.news().hlc() > after
-        && summaries.unread(user, id, group, recent, after, budget).count() > 0;
+        && (summaries.unread(user, id, group, recent, after, budget).count() > 0
+            || isErased(chat.news()));
+  }
+
+  /** A browser may show the text in a notification, so it must learn of the delete. */
+  private boolean isErased(News news) {
+    return DirectiveRows.isErased(database, news.id(), news.author(), news.chat());
   }
 }

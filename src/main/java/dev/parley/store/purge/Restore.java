@@ -2,6 +2,7 @@ package dev.parley.store.purge;
 
 import dev.parley.base.Malformed;
 import dev.parley.bus.Outcome;
+import dev.parley.bus.Refusal;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
@@ -107,9 +108,11 @@ final class Restore {
     if (taken.test(record)) {
       needed = true;
     } else if (!isStored(record) && undo.signatures().test(record)) {
-      Outcome.Status status = writer.apply(record).status();
-      needed |= status == Outcome.Status.REFUSED;
-      if (status == Outcome.Status.STORED) {
+      Outcome outcome = writer.apply(record);
+      Refusal refusal = outcome.refusal();
+      // No copy is kept of a message that its author has deleted, or that has disappeared.
+      needed |= refusal != null && refusal != Refusal.ERASED && refusal != Refusal.EXPIRED;
+      if (outcome.status() == Outcome.Status.STORED) {
         restored++;
         restoredCreate |= record instanceof MemberOp op && op.type() == OpType.CREATE;
       }

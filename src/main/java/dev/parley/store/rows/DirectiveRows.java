@@ -48,7 +48,7 @@ public final class DirectiveRows {
       return List.of(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
     }
     return directive.erases().stream()
-        .map(erased -> Keys.join(erasing(erased, message), id.view()))
+        .map(erased -> Keys.join(erasing(erased, message.author(), message.chat()), id.view()))
         .toList();
   }
 
@@ -62,16 +62,19 @@ public final class DirectiveRows {
     return Keys.join(new byte[] {TO}, place, user.view());
   }
 
-  private static byte[] erasing(Hash erased, Message from) {
-    return Keys.join(new byte[] {ERASES}, erased.view(), from.author().view(), from.chat().view());
+  private static byte[] erasing(Hash erased, Address author, Hash chat) {
+    return Keys.join(new byte[] {ERASES}, erased.view(), author.view(), chat.view());
   }
 
   /** Whether a stored message erases this one. */
   public static boolean isErased(Database database, Message message) {
-    if (!message.directive().isErasable()) {
-      return false;
-    }
-    byte[] prefix = erasing(message.key(), message);
+    return message.directive().isErasable()
+        && isErased(database, message.key(), message.author(), message.chat());
+  }
+
+  /** Whether a stored message of this author in this chat names the id in its {@code erases}. */
+  public static boolean isErased(Database database, Hash id, Address author, Hash chat) {
+    byte[] prefix = erasing(id, author, chat);
     try (RocksIterator rows = database.within(Column.DIRECTIVES)) {
       rows.seek(prefix);
       return rows.isValid() && Keys.startsWith(rows.key(), prefix);

@@ -168,10 +168,10 @@ class InvitationsTest {
   }
 
   @Test
-  void the_257th_gets_neither_into_the_group_nor_into_the_network() {
+  void the_1001st_gets_neither_into_the_group_nor_into_the_network() {
     MemberOp inGroup = link(group, NONE);
     MemberOp inRoster = link(roster, NONE.with(Term.GROUP, group.id));
-    IntStream.range(1, 256).forEach(i -> group.accepted(group.join(inGroup, user(1_000 + i))));
+    IntStream.range(1, 1_000).forEach(i -> group.accepted(group.join(inGroup, user(1_000 + i))));
 
     assertThat(store.local(group.join(inGroup, ben)).refusal()).isEqualTo(Refusal.GROUP_FULL);
     assertThat(store.local(roster.join(inRoster, ben)).refusal()).isEqualTo(Refusal.GROUP_FULL);
