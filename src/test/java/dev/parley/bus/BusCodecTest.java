@@ -76,7 +76,19 @@ class BusCodecTest {
             random.address(),
             random.hash(),
             random.address(),
-            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500)),
+            new MessageRange(cursor, cursor, 1, Long.MAX_VALUE, true, 500),
+            random.address()),
+        new Conditions.Check(
+            random.hash(),
+            random.address(),
+            random.hash(),
+            true,
+            new Conditions(
+                cursor,
+                null,
+                List.of(new Conditions.Known(random.address(), random.identity().version())),
+                random.hash())),
+        new Conditions.Changed(List.of(Conditions.Part.values())),
         new Query.Conversations(random.address(), InboxFilter.REQUESTS, 50, cursor),
         new Query.Conversations(random.address(), InboxFilter.ALL, 50, null),
         new Query.Members(random.address(), random.hash(), 50, random.address()),
@@ -179,7 +191,7 @@ class BusCodecTest {
             7,
             List.of(
                 new LiveEvents.Delivery(
-                    new Event("1.a", random.message(), ChatKind.DM, random.address(), null),
+                    new Event("1.a", random.message(), ChatKind.DM, random.address(), null, true),
                     List.of(1L, 1L << 40))),
             List.of(3L)),
         new OptionalAnswer.Kind(ChatKind.CHANNEL),

@@ -5,6 +5,7 @@ import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -59,7 +60,14 @@ public final class SampleRecords {
         hello,
         sign(signed -> Message.group(group, ChatKind.GROUP, 0, "to all", control, signed)),
         sign(signed -> Message.group(group, ChatKind.GROUP, 4, "", control, signed)),
+        directed(Directive.to(List.of(friend, author()))),
+        directed(Directive.erases(List.of(group, create.key()))),
+        directed(Directive.until(Directive.MAX_UNTIL)),
         largest());
+  }
+
+  private Message directed(Directive directive) {
+    return sign(signed -> Message.dialog(friend, 1, "directed", Bytes.EMPTY, directive, signed));
   }
 
   private MemberOp add(MemberOp create, Address target, Role role, Terms terms) {

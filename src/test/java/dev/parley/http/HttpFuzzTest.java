@@ -68,15 +68,23 @@ class HttpFuzzTest {
         Message.dialog(user.address(), 0, "else", Bytes.EMPTY, user.unsigned(user.ts));
     String dialog = "/dialogs/" + user.address();
     String group = "/groups/" + Hash.of(new byte[32]);
+    String conditional =
+        """
+        {"text":"a","to":["%1$s"],"if":{"ops":"%3$s","roster":"%3$s","record":"%2$s",\
+        "identities":[{"address":"%1$s","ts":1,"digest":"%2$s"}]}}"""
+            .formatted(user.address(), message.key(), "0".repeat(32));
+    String erasing = "{\"msg_type\":13,\"erases\":[\"" + message.key() + "\"]}";
     return List.of(
+        post(user, message, "POST", dialog + "/messages", conditional),
+        post(user, message, "POST", dialog + "/control", erasing),
         post(user, message, "POST", dialog + "/messages", "{\"text\":\"hi\",\"msg_type\":1}"),
         post(user, message, "POST", dialog + "/control", "{\"msg_type\":1,\"control\":\"AA==\"}"),
         post(user, message, "POST", dialog + "/messages/read", "{\"position\":\"12\"}"),
-        post(user, message, "POST", group + "/messages", "{\"text\":\"\\u00e9\"}"),
+        post(user, message, "POST", group + "/messages", "{\"text\":\"\\u00e9\",\"until\":9}"),
         post(user, message, "POST", group + "/ops?wait=committed", "{\"ops\":[{\"op\":\"add\"}]}"),
         post(user, message, "PUT", "/identity", "{\"blob\":\"AAAA\"}"),
         post(user, message, "DELETE", group + "/membership", ""),
-        post(user, message, "GET", dialog + "/messages?limit=3&order=asc", ""),
+        post(user, message, "GET", dialog + "/messages?limit=3&order=asc&to=" + user.address(), ""),
         post(user, message, "GET", "/conversations?after=00", ""),
         post(user, message, "GET", "/docs/protocol/records", ""),
         post(user, message, "OPTIONS", "/conversations", ""));

@@ -8,9 +8,13 @@ import dev.parley.http.TestUser.Reply;
 import dev.parley.http.push.PushOptions;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
@@ -159,6 +163,44 @@ class PushTest {
     markRead(alice, last);
     await().until(() -> alice.news().isEmpty());
     alice.getsNoneBy(change, marker);
+  }
+
+  @Test
+  void the_delete_of_the_text_in_a_notification_notifies() {
+    Notified alice = Notified.at(service, node, "/alice");
+    TestUser friend = alice.friend();
+    markRead(alice, alice.write());
+    String id = alice.write().json().getString("msg_id");
+    await().until(() -> alice.news().encode().contains(id));
+    // The earlier pushes have arrived after this.
+    Notified.at(service, node, "/marker").writeAndAwait();
+    long before = alice.count();
+
+    friend.send(friend.message(alice.user().address(), Directive.erases(List.of(Hash.parse(id)))));
+
+    await().until(() -> alice.count() > before);
+  }
+
+  @Test
+  void addressed_messages_and_responses_send_no_notification() {
+    Notified alice = Notified.at(service, node, "/alice");
+    Notified marker = Notified.at(service, node, "/marker");
+    TestUser admin = alice.friend();
+    Hash channel =
+        admin.found(ChatKind.CHANNEL, Terms.NONE.with(Term.RESPONSES), alice.user(), bob);
+    alice.user().markGroup(channel, 1);
+    Message news = admin.message(channel, ChatKind.CHANNEL, Directive.NONE);
+    admin.send(news);
+    await().until(() -> alice.news().encode().contains(news.key().toHex()));
+    Directive toAlice = Directive.to(List.of(alice.user().address()));
+
+    alice.getsNoneBy(
+        () -> {
+          Reply grant = admin.send(admin.message(channel, ChatKind.CHANNEL, toAlice));
+          Reply response = bob.sendTo(channel, ChatKind.CHANNEL, "me too");
+          assertThat(List.of(grant, response)).allMatch(reply -> reply.status() == 202);
+        },
+        marker);
   }
 
   @Test

@@ -48,6 +48,7 @@ class OldDirectoriesTest {
 
   private static final int FIRST_FORMAT = 8;
   private static final int FIRST_WITH_FILES = 9;
+  private static final int FIRST_WITH_DIRECTIVES = 10;
 
   @TempDir Path data;
 
@@ -73,10 +74,13 @@ class OldDirectoriesTest {
     node = await(Parley.create(vertx, TestNetwork.options(data).withClock(clock)));
     try {
       assertThat(node.peerId()).hasToString(value(sample, "node"));
-      assertNetwork();
+      assertNetwork(format >= FIRST_WITH_DIRECTIVES ? 4 : 3);
       assertChats();
       if (format >= FIRST_WITH_FILES) {
         assertFiles();
+      }
+      if (format >= FIRST_WITH_DIRECTIVES) {
+        assertDirectives();
       }
     } finally {
       await(node.close());
@@ -86,13 +90,13 @@ class OldDirectoriesTest {
     assertThat(SampleMail.read(vertx, data)).containsExactly(SampleMail.LETTER);
   }
 
-  private void assertNetwork() {
+  private void assertNetwork(int people) {
     NetworkClient admin = NetworkClient.of(client(ADA));
     Network network = await(admin.get());
     assertThat(network.name()).isEqualTo("Riverside");
     assertThat(network.settings()).isEqualTo(SampleDirectory.SETTINGS);
     assertThat(network.isAdmin()).isTrue();
-    assertThat(await(admin.colleagues())).hasSize(3);
+    assertThat(await(admin.colleagues())).hasSize(people);
     assertThat(await(client(ADA).identity(BEN.address())).orElseThrow().blob())
         .isEqualTo(SampleDirectory.BENS_IDENTITY);
     assertThatThrownBy(() -> await(client(CEM).conversations(10, null)))
@@ -117,6 +121,16 @@ class OldDirectoriesTest {
     NodeFiles files = new NodeFiles(vertx, node);
     files.awaitFile(SampleDirectory.FILE);
     assertThat(files.live(SampleDirectory.WITHDRAWN)).isNull();
+  }
+
+  private void assertDirectives() {
+    ParleyClient dan = client(SampleDirectory.DAN);
+    Recipient self = new Recipient.Peer(SampleDirectory.DAN.address());
+    assertThat(texts(dan, self)).containsExactly("until", "erases");
+    MessageFilter toDan = MessageFilter.latest(10).addressedTo(SampleDirectory.DAN.address());
+    assertThat(await(dan.messages(self, toDan)).messages())
+        .map(Message::text)
+        .containsExactly("to");
   }
 
   private List<String> disagreements() {

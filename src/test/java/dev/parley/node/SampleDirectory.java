@@ -2,6 +2,8 @@ package dev.parley.node;
 
 import static dev.parley.Wait.await;
 
+import dev.parley.bus.Submission;
+import dev.parley.client.Author;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
@@ -14,10 +16,15 @@ import dev.parley.demos.mail.SampleMail;
 import dev.parley.files.SampleFile;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Ids;
+import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.NetworkSettings;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
+import dev.parley.protocol.SigningString;
 import dev.parley.protocol.Term;
 import dev.parley.protocol.Terms;
 import dev.parley.store.db.DirectoryDump;
@@ -30,6 +37,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -45,6 +53,10 @@ final class SampleDirectory {
 
   /** Was removed from the network. */
   static final SigningKey CEM = key(3);
+
+  static final SigningKey DAN = key(4);
+
+  private static final Bytes NONCE = Bytes.of(new byte[16]);
 
   static final Bytes BENS_IDENTITY = Bytes.of(new byte[] {1, 2, 3});
   static final NetworkSettings SETTINGS = new NetworkSettings(90, 30, 5_000_000, 1_000_000);
@@ -66,6 +78,7 @@ final class SampleDirectory {
       try (TestNetwork network = TestNetwork.found(vertx, directory)) {
         fill(network);
         addFiles(new NodeFiles(vertx, network.first()));
+        addDirectives(network);
         lines.add("time " + System.currentTimeMillis());
         lines.add("node " + network.first().peerId());
       }
@@ -110,6 +123,39 @@ final class SampleDirectory {
     node.put(FILE);
     node.announce(ADA, WITHDRAWN, WITHDRAWN.size(), Duration.ZERO);
     node.announce(ADA, WITHDRAWN, 0, Duration.ZERO);
+  }
+
+  /** Since format 10. Dan's chats are in nobody else's inbox. */
+  private static void addDirectives(TestNetwork network) {
+    network.byRoot(OpType.ADD, DAN.address(), Role.MEMBER, Terms.NONE);
+    ParleyClient dan = network.client(network.first(), DAN);
+    Recipient self = new Recipient.Peer(DAN.address());
+    Hash erased = send(dan, self, "erased").key();
+    Map<String, Directive> directives = new LinkedHashMap<>();
+    directives.put("to", Directive.to(List.of(DAN.address())));
+    directives.put("erases", Directive.erases(List.of(erased)));
+    directives.put("until", Directive.until(System.currentTimeMillis() + Hlc.DAY_MS));
+    directives.forEach(
+        (text, directive) ->
+            await(dan.send(self, Draft.text(text).with(directive), WriteConcern.COMMITTED)));
+    MemberOp channel =
+        new Author(DAN, SigningString.PLAIN, network.first().peerId())
+            .record(
+                System.currentTimeMillis(),
+                signed ->
+                    MemberOp.of(
+                        Ids.groupChat(DAN.address(), ChatKind.CHANNEL, NONCE),
+                        DAN.address(),
+                        OpType.CREATE,
+                        Role.ADMIN,
+                        ChatKind.CHANNEL,
+                        NONCE,
+                        "News",
+                        List.of(),
+                        Terms.NONE.with(Term.RESPONSES),
+                        signed));
+    Submission create = new Submission(List.of(channel), Submission.Source.LOCAL, true);
+    network.ask(network.first().addresses().writer(), create);
   }
 
   private static Receipt send(ParleyClient client, Recipient to, String text) {

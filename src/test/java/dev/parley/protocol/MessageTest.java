@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.base.Malformed;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,10 @@ class MessageTest {
             255,
             "x".repeat(Limits.TEXT_BYTES),
             Bytes.of(new byte[Limits.CONTROL_BYTES]),
+            Directive.erases(
+                Stream.generate(new RandomRecords(1)::hash)
+                    .limit(Limits.DIRECTIVE_ENTRIES)
+                    .toList()),
             signed);
 
     assertThat(RecordCodec.encode(message)).hasSizeLessThanOrEqualTo(Limits.RECORD_BYTES);

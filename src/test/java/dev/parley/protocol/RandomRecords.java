@@ -31,8 +31,18 @@ public final class RandomRecords {
     Bytes control = withControl ? bytes(1 + random.nextInt(300)) : Bytes.EMPTY;
     int type = random.nextInt(256);
     return kind == ChatKind.DM
-        ? Message.dialog(address(), type, text, control, signed())
-        : Message.group(hash(), kind, type, text, control, signed());
+        ? Message.dialog(address(), type, text, control, directive(), signed())
+        : Message.group(hash(), kind, type, text, control, directive(), signed());
+  }
+
+  private Directive directive() {
+    int entries = 1 + random.nextInt(Limits.DIRECTIVE_ENTRIES);
+    return switch (random.nextInt(6)) {
+      case 0 -> Directive.to(Stream.generate(this::address).limit(entries).toList());
+      case 1 -> Directive.erases(Stream.generate(this::hash).limit(entries).toList());
+      case 2 -> Directive.until(1 + number() % Directive.MAX_UNTIL);
+      default -> Directive.NONE;
+    };
   }
 
   public MemberOp memberOp() {

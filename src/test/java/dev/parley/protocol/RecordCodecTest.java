@@ -61,7 +61,7 @@ class RecordCodecTest {
   void the_fields_are_those_of_the_specification(Domain domain) throws Exception {
     String own =
         switch (domain) {
-          case MESSAGES -> "msg_id chat_id kind peer msg_type text control";
+          case MESSAGES -> "msg_id chat_id kind peer msg_type text control to erases until";
           case MEMBERS -> "chat_id target op_type role kind nonce title prev terms";
           case IDENTITY -> "blob";
           case READS -> "chat_id position";

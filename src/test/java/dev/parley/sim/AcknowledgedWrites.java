@@ -7,6 +7,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.protocol.SignedRecord;
@@ -19,6 +20,8 @@ import java.util.function.ToLongFunction;
 
 /** What a store has promised, and whether it keeps it. */
 final class AcknowledgedWrites {
+
+  private static final long MOST_SKEW_MILLIS = 20_000;
 
   private final World world;
   private final String who;
@@ -99,12 +102,21 @@ final class AcknowledgedWrites {
           .forEach(
               record -> {
                 boolean aged = Hlc.physicalMs(record.hlc()) < cutoffs.applyAsLong(domain);
-                if (!aged && !keeps(record, held.get(record.key())) && !purged.test(record)) {
+                boolean mayLack = aged || mayBeDeleted(record);
+                if (!mayLack && !keeps(record, held.get(record.key())) && !purged.test(record)) {
                   String what = domain.kind() + " that " + who + " has acknowledged";
                   broken("lacks at " + where + " a " + what, record.key());
                 }
               });
     }
+  }
+
+  /** A node whose clock is ahead deletes a disappearing message early. */
+  private boolean mayBeDeleted(SignedRecord record) {
+    long aheadMs = world.plan.has(Plan.Trait.HOUR) ? Hlc.HOUR_MS : MOST_SKEW_MILLIS;
+    return record instanceof Message message
+        && (world.authorship.isDeleted(message)
+            || message.directive().hasPassed(world.wallClock() + aheadMs));
   }
 
   private Map<Hash, SignedRecord> held(InlineStore store, Domain domain) {

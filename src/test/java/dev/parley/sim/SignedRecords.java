@@ -1,7 +1,9 @@
 package dev.parley.sim;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
@@ -31,11 +33,26 @@ final class SignedRecords {
     }
   }
 
+  private record Delete(Address author, Hash chat, Hash id) {}
+
   private final Set<Act> acts = new HashSet<>();
+  private final Set<Delete> deletes = new HashSet<>();
 
   <R extends SignedRecord> R note(R record) {
     acts.add(Act.of(record));
+    if (record instanceof Message message) {
+      for (Hash id : message.directive().erases()) {
+        deletes.add(new Delete(message.author(), message.chat(), id));
+      }
+    }
     return record;
+  }
+
+  /** Whether its author has signed a delete that nodes obey. */
+  boolean isDeleted(Message message) {
+    return message.directive().to().isEmpty()
+        && message.directive().erases().isEmpty()
+        && deletes.contains(new Delete(message.author(), message.chat(), message.key()));
   }
 
   boolean isSigned(SignedRecord record) {

@@ -2,6 +2,7 @@ package dev.parley.sim;
 
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.FileRecord;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
@@ -15,11 +16,14 @@ import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
+import dev.parley.protocol.Term;
+import dev.parley.protocol.Terms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** People who know nothing of the network's troubles, and what they might want to sign next. */
 final class SimUsers {
@@ -27,13 +31,17 @@ final class SimUsers {
   private static final int COUNT = 6;
   private static final int MOST_GROUPS = 5;
   private static final int MOST_TEXT = 400;
+  private static final int MOST_LIFE_MILLIS = 60_000;
 
   private final Random random;
   private final boolean large;
   private final SignedRecords authorship;
   private final List<SimUser> users = new ArrayList<>();
   private final List<Group> groups = new ArrayList<>();
+  private final List<Written> written = new ArrayList<>();
   private int said;
+
+  private record Written(SimUser author, Message message) {}
 
   private record Group(Hash chat, ChatKind kind, SimUser creator) {}
 
@@ -70,17 +78,54 @@ final class SimUsers {
 
   /** Something to say. */
   SignedRecord message(NodeId node, long ts) {
+    Written next = !written.isEmpty() && random.nextInt(8) == 0 ? delete(node, ts) : text(node, ts);
+    written.add(next);
+    return next.message();
+  }
+
+  private Written text(NodeId node, long ts) {
     SimUser author = anybody();
     String text = "%d %s".formatted(said++, "x".repeat(random.nextInt(mostText())));
     Bytes control = random.nextInt(4) == 0 ? bytes(64) : Bytes.EMPTY;
     int type = random.nextInt(3);
+    Directive directive = directive(ts);
+    Function<Signed, Message> content;
     if (groups.isEmpty() || random.nextInt(3) == 0) {
       SimUser peer = anybody();
-      return sign(author, node, ts, by -> Message.dialog(peer.address(), type, text, control, by));
+      content = by -> Message.dialog(peer.address(), type, text, control, directive, by);
+    } else {
+      Group group = anyGroup();
+      content = by -> Message.group(group.chat(), group.kind(), type, text, control, directive, by);
     }
-    Group group = anyGroup();
-    return sign(
-        author, node, ts, by -> Message.group(group.chat(), group.kind(), type, text, control, by));
+    return new Written(author, sign(author, node, ts, content));
+  }
+
+  private Directive directive(long ts) {
+    return switch (random.nextInt(8)) {
+      case 0 -> Directive.to(Stream.generate(() -> anybody().address()).limit(3).toList());
+      case 1 -> Directive.until(ts + random.nextInt(MOST_LIFE_MILLIS));
+      default -> Directive.NONE;
+    };
+  }
+
+  /** Names one of the latest messages, which may be on its way, and any other, whoever wrote it. */
+  private Written delete(NodeId node, long ts) {
+    Written own = written.get(Math.max(0, written.size() - 1 - random.nextInt(20)));
+    Message target = own.message();
+    Hash other = written.get(random.nextInt(written.size())).message().key();
+    Directive erases = Directive.erases(List.of(target.key(), other));
+    Function<Signed, Message> content =
+        by ->
+            Message.checked(
+                target.chat(),
+                target.kind(),
+                target.peer(),
+                13,
+                new byte[0],
+                Bytes.EMPTY,
+                erases,
+                by);
+    return new Written(own.author(), sign(own.author(), node, ts, content));
   }
 
   /** Picks a chat for a file, and returns what makes its records of any size. */
@@ -105,11 +150,27 @@ final class SimUsers {
   private SignedRecord create(NodeId node, long ts) {
     SimUser creator = anybody();
     Bytes nonce = Bytes.of(drawn(Limits.NONCE_BYTES));
-    ChatKind kind = random.nextInt(4) == 0 ? ChatKind.CHANNEL : ChatKind.GROUP;
+    ChatKind kind = random.nextInt(3) == 0 ? ChatKind.CHANNEL : ChatKind.GROUP;
     Group group = new Group(Ids.groupChat(creator.address(), kind, nonce), kind, creator);
     groups.add(group);
     String title = "group " + groups.size();
-    return sign(creator, node, ts, by -> MemberOp.create(kind, nonce, title, by));
+    Terms terms = random.nextBoolean() ? Terms.NONE : Terms.NONE.with(Term.RESPONSES);
+    return sign(
+        creator,
+        node,
+        ts,
+        by ->
+            MemberOp.of(
+                group.chat(),
+                by.author(),
+                OpType.CREATE,
+                Role.ADMIN,
+                kind,
+                nonce,
+                title,
+                List.of(),
+                terms,
+                by));
   }
 
   /** Mostly by the creator, who is an admin until somebody removes it. */

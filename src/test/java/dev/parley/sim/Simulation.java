@@ -5,6 +5,7 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.sync.RangeDigest;
 import dev.parley.sim.Plan.Trait;
@@ -279,7 +280,13 @@ public final class Simulation {
   private boolean allEqual() {
     return world.honestUp().size() == world.honest().size()
         && world.honest().stream().noneMatch(machine -> machine.store().isPurging())
-        && world.honest().stream().map(this::digests).distinct().count() == 1;
+        && world.honest().stream().map(this::digests).distinct().count() == 1
+        && world.honest().stream().noneMatch(this::holdsDisappeared);
+  }
+
+  private boolean holdsDisappeared(SimMachine machine) {
+    return StoreSnapshot.records(machine.store(), Domain.MESSAGES, 0).stream()
+        .anyMatch(record -> ((Message) record).directive().hasPassed(world.wallClock()));
   }
 
   private List<RangeDigest> digests(SimMachine machine) {

@@ -3,6 +3,7 @@ package dev.parley.sim;
 import dev.parley.libp2p.Loop;
 import dev.parley.libp2p.sim.SimNetwork;
 import dev.parley.libp2p.sim.VirtualTime;
+import dev.parley.protocol.Hlc;
 import dev.parley.sim.Plan.Trait;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,9 +41,9 @@ final class World {
     network = new SimNetwork(time, plan.network());
     loop = time.loop(() -> wallOffset);
     wallOffset = random.nextInt(DAY_MILLIS);
-    if (plan.has(Trait.MIDNIGHT)) {
-      wallOffset += DAY_MILLIS - wallClock() % DAY_MILLIS - plan.faultyMillis() / 2;
-    }
+    // A whole hour begins in the middle of the faults, so messages disappear.
+    long period = plan.has(Trait.MIDNIGHT) ? DAY_MILLIS : Hlc.HOUR_MS;
+    wallOffset += period - wallClock() % period - plan.faultyMillis() / 2;
     chronicle = new SimulationLog(time, network.trace());
     this.directory = directory;
   }

@@ -61,6 +61,9 @@ class EventHistoriesTest {
   /** The steps in which a message became visible. */
   private final Map<Hash, List<Integer>> appearances = new HashMap<>();
 
+  /** The addressed messages of each step, if they were new. */
+  private final List<List<Message>> addressed = new ArrayList<>();
+
   static LongStream seeds() {
     return LongStream.range(0, Integer.getInteger("parley.histories", TestSize.of(4, 8)));
   }
@@ -95,6 +98,8 @@ class EventHistoriesTest {
     Map<Address, Map<Hash, Role>> before = new HashMap<>();
     streams.forEach(stream -> before.put(stream.user, roles(stream.user)));
     streams.forEach(stream -> stream.events.clear());
+    boolean isNew = store.database.get(Column.SEEN_MSG, record.key().view()) == null;
+    addressed.add(isNew && isAddressed(record) ? List.of((Message) record) : List.of());
     store.apply(List.of(record), Source.REPLICA);
     feed.advance();
     Map<Hash, Set<Hash>> now = readVisible();
@@ -115,11 +120,37 @@ class EventHistoriesTest {
         assertThat(told).hasSameSizeAs(expected);
       }
       learnsHisRoles(stream, roles);
+      getsWhatIsAddressedToHim(stream, step);
     }
     appeared(now, chat -> true)
         .forEach(
             message -> appearances.computeIfAbsent(message, first -> new ArrayList<>()).add(step));
     visible = now;
+  }
+
+  private void getsWhatIsAddressedToHim(TestStream stream, int from) {
+    List<Hash> expected =
+        addressed.stream()
+            .skip(from)
+            .flatMap(List::stream)
+            .filter(message -> message.directive().to().contains(stream.user))
+            .filter(message -> isInChat(stream.user, message))
+            .map(Message::key)
+            .toList();
+    assertThat(stream.events.stream().map(Event::record).filter(EventHistoriesTest::isAddressed))
+        .map(SignedRecord::key)
+        .isEqualTo(expected);
+  }
+
+  private boolean isInChat(Address user, Message message) {
+    return message.kind() == ChatKind.DM
+        ? user.equals(message.author()) || user.equals(message.peer())
+        : store.inbox(user).stream()
+            .anyMatch(row -> row.chat().equals(message.chat()) && row.kind() == message.kind());
+  }
+
+  private static boolean isAddressed(SignedRecord record) {
+    return record instanceof Message message && message.directive().isAddressed();
   }
 
   private static List<Hash> without(List<Hash> messages, Map<Hash, Set<Hash>> known) {
@@ -178,6 +209,7 @@ class EventHistoriesTest {
     }
     List<Hash> told = new ArrayList<>(messages(stream));
     assertThat(told).containsAll(expected);
+    getsWhatIsAddressedToHim(stream, from);
     told.removeAll(repeated);
     expected.removeAll(repeated);
     assertThat(told).containsExactlyInAnyOrderElementsOf(expected);
@@ -190,7 +222,7 @@ class EventHistoriesTest {
   private static List<Hash> messages(TestStream stream) {
     return stream.events.stream()
         .map(Event::record)
-        .filter(Message.class::isInstance)
+        .filter(record -> record instanceof Message && !isAddressed(record))
         .map(SignedRecord::key)
         .toList();
   }
@@ -213,7 +245,8 @@ class EventHistoriesTest {
     try (RocksIterator rows = store.database.scan(Column.MESSAGES)) {
       for (rows.seekToFirst(); rows.isValid(); rows.next()) {
         Message message = MessageValue.decode(rows.key(), rows.value());
-        if (message.kind() == ChatKind.DM || Visibility.isVisible(store.database, message)) {
+        if (!isAddressed(message)
+            && (message.kind() == ChatKind.DM || Visibility.isVisible(store.database, message))) {
           readable.computeIfAbsent(message.chat(), absent -> new HashSet<>()).add(message.key());
         }
       }

@@ -10,6 +10,7 @@ import dev.parley.bus.Outcome.Status;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.Warning;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Ids;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.PerfContext;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
@@ -152,6 +155,48 @@ class ExpiryTest {
     await().until(() -> count() == 8 * batch);
     await(running.undeployWriter());
     assertThat(store.verify()).isEmpty();
+  }
+
+  @Test
+  void a_running_node_deletes_a_message_at_the_whole_hour_after_its_until() {
+    for (long until : List.of(NOW + 1, NOW + Hlc.HOUR_MS + 1, NOW + 2 * Hlc.HOUR_MS + 1)) {
+      store.local(
+          Records.with(Records.dialog(user(0), user(1), "hi", NOW), Directive.until(until)));
+    }
+    store.nowMs = NOW + 2 * Hlc.HOUR_MS - 1;
+    RunningStore running = run();
+    running.expireNow();
+    await().until(() -> count() == 2);
+
+    store.nowMs++;
+
+    await().until(() -> count() == 1);
+    await(running.undeployWriter());
+    assertThat(store.verify()).isEmpty();
+  }
+
+  @Test
+  void the_next_run_is_at_once_if_an_hour_has_begun_during_the_last() throws RocksDBException {
+    store.nowMs = NOW + Hlc.HOUR_MS - 5;
+    store.writes.expire(EVERYTHING);
+    assertThat(store.writes.msToNextExpiry()).isEqualTo(5);
+    store.nowMs += 10;
+    assertThat(store.writes.msToNextExpiry()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void messages_with_directives_leave_no_rows_when_they_disappear_or_expire(long seed)
+      throws RocksDBException {
+    store.apply(Records.random(seed, 400), Source.REPLICA);
+    for (long time : List.of(NOW + Hlc.HOUR_MS, LATER + Hlc.DAY_MS)) {
+      long before = count();
+      store.nowMs = time;
+      while (store.writes.expire(7) > 0) {}
+      assertThat(count()).isLessThan(before);
+      assertThat(store.verify()).isEmpty();
+    }
+    assertThat(count()).isZero();
   }
 
   @Test

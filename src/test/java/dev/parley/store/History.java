@@ -34,6 +34,7 @@ public final class History {
   public static final int USERS = 5;
   public static final int GROUPS = 4;
 
+  private static final int WITH_RESPONSES = 3;
   private static final int HOURS = 5;
   private static final long HOUR_MS = 3_600_000;
 
@@ -44,8 +45,11 @@ public final class History {
     random = new Random(seed);
     for (int number = 0; number < GROUPS; number++) {
       long ts = time();
-      records.add(
-          Records.create(user(number), number, kind(number), "t" + number, ts).stamped(near(ts)));
+      MemberOp create =
+          number == WITH_RESPONSES
+              ? Records.createWithResponses(user(number), number, ts)
+              : Records.create(user(number), number, kind(number), "t" + number, ts);
+      records.add(create.stamped(near(ts)));
     }
     while (records.size() < count) {
       records.add(random.nextInt(12) == 0 ? copy() : one());
@@ -53,7 +57,7 @@ public final class History {
   }
 
   static ChatKind kind(int group) {
-    return group == 1 ? ChatKind.CHANNEL : ChatKind.GROUP;
+    return group == 1 || group == WITH_RESPONSES ? ChatKind.CHANNEL : ChatKind.GROUP;
   }
 
   public static Hash group(int number) {
@@ -68,13 +72,15 @@ public final class History {
     int form = random.nextInt(20);
     if (form < 8) {
       int type = random.nextInt(4) == 0 ? 1 + random.nextInt(200) : 0;
-      return Message.dialog(other, type, "d" + ts, Bytes.EMPTY, Records.signed(author, ts))
-          .stamped(near(ts));
+      Message message =
+          Message.dialog(other, type, "d" + ts, Bytes.EMPTY, Records.signed(author, ts));
+      return Records.varied(message, random, records).stamped(near(ts));
     } else if (form < 14) {
       // Now and then of the wrong kind, or to a dialog as if it were a group.
       Hash chat = random.nextInt(10) == 0 ? Ids.dmChat(author, other) : group(number);
       ChatKind kind = random.nextInt(10) == 0 ? ChatKind.CHANNEL : kind(number);
-      return Records.toGroup(author, chat, kind, "g" + ts, ts).stamped(near(ts));
+      Message message = Records.toGroup(author, chat, kind, "g" + ts, ts);
+      return Records.varied(message, random, records).stamped(near(ts));
     } else if (form < 17) {
       Hash chat = random.nextBoolean() ? group(number) : Ids.dmChat(author, other);
       long position = Math.min(near(time()), Hlc.of(ts, 0));
@@ -104,8 +110,23 @@ public final class History {
     return Hlc.of(ts + random.nextInt(20_000) - 10_000, random.nextInt(2));
   }
 
-  /** The messages that count, oldest first; of equal stamps the lower id first. */
+  /** The messages that a chat lists, oldest first; of equal stamps the lower id first. */
   public List<Message> visible(Hash chat, ChatKind kind) {
+    boolean takesResponses = chat.equals(group(WITH_RESPONSES));
+    return stored(chat, kind)
+        .filter(message -> !message.directive().isAddressed())
+        .filter(message -> mayWrite(message, kind == ChatKind.CHANNEL && !takesResponses))
+        .toList();
+  }
+
+  /** Those of them that count in an inbox. */
+  public List<Message> withoutResponses(Hash chat, ChatKind kind) {
+    return visible(chat, kind).stream()
+        .filter(message -> mayWrite(message, kind == ChatKind.CHANNEL))
+        .toList();
+  }
+
+  private Stream<Message> stored(Hash chat, ChatKind kind) {
     Map<Hash, Message> kept = new HashMap<>();
     of(Message.class)
         .filter(message -> message.chat().equals(chat))
@@ -116,20 +137,25 @@ public final class History {
                     message,
                     (one, other) -> one.hlc() <= other.hlc() ? one : other));
     return kept.values().stream()
-        .filter(message -> message.kind() == kind && mayWrite(message))
-        .sorted(Comparator.comparingLong(Message::hlc).thenComparing(Message::key))
-        .toList();
+        .filter(message -> message.kind() == kind && !isErased(message))
+        .sorted(Comparator.comparingLong(Message::hlc).thenComparing(Message::key));
   }
 
-  private boolean mayWrite(Message message) {
+  private boolean isErased(Message message) {
+    return message.directive().to().isEmpty()
+        && message.directive().erases().isEmpty()
+        && of(Message.class)
+            .filter(by -> by.author().equals(message.author()) && by.chat().equals(message.chat()))
+            .anyMatch(by -> by.directive().erases().contains(message.key()));
+  }
+
+  private boolean mayWrite(Message message, boolean onlyAdmins) {
     if (message.kind() == ChatKind.DM) {
       return true;
     }
     Membership author = state(message.chat()).membership(message.author());
     Role then = author.roleAt(message.hlc());
-    return message.kind() == ChatKind.CHANNEL
-        ? author.isAdmin() || then == Role.ADMIN
-        : author.isMember() || then != null;
+    return onlyAdmins ? author.isAdmin() || then == Role.ADMIN : author.isMember() || then != null;
   }
 
   public GroupState state(Hash chat) {
@@ -159,7 +185,9 @@ public final class History {
         .filter(record -> record.author().equals(user))
         .anyMatch(
             record ->
-                record instanceof Message message && message.chat().equals(chat)
+                record instanceof Message message
+                        && message.chat().equals(chat)
+                        && !message.directive().isAddressed()
                     || record instanceof ReadMark mark && mark.chat().equals(chat)
                     || record instanceof MemberOp op && op.chat().equals(chat) && !isLeaving(op));
   }

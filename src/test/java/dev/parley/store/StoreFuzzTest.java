@@ -79,6 +79,8 @@ class StoreFuzzTest {
       queries.add(new Query.IdentityOf(user(number)));
       Hash dialog = Ids.dmChat(user(0), user(number));
       queries.add(new Query.Messages(user(0), dialog, user(number), MessageRange.latest(50)));
+      queries.add(
+          new Query.Messages(user(0), dialog, user(number), MessageRange.latest(50), user(1)));
     }
     for (int number = 0; number < 2; number++) {
       Hash group = Records.group(user(number), number);

@@ -138,6 +138,26 @@ class InboxReadsTest {
   }
 
   @Test
+  void a_thousand_responses_leave_the_line_of_a_channel_as_it_is() {
+    Hash channel = Records.group(bob, 1, ChatKind.CHANNEL);
+    store.local(Records.createWithResponses(bob, 1, NOW));
+    for (Address member : List.of(alice, user(3))) {
+      store.local(Records.op(bob, channel, OpType.ADD, member, Role.MEMBER, ChatKind.CHANNEL, NOW));
+    }
+    store.local(Records.toGroup(bob, channel, ChatKind.CHANNEL, "news", NOW));
+    Line before = line(store.inbox(alice).get(0), alice);
+    List<Message> responses = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      responses.add(Records.toGroup(user(3), channel, ChatKind.CHANNEL, "x".repeat(500) + i, NOW));
+    }
+
+    assertThat(store.apply(responses, Source.LOCAL)).allMatch(one -> one.refusal() == null);
+
+    assertThat(line(store.inbox(alice).get(0), alice)).isEqualTo(before);
+    assertUnread(alice, 1, false);
+  }
+
+  @Test
   void messages_from_before_a_user_joined_are_not_unread() {
     Hash group = Records.group(bob, 1);
     store.local(Records.create(bob, 1, ChatKind.GROUP, "Crew", NOW));
@@ -250,7 +270,7 @@ class InboxReadsTest {
         Membership member = state.membership(user);
         if (member.isMember()) {
           ChatKind kind = state.group().kind();
-          List<Message> messages = history.visible(chat, kind);
+          List<Message> messages = history.withoutResponses(chat, kind);
           String title = state.group().title();
           lines.add(expected(history, user, chat, kind, null, title, messages, member.since()));
         }

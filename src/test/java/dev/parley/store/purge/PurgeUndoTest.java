@@ -7,11 +7,14 @@ import static dev.parley.store.purge.PrivateStore.CLEO;
 import static dev.parley.store.purge.PrivateStore.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.SignedRecord;
@@ -54,6 +57,28 @@ class PurgeUndoTest {
             .toList();
     club.store.apply(records, Source.REPLICA);
     return records.toArray(SignedRecord[]::new);
+  }
+
+  @Test
+  void an_undo_brings_back_addressed_and_erasing_messages_but_keeps_no_erased_one() {
+    Message text = dialog(BEN, CLEO, "deleted later", club.tick());
+    Message early = dialog(BEN, CLEO, "deleted early", club.tick());
+    Message grant = Records.with(text, Directive.to(List.of(CLEO)));
+    Message eraser = Records.erasing(List.of(early), club.tick());
+    List.of(text, early, eraser).forEach(club::receive);
+    long before = club.bytesOf(BEN);
+    club.receive(grant);
+    assertThat(club.bytesOf(BEN)).isGreaterThan(before);
+    club.purge(Terms.NONE.with(Term.CHATS, text.chat()));
+    assertThat(club.bytesOf(BEN)).isZero();
+
+    club.undoAda();
+    club.receive(Records.erasing(List.of(text), club.tick()));
+    club.finish();
+
+    assertThat(club.served(text, early, grant, eraser)).containsExactly(grant, eraser);
+    assertThat(club.offer(early).refusal()).isEqualTo(Refusal.ERASED);
+    assertThat(club.undoFiles()).isEmpty();
   }
 
   @Test
