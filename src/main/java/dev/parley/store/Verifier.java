@@ -59,6 +59,10 @@ public final class Verifier {
   private final AuthorCheck authors;
   private long records;
   private long derivedRows;
+
+  /** A checksum of the ids that messages erase, less those that rows count. It needs no memory. */
+  private long erasersLeft;
+
   private long disagreements;
 
   private Verifier(Database database, Predicate<SignedRecord> signature, Listener listener) {
@@ -118,6 +122,8 @@ public final class Verifier {
     }
     each(Column.TIMELINE, this::timeline);
     each(Column.DIRECTIVES, this::directive);
+    expect(
+        erasersLeft == 0, Column.DIRECTIVES, new byte[0], "counts other deletes than are stored");
     each(Column.USER_INBOX, this::inbox);
     each(Column.ARRIVALS, this::arrival);
     if (disagreements == 0) {
@@ -258,6 +264,11 @@ public final class Verifier {
 
   private void directive(byte[] key, byte[] value) {
     derivedRows++;
+    if (DirectiveRows.isCount(key)) {
+      expect(value.length == Long.BYTES, Column.DIRECTIVES, key, "has no count");
+      erasersLeft -= Keys.longAt(value, 0) * weight(key);
+      return;
+    }
     StoredMessage held = StoredMessage.find(database, DirectiveRows.idOf(key));
     expect(
         held != null
@@ -267,6 +278,11 @@ public final class Verifier {
         key,
         "has no such message");
     expect(value.length == 0, Column.DIRECTIVES, key, "has a value");
+  }
+
+  /** It is odd, so that every change of a count changes the sum. */
+  private static long weight(byte[] row) {
+    return 2L * Arrays.hashCode(row) + 1;
   }
 
   /** Checks only the format, because the record may have expired or been replaced. */
@@ -328,6 +344,7 @@ public final class Verifier {
       expect(Arrays.equals(key, wanted), Column.MESSAGES, key, "is not in its place");
       record(message, Column.MESSAGES, key, MessageKeys.indexed(message));
       for (byte[] row : DirectiveRows.keysOf(message)) {
+        erasersLeft += DirectiveRows.isCount(row) ? weight(row) : 0;
         expect(
             database.get(Column.DIRECTIVES, row) != null,
             Column.MESSAGES,

@@ -3,7 +3,9 @@ package dev.parley.sim;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.Query;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -58,8 +60,17 @@ final class Memberships {
 
   private static TreeMap<Address, Membership> members(GroupState state) {
     TreeMap<Address, Membership> members = new TreeMap<>(state.users());
-    members.values().removeIf(user -> !user.isMember());
+    members.values().removeIf(user -> !user.isMember() || isOut(user, state));
     return members;
+  }
+
+  /** A link brings no removed key back into a roster. */
+  private static boolean isOut(Membership user, GroupState state) {
+    return state.group().kind() == ChatKind.NETWORK
+        && user.grants().stream().anyMatch(grant -> !grant.isOpen())
+        && user.grants().stream()
+            .filter(Grant::isOpen)
+            .allMatch(grant -> state.limitedOps().contains(grant.place().op()));
   }
 
   private static String shown(InlineStore store, Hash chat, GroupState state) {

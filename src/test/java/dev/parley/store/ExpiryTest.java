@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.OwnJvm;
 import dev.parley.bus.Outcome.Status;
+import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
 import dev.parley.bus.Warning;
 import dev.parley.protocol.Bytes;
@@ -182,6 +183,23 @@ class ExpiryTest {
     assertThat(store.writes.msToNextExpiry()).isEqualTo(5);
     store.nowMs += 10;
     assertThat(store.writes.msToNextExpiry()).isOne();
+  }
+
+  @Test
+  void a_text_is_refused_until_the_last_of_its_deletes_has_expired() throws RocksDBException {
+    Message text = Records.dialog(user(0), user(1), "hi", NOW + Hlc.DAY_MS);
+    store.nowMs = NOW + Hlc.DAY_MS;
+    for (long ts : List.of(OLD, OLD + 1, NOW)) {
+      store.replica(Records.erasing(List.of(text), ts).stamped(Hlc.of(ts, 0)));
+    }
+    Message copy = text.stamped(Hlc.of(NOW + Hlc.DAY_MS, 0));
+
+    store.nowMs = LATER;
+    assertThat(store.writes.expire(EVERYTHING)).isEqualTo(2);
+    assertThat(store.replica(copy).refusal()).isEqualTo(Refusal.ERASED);
+    store.nowMs += Hlc.DAY_MS;
+    assertThat(store.writes.expire(EVERYTHING)).isOne();
+    assertThat(store.replica(copy).status()).isEqualTo(Status.STORED);
   }
 
   @ParameterizedTest

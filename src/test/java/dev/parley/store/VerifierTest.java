@@ -13,6 +13,7 @@ import dev.parley.protocol.Hlc;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.store.rows.Arrival;
 import dev.parley.store.rows.Column;
+import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.MessageKeys;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -172,6 +173,13 @@ class VerifierTest {
     // Rows of other forms are few: they come first.
     Collections.shuffle(rows, random);
     rows.sort((one, other) -> Integer.compare(other.key().length, one.key().length));
+    if (column == Column.DIRECTIVES) {
+      // Each of the three forms has many rows.
+      return List.of(
+          rows.get(0),
+          rows.stream().filter(row -> DirectiveRows.isCount(row.key())).findFirst().get(),
+          rows.get(rows.size() - 1));
+    }
     return rows.subList(0, Math.min(ROWS, rows.size()));
   }
 

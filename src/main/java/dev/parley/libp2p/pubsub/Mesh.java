@@ -133,6 +133,8 @@ final class Mesh {
   /** Handles a PRUNE. */
   void pruned(Peer peer, Prune prune) {
     remove(peer);
+    // The same RPC may have had the peer's subscription. The peer would punish the GRAFT.
+    peer.outbox.cancelGraft(topic);
     peer.parted.set(topic.index());
     long backoff =
         prune.backoffSeconds() == 0

@@ -75,6 +75,11 @@ final class Outbox {
     meshChanges.put(topic, null);
   }
 
+  /** Drops a GRAFT that is not sent yet. */
+  void cancelGraft(JoinedTopic topic) {
+    meshChanges.remove(topic, null);
+  }
+
   void prune(JoinedTopic topic, long backoffSeconds, List<PeerHint> peers) {
     meshChanges.remove(topic);
     meshChanges.put(topic, new PruneOrder(backoffSeconds, peers));

@@ -30,6 +30,7 @@ public final class Batch implements AutoCloseable {
   private final RecentMessagesCache recentMessages;
   private final ArrivalLog arrivals;
   private final AuthorChanges authors;
+  private final EraserCounts erasers;
   private final WriteBatch rows = new WriteBatch();
   private final Set<Bytes> touched = new HashSet<>();
   private final List<RecordChange> changes = new ArrayList<>();
@@ -45,6 +46,7 @@ public final class Batch implements AutoCloseable {
     this.recentMessages = recentMessages;
     this.arrivals = new ArrivalLog(database);
     this.authors = new AuthorChanges(database);
+    this.erasers = new EraserCounts(database);
   }
 
   /** Writes the batch if it changes {@code subject}, so that reads see the changes. */
@@ -124,6 +126,11 @@ public final class Batch implements AutoCloseable {
     authors.add(author, bytes);
   }
 
+  /** Changes how many stored messages erase the message of a row. */
+  void countErasers(byte[] row, int change) {
+    erasers.add(row, change);
+  }
+
   /** Sets who is told of the changed files after each write. */
   public void onFilesChanged(Consumer<FilesChanged> listener) {
     filesListener = listener;
@@ -148,6 +155,7 @@ public final class Batch implements AutoCloseable {
     try {
       if (rows.count() > 0) {
         authors.addTo(this);
+        erasers.addTo(this);
         index.write(rows, changes);
         recentMessages.forget(committing);
         committed.addAll(committing);
@@ -166,6 +174,7 @@ public final class Batch implements AutoCloseable {
     touched.clear();
     changes.clear();
     authors.clear();
+    erasers.clear();
     files.clear();
     anyFile = false;
     committing = new ArrayList<>();

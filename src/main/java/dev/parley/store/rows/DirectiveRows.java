@@ -7,21 +7,22 @@ import dev.parley.protocol.Message;
 import dev.parley.store.db.Database;
 import java.util.List;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
- * The index of the messages that have a {@link Directive}. Its rows have no values, and each key
- * ends with the id of its message:
+ * The index of the messages that have a {@link Directive}:
  *
  * <pre>
  * to       00 place[33] addressee[20] hlc[8] msg_id[32]
- * erases   01 erased_id[32] author[20] chat[32] msg_id[32]
+ * erases   01 erased_id[32] author[20] chat[32]           to count[8]
  * until    02 until[8] msg_id[32]
  * </pre>
+ *
+ * All messages that erase the same one share a row, which counts them. So the check of a new
+ * message is one point lookup. The other rows have no values.
  */
 public final class DirectiveRows {
 
-  /** The length of the prefix in the bloom filter. It covers a place or an erased id. */
+  /** The length of the prefix in the bloom filter. It covers a place. */
   static final int PREFIX = 1 + MessageKeys.PLACE;
 
   private static final byte TO = 0;
@@ -37,6 +38,9 @@ public final class DirectiveRows {
   /** The keys of all rows of a message. */
   public static List<byte[]> keysOf(Message message) {
     Directive directive = message.directive();
+    if (directive.isNone()) {
+      return List.of();
+    }
     Hash id = message.key();
     if (directive.isAddressed()) {
       byte[] place = MessageKeys.place(message);
@@ -48,11 +52,16 @@ public final class DirectiveRows {
       return List.of(MessageKeys.message(new byte[] {UNTIL}, directive.until(), id));
     }
     return directive.erases().stream()
-        .map(erased -> Keys.join(erasing(erased, message.author(), message.chat()), id.view()))
+        .map(erased -> erasing(erased, message.author(), message.chat()))
         .toList();
   }
 
-  /** The id of the message that a row belongs to. */
+  /** Whether a row counts the messages that erase another one. */
+  public static boolean isCount(byte[] key) {
+    return key[0] == ERASES;
+  }
+
+  /** The id of the message that any other row belongs to. */
   public static Hash idOf(byte[] key) {
     return Keys.hash(key, key.length - Hash.LENGTH);
   }
@@ -74,22 +83,26 @@ public final class DirectiveRows {
 
   /** Whether a stored message of this author in this chat names the id in its {@code erases}. */
   public static boolean isErased(Database database, Hash id, Address author, Hash chat) {
-    byte[] prefix = erasing(id, author, chat);
-    try (RocksIterator rows = database.within(Column.DIRECTIVES)) {
-      rows.seek(prefix);
-      return rows.isValid() && Keys.startsWith(rows.key(), prefix);
-    }
+    return database.get(Column.DIRECTIVES, erasing(id, author, chat)) != null;
   }
 
   public static void add(Batch batch, Message message) throws RocksDBException {
     for (byte[] key : keysOf(message)) {
-      batch.put(Column.DIRECTIVES, key, NOTHING);
+      if (isCount(key)) {
+        batch.countErasers(key, 1);
+      } else {
+        batch.put(Column.DIRECTIVES, key, NOTHING);
+      }
     }
   }
 
   public static void remove(Batch batch, Message message) throws RocksDBException {
     for (byte[] key : keysOf(message)) {
-      batch.delete(Column.DIRECTIVES, key);
+      if (isCount(key)) {
+        batch.countErasers(key, -1);
+      } else {
+        batch.delete(Column.DIRECTIVES, key);
+      }
     }
   }
 }

@@ -190,6 +190,15 @@ class MeshTest {
   }
 
   @Test
+  void a_peer_that_subscribes_and_prunes_in_one_rpc_is_not_grafted() {
+    TestPeer peer = TestPeer.of(node);
+    peer.news();
+    peer.say(RawRpcs.all(RawRpcs.subscribe("news"), RawRpcs.prune("news", 20)));
+
+    assertThat(peer.news()).isEmpty();
+  }
+
+  @Test
   void a_prune_without_a_backoff_means_one_minute() {
     TestPeer peer = TestPeer.of(node, "news");
     peer.say(RawRpcs.control(4, new ProtoWriter().text(1, "news")));
