@@ -16,7 +16,7 @@ import dev.parley.protocol.NodeId;
  * @param roster where the writer publishes the {@link Roster}
  * @param events takes {@link EventQuery}s
  * @param arrivals where the writer notifies the event feed of new arrivals; local
- * @param integrity takes {@link CheckTables}
+ * @param integrity takes {@link StoreCondition.CheckTables}
  * @param purged deletes the copies of purged records; a request has no body
  * @param compaction takes a {@link Compaction.Request}, answers the {@link Compaction}
  * @param clocks where the peer-to-peer side publishes {@link PeerClocks}

@@ -62,7 +62,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Storage.Groups.class,
           StoreStats.class,
           StoreCondition.class,
-          CheckTables.class,
+          StoreCondition.CheckTables.class,
           Compaction.class,
           Compaction.Request.class,
           MeshQuery.class,

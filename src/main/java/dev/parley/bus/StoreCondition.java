@@ -57,6 +57,9 @@ public record StoreCondition(
     }
   }
 
+  /** Asks for a check of all tables of the database. It runs in the background. */
+  public record CheckTables() {}
+
   /** Shown while the store does not answer. */
   public static final StoreCondition UNKNOWN =
       new StoreCondition(

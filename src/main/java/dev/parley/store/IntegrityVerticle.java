@@ -1,9 +1,9 @@
 package dev.parley.store;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.CheckTables;
 import dev.parley.bus.NetworkClient;
 import dev.parley.bus.NetworkState;
+import dev.parley.bus.StoreCondition;
 import dev.parley.protocol.Domain;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.TableFile;
@@ -84,13 +84,13 @@ public final class IntegrityVerticle extends VerticleBase {
         ? Future.succeededFuture()
         : vertx
             .eventBus()
-            .<CheckTables>consumer(addresses.integrity())
+            .<StoreCondition.CheckTables>consumer(addresses.integrity())
             .handler(this::checkNow)
             .completion();
   }
 
   /** Begins a round, unless one is under way. */
-  private void checkNow(Message<CheckTables> request) {
+  private void checkNow(Message<StoreCondition.CheckTables> request) {
     if (tables.isEmpty()) {
       database.damage().checking(true, System.currentTimeMillis(), 0, 0);
       vertx.cancelTimer(nextRound);

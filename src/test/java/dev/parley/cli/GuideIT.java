@@ -98,7 +98,7 @@ class GuideIT {
             SampleRecords.file(null, new SampleRecords().ofAllKinds()), StandardCharsets.UTF_8);
 
     assertThat(output(program, blocks(page, "json"))).startsWith("1 records are signed");
-    assertThat(output(program, all)).startsWith("11 records are signed");
+    assertThat(output(program, all)).startsWith("14 records are signed");
     assertThat(output(program, all.replace("to all", "to you"))).startsWith("line 10 is forged");
   }
 

@@ -1,7 +1,7 @@
 package dev.parley.http.operator;
 
 import dev.parley.bus.Addresses;
-import dev.parley.bus.CheckTables;
+import dev.parley.bus.StoreCondition;
 import dev.parley.http.server.Authenticator;
 import dev.parley.http.server.ClientIp;
 import dev.parley.http.server.Endpoint;
@@ -109,7 +109,7 @@ public final class AdminApi {
     }
     SmallBody.empty(call);
     call.then(
-        vertx.eventBus().request(addresses.integrity(), new CheckTables()),
+        vertx.eventBus().request(addresses.integrity(), new StoreCondition.CheckTables()),
         begun -> call.answer(202, new JsonWriter(32).object().field("running", true).end()));
   }
 

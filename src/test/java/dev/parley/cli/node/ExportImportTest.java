@@ -78,13 +78,13 @@ class ExportImportTest {
     Path copy = directory.resolve("copy");
 
     assertThat(succeeds("import", copy, "--from", file))
-        .isEqualTo("new=11 known=0 expired=0 purged=0 refused=0\n");
+        .isEqualTo("new=14 known=0 expired=0 purged=0 refused=0\n");
 
     assertThat(digests(copy)).isEqualTo(digests(source));
     succeeds("verify", copy, "--signatures");
     assertThat(SecretFile.isOpenToOthers(file)).isFalse();
     assertThat(succeeds("import", copy, "--from", file, "--json"))
-        .startsWith("{\"new\":0,\"known\":11,");
+        .startsWith("{\"new\":0,\"known\":14,");
   }
 
   @Test
@@ -94,7 +94,7 @@ class ExportImportTest {
 
     Result result = new Shell().runInto(file.toFile(), "export", "--data=" + source, "--json");
 
-    assertThat(new JsonObject(result.err()).getInteger("records")).isEqualTo(11);
+    assertThat(new JsonObject(result.err()).getInteger("records")).isEqualTo(14);
     succeeds("import", directory.resolve("copy"), "--from", file);
   }
 
@@ -179,10 +179,10 @@ class ExportImportTest {
     Parley node = await(Parley.create(vertx, TestNetwork.options(data)));
     try {
       assertThat(importBytes(data, SampleRecords.file(null, records)).out())
-          .isEqualTo("new=1111 known=0 expired=1 purged=0 refused=0\n");
+          .isEqualTo("new=1114 known=0 expired=1 purged=0 refused=0\n");
 
       assertThat(digests(data)).isEqualTo(digests(source));
-      assertThat(succeeds("import", data, "--from", export(data))).contains("new=0 known=1111");
+      assertThat(succeeds("import", data, "--from", export(data))).contains("new=0 known=1114");
     } finally {
       await(node.close());
     }
