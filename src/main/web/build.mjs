@@ -74,10 +74,11 @@ function licences({ inputs }) {
     .sort()
     .map(name => {
       const read = file => readFileSync(join(home, 'node_modules', name, file), 'utf8');
+      const has = file => existsSync(join(home, 'node_modules', name, file));
       const { version, license } = JSON.parse(read('package.json'));
       // Some packages leave the text of their licence out.
       const kept = join(home, 'licences', `${name}.txt`);
-      const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read('LICENSE');
+      const text = existsSync(kept) ? readFileSync(kept, 'utf8') : read(['LICENSE', 'LICENSE.md'].find(has));
       return `${name} ${version} (${license})\n\n${text.trim()}\n`;
     })
     .join('\n\n');
@@ -119,8 +120,18 @@ async function build(directory) {
     sourcemap: 'external',
     logLevel: 'warning',
   };
+  const { metafile: boxWorker } = await bundle({
+    ...options,
+    entryPoints: ['src/box-worker.ts'],
+    entryNames: '[name]-[hash]',
+    format: 'iife',
+    outdir: directory,
+  });
+  const boxWorkerName = basename(Object.keys(boxWorker.outputs).find(path => !isMap(path)));
+  const define = { BOX_WORKER: JSON.stringify(`client/${boxWorkerName}`) };
   const { metafile } = await bundle({
     ...options,
+    define,
     entryPoints: ['src/main.tsx', 'src/style.css'],
     entryNames: '[name]-[hash]',
     chunkNames: '[name]-[hash]',
@@ -143,7 +154,7 @@ async function build(directory) {
   const others = readdirSync(join(home, 'public')).filter(name => name !== 'index.html');
   const icons = drawIcons();
   for (const [name, bytes] of Object.entries(icons)) writeFileSync(join(directory, name), bytes);
-  const names = [...outputs.map(output => output.name), ...others, ...Object.keys(icons)].sort();
+  const names = [...outputs.map(output => output.name), boxWorkerName, ...others, ...Object.keys(icons)].sort();
   for (const name of others) copyFileSync(join(home, 'public', name), join(directory, name));
 
   const main = built('src/main.tsx');
@@ -167,7 +178,7 @@ async function build(directory) {
     entryPoints: ['src/worker.ts'],
     format: 'iife',
     outdir: directory,
-    define: { FILES: JSON.stringify(hashes) },
+    define: { ...define, FILES: JSON.stringify(hashes) },
   });
   moveSourceMaps(directory);
   writeFileSync(list, [...names, ''].join('\n'));

@@ -141,17 +141,13 @@ export type Problem =
     }
   /** The browser has no room for more. The engine goes on by itself when it has. */
   | { readonly code: 'storage_full' }
-  /** The message was for one person, who has no key or is no longer in the group. */
+  /** The other user of the dialog is out of the network. */
   | { readonly code: 'no_reader' }
   | { readonly code: 'too_long'; readonly bytes: number; readonly limit: number }
-  /**
-   * The message would be sent unencrypted: ask the user, then retry with `plain`. `withdrawn`: there was a key before.
-   */
-  | { readonly code: 'no_key'; readonly withdrawn: boolean; readonly people: readonly Person[] }
-  /** The node has no key of the reader, but it has not fetched everything from the other nodes yet. */
-  | { readonly code: 'catching_up' }
-  /** The group has too many members to encrypt: ask, and call again with `plain`. */
-  | { readonly code: 'too_many' }
+  /** The other user of the dialog has published no key. */
+  | { readonly code: 'no_key'; readonly person: Person }
+  /** `group_full`: a group may not grow beyond `limit` members. `too_many`: it has more than can be encrypted for. */
+  | { readonly code: 'group_full' | 'too_many'; readonly limit: number }
   /** The user's encryption keys were replaced on another device: `account.useWords` or `account.resetEncryptionKey`. */
   | { readonly code: 'keys_replaced'; readonly time: Time }
   /**
@@ -168,7 +164,7 @@ export type Problem =
   | { readonly code: 'file_too_large'; readonly limit: number; readonly names?: readonly string[] }
   | { readonly code: 'too_many_files'; readonly limit: number }
   | { readonly code: 'file_unreadable' }
-  | { readonly code: 'archive_damaged' | 'archive_no_space' }
+  | { readonly code: 'archive_damaged' | 'archive_no_space' | 'archive_outdated' }
   /** The page was closed before a file was encrypted, or the browser has deleted it before it was sent. */
   | { readonly code: 'file_lost' }
   /** A file cannot be loaded or kept, for the reasons that `FileState` has. */
@@ -315,6 +311,8 @@ export interface Conversation {
   readonly mentioned: boolean;
   /** After how many seconds new messages disappear; 0 if they stay. */
   readonly timer: number;
+  /** Whether new members see earlier messages. */
+  readonly history: boolean;
   readonly encryption: Encryption;
   readonly pinned: boolean;
   readonly archived: boolean;
@@ -418,11 +416,12 @@ export interface Deletion {
 }
 
 export type Encryption =
-  /** In a group, `without` are the members who have no key and cannot read it. */
+  /** In a group, `without` are the members who have no key, and cannot read it yet. */
   | { readonly state: 'encrypted'; readonly without: readonly Person[] }
   /** Not known before the node has answered for the first time. */
   | { readonly state: 'unknown' }
-  | { readonly state: 'plain'; readonly reason: 'no_key' | 'key_withdrawn' | 'channel' | 'too_many' };
+  /** The other user of a dialog has no key. Messages wait until there is one. */
+  | { readonly state: 'no_key' };
 
 /** The open conversation. It has separate signals, so that a new message is rendered without the others. */
 export interface Chat {
@@ -481,8 +480,8 @@ export interface Chat {
   send(message: Draft): Promise<MessageId>;
   /** By how many bytes a text is too long for one message; 0 if it fits. */
   excess(text: string): number;
-  /** Retries a failed message; `plain` if the user agreed to send it without encryption. */
-  retry(message: MessageId, plain?: boolean): Promise<void>;
+  /** Retries a failed message. */
+  retry(message: MessageId): Promise<void>;
   /** Deletes a message of the user that failed, or whose file is still being sent. False if the message stays. */
   discard(message: MessageId): Promise<boolean>;
 
@@ -503,14 +502,6 @@ export interface Chat {
   readonly refused: ReadonlySignal<RefusedChange | undefined>;
   dismissRefused(): void;
 
-  /** The people who ask for the keys of earlier messages of this conversation. */
-  readonly asking: ReadonlySignal<readonly Person[]>;
-  /** Asks somebody for the keys of all messages here that this device cannot decrypt. */
-  askForKeys(of: Address): Promise<void>;
-  /** Prepares the keys that `askedBy` asked for, or all keys if there is no such request. Sends nothing yet. */
-  offerKeys(askedBy?: Address): Promise<KeyOffer>;
-  /** Dismisses a key request without an answer. */
-  refuseKeys(to: Address): Promise<void>;
   /** Tells the others that the user is typing. Call it for each keystroke. */
   typed(): void;
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
@@ -523,16 +514,6 @@ export interface Chat {
 /** A message is `missing` if the node does not have it: it has expired, or was lost with the node that took it. */
 export type Copies = 'replicated' | 'missing' | 'unknown';
 
-/** Keys of earlier messages. Only `give` sends them. */
-export interface KeyOffer {
-  /** The number of messages that the keys decrypt, also outside the requested period. None of them is deleted here. */
-  readonly messages: number;
-  /** When the first of them was written. */
-  readonly since: Time;
-  /** May be called for several people. */
-  give(to: Address): Promise<void>;
-}
-
 export interface Draft {
   /** May be empty if there is a file. */
   readonly text: string;
@@ -541,8 +522,6 @@ export interface Draft {
   /** At most 32. */
   readonly files?: readonly NewFile[];
   readonly replyTo?: MessageId;
-  /** The user agreed to send it without encryption. */
-  readonly plain?: boolean;
 }
 
 /** In UTF-16 indexes of the draft's text; `@all` has no address. */
@@ -633,7 +612,6 @@ export interface Message {
   readonly encrypted: boolean;
   /** Set only for the user's own messages. */
   readonly delivery?: Delivery;
-  readonly warning?: Warning;
   /** When it was last edited. */
   readonly edited?: Time;
   /** At most 20, the most used first. */
@@ -683,18 +661,12 @@ export type Content =
   | { readonly type: 'missing' }
   /** Messages of this period had expired before this device could fetch them, if there were any. */
   | ({ readonly type: 'expired' } & Period)
-  /**
-   * `waiting`: the key may still arrive. `no_key`: encrypted for a key that this device does not have.
-   * `before_joining`: the same, because it was written before the user joined the group. `ask`: a person who may have the
-   * key, and whether the user has asked already.
-   */
-  | {
-      readonly type: 'closed';
-      readonly reason: 'waiting' | 'no_key' | 'before_joining' | 'newer_version' | 'damaged';
-      readonly ask?: { readonly person: Person; readonly asked: boolean };
-    }
-  /** The author asked for the keys of earlier messages, or gave them. `to` is who got them from the user in a group. */
-  | { readonly type: 'keys'; readonly change: 'asked' | 'gave'; readonly to?: Address }
+  /** It is undecrypted. `waiting`: another member's device may still give its key. */
+  | { readonly type: 'closed'; readonly reason: 'waiting' | 'unavailable' | 'newer_version' | 'damaged' }
+  /** The author has decided whether new members see earlier messages. */
+  | { readonly type: 'history'; readonly isOn: boolean }
+  /** The author has replaced their encryption key. */
+  | { readonly type: 'reset' }
   /** The author says that the group continues as another group. */
   | { readonly type: 'moved'; readonly to: ChatId }
   /**
@@ -733,9 +705,10 @@ export type QuoteOutcome = 'shown' | 'unreadable' | 'gone' | 'further_back';
 export type Delivery =
   /**
    * In the outbox. It waits for a connection if `offline`, otherwise only for its turn and the node's answer.
-   * `uploaded` is the part of its files that was sent before the connection broke, from 0 to 1.
+   * `uploaded` is the part of its files that was sent before the connection broke, from 0 to 1. With `reader`, it
+   * waits until that person has a key.
    */
-  | { readonly state: 'waiting'; readonly offline: boolean; readonly uploaded?: number }
+  | { readonly state: 'waiting'; readonly offline: boolean; readonly uploaded?: number; readonly reader?: Person }
   /** This many bytes of its files have been sent. */
   | { readonly state: 'sending'; readonly done: number; readonly of: number }
   | { readonly state: 'sent' }
@@ -744,12 +717,6 @@ export type Delivery =
   | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }
   /** With `change`, the message was sent but its edit or delete was not. `retry` and `discard` then concern that. */
   | { readonly state: 'failed'; readonly problem: Problem; readonly change?: 'edit' | 'delete' };
-
-export type Warning =
-  /** The readers of the message differ from the known members. */
-  | { readonly type: 'readers'; readonly more: readonly Person[]; readonly fewer: readonly Person[] }
-  /** Encrypted for a key that its reader had already replaced. */
-  | { readonly type: 'old_key' };
 
 export interface Member {
   readonly person: Person;
@@ -833,8 +800,6 @@ export interface Settings {
   readonly recentEmoji: readonly string[];
   /** Of emoji: 1 to 5 from light to dark, or 0 for none. */
   readonly skinTone: number;
-  /** Whether the page has said who can read the server's copy of a deleted message. */
-  readonly serverCopyExplained: boolean;
   /** How many bytes of files the device keeps. Within that, it fetches pictures and voice messages by itself. */
   readonly fileBudget: number;
 }
@@ -870,7 +835,7 @@ export interface Account {
   startWithWords(words: string, options?: { anyway?: boolean }): Promise<void>;
   /** Imports the encryption key that another device uses now, from the words that it derives from. */
   useWords(words: string): Promise<void>;
-  /** Replaces the encryption key with one from a second set of words. Messages for the lost key stay unreadable. */
+  /** Replaces the encryption key with one from a second set of words. Others then give the chat keys again. */
   resetEncryptionKey(): Promise<void>;
 
   /** Encrypts keys and history on this device; an empty passphrase removes the encryption. */
@@ -943,7 +908,8 @@ export interface People {
 }
 
 export interface Groups {
-  create(kind: 'group' | 'channel', title: string, members: readonly Address[]): Promise<ChatId>;
+  /** @param history whether new members see earlier messages */
+  create(kind: 'group' | 'channel', title: string, members: readonly Address[], history?: boolean): Promise<ChatId>;
   add(chat: ChatId, people: readonly Address[], role?: Role): Promise<void>;
   setRole(chat: ChatId, member: Address, role: Role): Promise<void>;
   remove(chat: ChatId, member: Address): Promise<void>;
@@ -952,6 +918,8 @@ export interface Groups {
    */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
+  /** Decides whether new members see the messages that are written from now on. */
+  setHistory(chat: ChatId, isOn: boolean): Promise<void>;
   /** As `Account.setPicture`. */
   setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;
   leave(chat: ChatId): Promise<void>;

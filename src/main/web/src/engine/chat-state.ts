@@ -1,7 +1,6 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../model';
 import { TEXT, TIMER } from './content';
-import { ASKS_FOR_KEYS, GIVES_KEYS } from './e2ee/key-messages';
 import { compareHlc, hlcAt, laterHlc } from './records';
 import type { Chat, Deleted, Message, Outgoing } from './store/documents';
 
@@ -13,9 +12,9 @@ export const IN_TRANSIT_MS = 60_000;
 /** The type of a message that says that a group continues as another one. */
 export const MOVED = 10;
 
-const SHOWN: readonly number[] = [TEXT, MOVED, ASKS_FOR_KEYS, GIVES_KEYS, TIMER];
+const SHOWN: readonly number[] = [TEXT, MOVED, TIMER];
 
-/** Whether a message is displayed. An undecryptable message that is not a text was meant for others. */
+/** Whether a message is displayed. Of the undecrypted ones, only texts are. */
 export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
   closed ? type === TEXT : SHOWN.includes(type) && !erased?.hasDisappeared;
 
@@ -58,7 +57,7 @@ export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compa
 
 /** Whether a message cannot be decrypted because it was written for the members before the user joined. */
 export const isClosedToNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
-  (message.closed === 'no_key' || message.closed === 'waiting') && isBeforeJoining(chat, message);
+  message.closed !== undefined && isBeforeJoining(chat, message);
 
 /** The hlc after which messages can be unread. */
 export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =>

@@ -3,7 +3,6 @@ import type { Address, ChatId, Time } from '../model';
 import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from './chat-state';
 import { entryOf, type GroupState, memberSince, membersOf, removedAt, roleOf } from './group';
 import type { Groups } from './groups';
-import { requestsAfter } from './e2ee/key-requests';
 import type { Messages } from './messages/messages';
 import { clean } from './names';
 import { pictureOfOp, pictureUrl } from './profile-picture';
@@ -30,7 +29,6 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Tim
   reads: {},
   muted: false,
   draft: '',
-  plain: false,
 });
 
 export function withReadings(chat: Chat, readings: ReadonlyMap<Address, WireReading>): Chat {
@@ -111,14 +109,14 @@ export class Chats {
     const { self } = this.session;
     const title = clean(state.title);
     const picture = pictureUrl(pictureOfOp(state.titled));
+    const settings = {
+      hasLinks: state.hasLinks || undefined,
+      timer: state.timer || undefined,
+      history: state.history || undefined,
+    };
     const changed = await this.table.change(id, old => {
       const chat = old ?? newChat(id, { kind }, this.session.env.now());
-      const next = withMembership(
-        { ...chat, title, picture, hasLinks: state.hasLinks || undefined, timer: state.timer || undefined },
-        state,
-        self,
-        this.session.env.now(),
-      );
+      const next = withMembership({ ...chat, title, picture, ...settings }, state, self, this.session.env.now());
       return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
     });
     await this.storeMembers(changed!, state);
@@ -163,7 +161,6 @@ export class Chats {
         ...(isNews && { unlisted: false }),
         accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
         answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
-        asking: requestsAfter(messages, old, self),
         ...(order >= 0 && { last: this.messages.previewOf(id, newest), time: timeOf(newest.hlc) }),
         unread: Math.min(MAX_UNREAD, old.unread + unread),
         unreadCapped: old.unreadCapped || old.unread + unread > MAX_UNREAD,

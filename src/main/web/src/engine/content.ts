@@ -3,8 +3,8 @@ import { MAX_FILES } from '../file-format';
 import type { Address, MessageId, Time } from '../model';
 import { concat, hex, Reader, uint, unbase64, unhex, utf8 } from './bytes';
 import { isOneEmoji } from './conversation/emoji';
-import { LATEST } from './e2ee/key-messages';
 import { decodeFileItem, decodeOldFileItem, encodeFileItem, type FileItem } from './files/item';
+import { LATEST } from './records';
 
 /** The longest text, in bytes, that can be encrypted with one file and all other items. */
 export const MAX_TEXT = 42 * 1024;

@@ -12,6 +12,5 @@ export const DEFAULT_SETTINGS: Settings = {
   remindAfter: 0,
   recentEmoji: [],
   skinTone: 0,
-  serverCopyExplained: false,
   fileBudget: DEFAULT_FILE_BUDGET,
 };

@@ -115,6 +115,7 @@ export class Device {
       this.user.peek()?.stop();
       this.user.value = undefined;
     }
+    if ('secrets' in stored.peek()!) await (await import('./store/one-secret')).keepOneSecret(this.store);
     if (stored.peek()!.carryOver) await (await import('./succession/carry-over')).carryOver(this.store);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.

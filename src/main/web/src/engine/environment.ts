@@ -1,5 +1,6 @@
 /** What the engine gets from outside. Each engine has its own, so a test can give every device another clock. */
 import type { Time } from '../model';
+import type { BoxToSeal } from './e2ee/hpke';
 
 /** Stops a timer. Does nothing if the timer has ended. */
 export type Cancel = () => void;
@@ -15,6 +16,8 @@ export interface Environment {
   readonly after: (ms: number, run: () => void) => Cancel;
   readonly every: (ms: number, run: () => void) => Cancel;
   readonly random: Random;
+  /** Seals boxes on another thread; undefined if that is not possible. */
+  readonly sealInWorker: (jobs: readonly BoxToSeal[]) => Promise<Uint8Array[] | undefined>;
   /** Takes an error that is a defect. `errors.ts` says which ones are. */
   readonly report: (error: unknown) => void;
 }

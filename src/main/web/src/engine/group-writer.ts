@@ -37,12 +37,12 @@ export class GroupWriter {
   }
 
   /**
-   * Changes the title or some of its terms, and keeps the rest. The timer is not repeated. It stays in effect anyway,
-   * and repeating it could undo the change that another admin makes at the same time.
+   * Changes the title or some of its terms, and keeps the rest. The timer and the history are not repeated. They stay in
+   * effect anyway, and repeating them could undo the change that another admin makes at the same time.
    */
   retitle(chat: ChatId, { title, ...values }: { readonly title?: string } & TermValues): Promise<void> {
     return this.change(chat, ({ create: { kind }, titled, title: same }) => {
-      const terms = writeTerms({ timer: undefined, ...values }, titled.terms);
+      const terms = writeTerms({ timer: undefined, history: undefined, responses: undefined, ...values }, titled.terms);
       const target = this.session.self;
       return [{ op: 'set_title', target, role: 'member', kind, title: title ?? same, ...(terms && { terms }) }];
     });

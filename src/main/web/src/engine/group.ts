@@ -22,6 +22,8 @@ export interface Grant {
   readonly byLink: boolean;
   readonly from: bigint;
   readonly until?: bigint | undefined;
+  /** The op that took it back first. */
+  readonly endedBy?: Op | undefined;
 }
 
 export interface Membership extends Grant {
@@ -35,6 +37,10 @@ export interface GroupState {
   readonly titled: Op;
   /** The seconds after which new texts disappear; 0 for never. */
   readonly timer: number;
+  /** Whether new members see earlier messages. */
+  readonly history: boolean;
+  /** Whether all members may react. Only some channels don't allow it. */
+  readonly takesResponses: boolean;
   /** The ids of the admins' newest ops, sorted; the next op has them as its `prev`. */
   readonly heads: readonly string[];
   readonly grants: readonly Grant[];
@@ -73,6 +79,11 @@ export function mayWrite(state: GroupState, author: Address, hlc: string): boole
   const roles = [roleOf(state, author), roleOf(state, author, BigInt(hlc))];
   return roles.includes('admin') || (state.create.kind === 'group' && roles.includes('member'));
 }
+
+/** Like {@link mayWrite}, for reactions, key requests and the deletes of one's own messages. */
+export const mayRespond = (state: GroupState, author: Address, hlc: string): boolean =>
+  mayWrite(state, author, hlc) ||
+  (state.takesResponses && !!(roleOf(state, author) ?? roleOf(state, author, BigInt(hlc))));
 
 /** The current members with their roles. */
 export function membersOf(state: GroupState): Map<Address, Role> {

@@ -4,7 +4,11 @@ import { cursorAbove, isBefore, isCursor, withFetched } from './backfill/backlog
 import { IN_TRANSIT_MS, unreadAfter } from './chat-state';
 import type { Chats } from './chats';
 import { type Previous, TEXT } from './content';
+import type { GrantReader } from './e2ee/grant-reader';
+import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
+import { Undecrypted } from './e2ee/undecrypted';
+import { tolerate } from './errors';
 import type { Messages } from './messages/messages';
 import { pacer } from './pace';
 import type { Reader } from './reader';
@@ -16,6 +20,8 @@ import { isFormerDialog } from './succession/successors';
 import { isHash, isHlc, require, type WireMessage } from './wire';
 
 const PAGE = 50;
+/** How many messages a writer looks at for a key that somebody else has made. */
+const NEWEST = 20;
 /** The most messages that a node sends at once. */
 const LARGEST_PAGE = 500;
 /** How many requests one step back may take to get past reactions, edits and deletes. */
@@ -29,15 +35,20 @@ interface MessagesPage {
 }
 
 export class History {
+  readonly undecrypted: Undecrypted;
   private readonly fetching = new Map<ChatId, Promise<Message[]>>();
 
   constructor(
     private readonly session: Session,
     private readonly reader: Reader,
     private readonly opener: Opener,
+    private readonly keys: KeyStore,
+    private readonly grants: GrantReader,
     private readonly chats: Chats,
     private readonly messages: Messages,
-  ) {}
+  ) {
+    this.undecrypted = new Undecrypted(session);
+  }
 
   /**
    * How far back the local history is complete: a cursor, null if it is all here, undefined if nothing was fetched yet.
@@ -217,26 +228,40 @@ export class History {
     );
   }
 
-  /**
-   * Retries the undecrypted messages if the user's keys have changed: a message can arrive before the identity with its
-   * key.
-   */
-  async openAgain(): Promise<void> {
-    const { account, chat } = this.session.store.tables;
-    const triedKeys = this.opener.ownKeys;
-    if (account.at('me').peek()?.triedKeys === triedKeys) return;
-    for (const id of chat.ids.peek()) {
-      const opened = await this.openChatAgain(id);
-      if (opened.length > 0) await this.chats.received(id, opened, false);
-    }
-    await account.change('me', old => old && { ...old, triedKeys });
+  /** Fetches the newest page of a chat, although events should have brought it: they may be late. */
+  async fetchNewest(id: ChatId): Promise<void> {
+    const chat = this.session.store.tables.chat.at(id).peek()!;
+    const { messages } = await this.session.api.get<MessagesPage>(`${pathOf(chat)}/messages?limit=${NEWEST}`);
+    const added = await this.take(id, await this.withoutKnown(id, messages));
+    // Their events will find them stored already.
+    const newer = added.filter(({ hlc }) => compareHlc(hlc, chat.last?.hlc ?? '0') > 0);
+    await this.chats.received(id, newer, true);
   }
 
-  private async openChatAgain(id: ChatId): Promise<Message[]> {
-    return this.messages.add(
-      id,
-      await this.opener.openAgain(id, this.session.store.tables.chat.at(id).peek()?.kind === 'dm'),
-    );
+  /** Takes the keys of a grant that has come in an event. */
+  async takeGrant(chat: Chat, wire: WireMessage): Promise<void> {
+    await this.grants.take(chat, [wire]);
+    await this.openWaiting(chat.id);
+  }
+
+  /** Decrypts the stored messages whose keys have come. */
+  async openWaiting(id: ChatId): Promise<void> {
+    await this.chats.received(id, await this.decryptStored(id), false);
+  }
+
+  private async decryptStored(id: ChatId): Promise<Message[]> {
+    const { db, tables } = this.session.store;
+    const [waiting, keys] = [await this.undecrypted.of(id), await this.keys.of(id)];
+    const ready = waiting.filter(({ keyId }) => keys.has(keyId));
+    const added: Message[] = [];
+    for (let at = 0; at < ready.length; at += LARGEST_PAGE) {
+      const some = ready.slice(at, at + LARGEST_PAGE);
+      const stored = await Promise.all(some.map(one => db.message(tables.chat.numberOf(id)!, one.id)));
+      const undecrypted = stored.flatMap(message => (message?.closed ? message : []));
+      added.push(...(await this.messages.add(id, await this.opener.open(tables.chat.at(id).peek()!, undecrypted))));
+      this.undecrypted.remove(id, some);
+    }
+    return added;
   }
 
   /** Verifies and stores messages, together with a change of their chat's document. Returns the new ones. */
@@ -252,16 +277,21 @@ export class History {
       const signed = outgoing.at(local).peek()?.signed;
       if (signed) own.set(signed.id, local);
     }
-    const keys = this.keysFor(id);
-    const messages = await this.reader.read(id, wires, pause);
+    const chat = this.session.store.tables.chat.at(id).peek();
+    if (!chat) return [];
+    const messages = await this.reader.read(chat, wires, pause);
     const added = await this.messages.add(
       id,
       messages.map(message => (own.has(message.id) ? { ...message, local: own.get(message.id) } : message)),
       edit,
     );
-    // If a key has come meanwhile, these messages were not stored yet when it was tried.
-    if (keys !== this.keysFor(id)) await this.openChatAgain(id);
-    return added;
+    if (!messages.some(({ closed }) => closed === 'waiting')) return added;
+    // The newest grants usually have the keys. The leader tab searches the older ones in the background.
+    await this.grants.readPage(chat).catch(tolerate(this.session.env));
+    await this.decryptStored(id);
+    const { db, tables } = this.session.store;
+    const latest = async (one: Message) => (one.closed ? db.message(tables.chat.numberOf(id)!, one.id) : one);
+    return (await Promise.all(added.map(latest))).flatMap(message => message ?? []);
   }
 
   /** A stored message if it is newer than the chat's preview: an open chat can fetch a message before its event comes. */
@@ -269,11 +299,5 @@ export class History {
     const { db, tables } = this.session.store;
     const message = await db.message(tables.chat.numberOf(id)!, messageId);
     return message && compareHlc(message.hlc, tables.chat.at(id).peek()!.last?.hlc ?? '0') > 0 ? [message] : [];
-  }
-
-  /** A text that changes whenever this device gets another key that may decrypt messages of a chat. */
-  private keysFor(id: ChatId): string {
-    const given = this.session.store.tables.chat.at(id).peek()?.given?.at(-1);
-    return `${this.opener.ownKeys} ${given?.id} ${given?.until}`;
   }
 }

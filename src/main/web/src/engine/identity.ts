@@ -1,18 +1,15 @@
-/** The content of a user's identity blob: an encryption key, a name and a picture. */
+/** The content of a user's identity blob: a public key, a name and a picture. */
 import { concat, equal, fromUtf8, Malformed, Reader, uint, utf8 } from './bytes';
 import { isUsable } from './e2ee/keys';
 import { isName } from './names';
 
-/** The byte after it says how many bytes the length of an item has: 1 or 2. */
 const PREFIX = Uint8Array.of(0xe2, 0xe1);
-const HEAD_BYTES = 3 + 4 + 32;
-const NO_KEY = new Uint8Array(32);
+const FORM = 3;
+/** What the forms 1 and 2 have before their items. Their number is also the size of an item's length. */
+const EARLIER_HEAD_BYTES = 36;
 const NAME = 1;
 const PICTURE = 2;
-const FIRST_OF_KEYS = 128;
-/** The limits of the short form: for all items below `FIRST_OF_KEYS`, and for the blob. */
-const SHORT_APPLICATION_BYTES = 71;
-const SHORT_BYTES = 128;
+const PUBLIC_KEY = 128;
 export const MAX_NAME_BYTES = 64;
 
 interface Item {
@@ -21,47 +18,52 @@ interface Item {
 }
 
 export interface Identity {
-  /** The number of the user's key, from 1; 0 if there was none yet. */
-  readonly epoch: number;
-  readonly key: Uint8Array;
+  /** Absent if the user has none, or HPKE would refuse it. */
+  readonly key?: Uint8Array | undefined;
+  /** All other items. */
   readonly items: readonly Item[];
+  /** An earlier version has published it. Only its name and picture count. */
+  readonly isOutdated?: boolean | undefined;
 }
 
-export const NO_IDENTITY: Identity = { epoch: 0, key: NO_KEY, items: [] };
+export const NO_IDENTITY: Identity = { items: [] };
 
 /** Parses a blob; undefined if it has another format. An incomplete item at its end is ignored. */
 export function parseIdentity(blob: Uint8Array): Identity | undefined {
-  const reader = new Reader(blob);
+  const form = equal(blob.subarray(0, 2), PREFIX) ? blob[2] : undefined;
+  if (form === FORM) {
+    const items = itemsIn(blob.subarray(3), 2);
+    const key = items.find(({ type }) => type === PUBLIC_KEY)?.value;
+    return { key: key && isUsable(key) ? key : undefined, items: items.filter(({ type }) => type !== PUBLIC_KEY) };
+  }
+  if ((form !== 1 && form !== 2) || blob.length < 3 + EARLIER_HEAD_BYTES) return undefined;
+  const items = itemsIn(blob.subarray(3 + EARLIER_HEAD_BYTES), form);
+  return { items: items.filter(({ type }) => type < PUBLIC_KEY), isOutdated: true };
+}
+
+function itemsIn(bytes: Uint8Array, lengthBytes: number): Item[] {
+  const reader = new Reader(bytes);
   const items: Item[] = [];
-  if (blob.length < HEAD_BYTES || !equal(reader.take(2), PREFIX)) return undefined;
-  const lengthBytes = reader.uint(1);
-  if (lengthBytes !== 1 && lengthBytes !== 2) return undefined;
-  const epoch = reader.uint(4);
-  const key = reader.take(32);
   while (reader.left > lengthBytes) {
     const type = reader.uint(1);
     const length = reader.uint(lengthBytes);
     if (length > reader.left) break;
     items.push({ type, value: reader.take(length) });
   }
-  return { epoch, key, items };
+  return items;
 }
 
-const shortLength = (items: readonly Item[]): number => items.reduce((sum, { value }) => sum + 2 + value.length, 0);
-
-/** Uses the short form if all items fit into it, since older clients read only that. */
-export function encodeIdentity({ epoch, key, items }: Identity): Uint8Array {
-  const isShort =
-    HEAD_BYTES + shortLength(items) <= SHORT_BYTES &&
-    shortLength(items.filter(({ type }) => type < FIRST_OF_KEYS)) <= SHORT_APPLICATION_BYTES;
-  const lengthBytes = isShort ? 1 : 2;
-  const parts = items.flatMap(({ type, value }) => [uint(type, 1), uint(value.length, lengthBytes), value]);
-  return concat(PREFIX, uint(lengthBytes, 1), uint(epoch, 4), key, ...parts);
+export function encodeIdentity({ key, items }: Identity): Uint8Array {
+  const all = key ? [{ type: PUBLIC_KEY, value: key }, ...items] : items;
+  return concat(
+    PREFIX,
+    uint(FORM, 1),
+    ...all.flatMap(({ type, value }) => [uint(type, 1), uint(value.length, 2), value]),
+  );
 }
 
 /** The key to encrypt to; undefined if this user accepts no encrypted messages. */
-export const keyOf = (identity: Identity | undefined): Uint8Array | undefined =>
-  identity && isUsable(identity.key) ? identity.key : undefined;
+export const keyOf = (identity: Identity | undefined): Uint8Array | undefined => identity?.key;
 
 /** The user's name; empty if it is missing or invalid. */
 export function nameOf(identity: Identity | undefined): string {

@@ -1,10 +1,10 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
-import type { MessageId, Problem, Time } from '../model';
+import type { ChatId, MessageId, Problem, Time } from '../model';
 import { Refusal } from '../model';
 import type { Environment } from './environment';
-import { isExpected, isStorageFull, NotLoaded } from './errors';
+import { isExpected, isStorageFull, NotLoaded, tolerate } from './errors';
 import { ApiError, Unreachable } from './node/api';
-import { base64, unbase64 } from './bytes';
+import { base64, unbase64, utf8 } from './bytes';
 import { Cache } from './cache';
 import { isHeld } from './chat-state';
 import type { Chats } from './chats';
@@ -12,11 +12,16 @@ import { DELETE, encodeContent, filesOf, REACTION, TEXT, TIMER } from './content
 import { latestTimer } from './conversation/chat-timer';
 import type { Messages } from './messages/messages';
 import { contentToSend, filesToSend, needsUpload, timerOf } from './messages/outgoing';
-import { messageContent, messageId, pathOf } from './records';
-import type { Sealer } from './e2ee/sealer';
+import { contentOfRecord, postMessage, signMessage } from './messages/post';
+import { viewOf } from './messages/stored';
+import { isMovedOn, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
+import { MAX_MEMBERS } from './e2ee/audience';
+import { announcedSecret } from './e2ee/own-key';
+import { MAX_CONTENT, seal } from './e2ee/sealed';
+import type { Sealer, Sharing } from './e2ee/sealer';
 import type { Session } from './session';
 import type { Edit } from './store/database';
-import type { Chat, Outgoing, Signed } from './store/documents';
+import type { Chat, Message, Outgoing, Signed } from './store/documents';
 
 /** The type of records whose encrypted content does not count as unread. */
 export const NOT_FOR_READING = 3;
@@ -27,9 +32,8 @@ const CLOCK_CHECK_MS = 30_000;
 /** After this time the node is asked again whether it has a message's files. */
 const UPLOAD_VALID_MS = 3_600_000;
 
-interface Sent {
-  readonly hlc: string;
-}
+/** The pause after a chat's members have changed faster than a message could follow. */
+const MOVED_ON_PAUSE_MS = 2_000;
 
 export type Outcome =
   /** Only failed messages are left. */
@@ -57,6 +61,7 @@ export class Outbox {
   /** The ids of the messages that can be sent now. It is reactive. */
   get ready(): string[] {
     const { chat } = this.session.store.tables;
+    if (!announcedSecret(this.session)) return [];
     // A message waits for its files, and its replies and changes wait for it. All others pass it.
     const waiting = new Set<string | undefined>();
     return this.table.ids.value.filter(id => {
@@ -71,13 +76,21 @@ export class Outbox {
   /** Sends all messages that are ready, in the order in which they were written. */
   async send(): Promise<Outcome> {
     const tried = new Set<string>();
-    for (let id; (id = this.ready.find(one => !tried.has(one)));) {
+    const paused = new Set<ChatId>();
+    const isNext = (id: string): boolean => !tried.has(id) && !paused.has(this.table.at(id).peek()!.chat);
+    for (let id; (id = this.ready.find(isNext));) {
       tried.add(id);
       const outgoing = this.table.at(id).peek()!;
       try {
-        await this.sendOne(outgoing);
+        await this.sendWhileRefused(outgoing);
       } catch (e) {
         if (e instanceof Unreachable) return 'unreachable';
+        // The user's key was replaced. The message waits until this device has the new secret.
+        if (!announcedSecret(this.session)) return 'done';
+        if (isMovedOn(e)) {
+          paused.add(outgoing.chat);
+          continue;
+        }
         const problem = problemOf(
           this.session.env,
           e,
@@ -88,7 +101,37 @@ export class Outbox {
         await this.fail(outgoing, problem);
       }
     }
-    return 'done';
+    if (paused.size === 0) return 'done';
+    return { problem: { code: 'busy', until: this.session.env.now() + MOVED_ON_PAUSE_MS }, retryMs: MOVED_ON_PAUSE_MS };
+  }
+
+  /** Sends a message. If the node knows more about its readers, it learns that and tries again. */
+  private async sendWhileRefused({ id, chat }: Outgoing): Promise<void> {
+    const current = () => this.table.at(id).peek();
+    for (let refusals = 1; current(); refusals++) {
+      try {
+        return await this.sendOne(current()!);
+      } catch (e) {
+        // It would be gone from the chat by now.
+        if (e instanceof ApiError && (e.code === 'erased' || e.code === 'expired'))
+          return void (await discard(this.session, id, () => true));
+        if (!isMovedOn(e) || refusals >= MAX_REFUSALS) throw e;
+        await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
+      }
+    }
+  }
+
+  /** Gives a refused message new conditions if its key is still good. Else it will be sealed again. */
+  private async revise(chat: Chat, id: string, refusal: ApiError): Promise<void> {
+    const outgoing = this.table.at(id).peek();
+    const signed = outgoing?.signed;
+    await this.sealer.catchUp(chat, refusal, signed?.keyId);
+    if (!signed) return;
+    const isShared = this.sharingOf(chat, outgoing, await this.targetsOf(outgoing));
+    const choice = await this.sealer.confirm(chat, signed.keyId ?? '', isShared).catch(tolerate(this.session.env));
+    const isGood = choice && this.timerFor(chat, outgoing, choice.audience) === signed.timer;
+    const revised = isGood ? { ...signed, conditions: choice.conditions } : undefined;
+    await this.table.change(id, old => (old?.signed?.id === signed.id ? { ...old, signed: revised } : old));
   }
 
   /**
@@ -134,7 +177,7 @@ export class Outbox {
       );
       if (!stored) return;
       signed = stored.signed!;
-      hlc = (await this.session.api.write<Sent>(signed.write)).hlc;
+      hlc = await postMessage(this.session, signed, signed.conditions);
     }
     await this.keep(outgoing, signed!, hlc);
   }
@@ -143,47 +186,91 @@ export class Outbox {
    * Resends a signed message with its first time and bytes, so that it has the same id at every node. Returns its hlc if
    * a node has it, undefined if it is too old and must be signed anew.
    */
-  private async sendAgain(chat: Chat, { write, id }: Signed): Promise<string | undefined> {
+  private async sendAgain(chat: Chat, { write, id, conditions }: Signed): Promise<string | undefined> {
     const { api } = this.session;
-    const { msg_type, text, control = '' } = JSON.parse(write.body);
-    const bytes = messageContent({ ...chat, chat_id: chat.id, msg_type, text, control: unbase64(control) });
+    const fields = JSON.parse(write.body);
+    const content = contentOfRecord(chat, { ...fields, control: unbase64(fields.control ?? '') });
     await api.node(true);
     try {
-      return (await api.write<Sent>(await api.signAgain(write, 'message', bytes))).hlc;
+      return await postMessage(this.session, { id, write: await api.signAgain(write, 'message', content) }, conditions);
     } catch (e) {
       if (!(e instanceof ApiError && e.code === 'stale_timestamp')) throw e;
     }
     try {
       // Another node may have received and forwarded it.
-      return (await this.session.api.get<Sent>(`/records/${id}`)).hlc;
+      return (await this.session.api.get<{ hlc: string }>(`/records/${id}`)).hlc;
     } catch (e) {
       if (e instanceof ApiError && e.code === 'not_found') return undefined;
       throw e;
     }
   }
 
-  private async sign(chat: Chat, outgoing: Outgoing): Promise<Signed> {
-    const { type, text, plain, to } = outgoing;
-    await this.session.api.node(this.session.api.isClockWrong);
-    if (this.session.api.isClockWrong) throw new Refusal({ code: 'clock', ms: this.session.api.clockErrorMs });
-    const content = contentToSend({
-      ...this.withSentIds(outgoing),
-      // A text that was written to disappear does so, even if the timer was turned off since.
-      timer: type === TIMER ? outgoing.timer : outgoing.timer || timerOf(chat, this.session.env.now()),
-    });
+  private async sign(chat: Chat, unsent: Outgoing): Promise<Signed> {
+    const { api, env, self } = this.session;
+    await api.node(api.isClockWrong);
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    const outgoing = this.withSentIds(unsent);
+    const { type, text } = outgoing;
+    const targets = await this.targetsOf(outgoing);
+    if (type === DELETE && targets.every(({ author }) => author === self)) return this.signErasure(chat, outgoing);
+
+    const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
+    const timer = this.timerFor(chat, outgoing, choice.audience);
+    const content = contentToSend({ ...outgoing, timer: type === TIMER ? outgoing.timer : timer });
     const control = content
       ? encodeContent(content.type === TEXT ? { ...content, previous: chat.lastText } : content).control
       : unbase64(outgoing.control);
-    const sealed = await this.sealer.seal(chat, { type, text, control }, plain, to);
-    const message = sealed
-      ? { msg_type: type === 0 ? 0 : NOT_FOR_READING, text: '', control: sealed.control }
-      : { msg_type: type, text, control };
-    const bytes = messageContent({ ...message, chat_id: chat.id, kind: chat.kind, peer: chat.peer });
-    const body = { ...message, control: message.control.length > 0 ? base64(message.control) : undefined };
-    const replaced = await this.replacedBy(chat, this.withSentIds(outgoing));
-    const write = await this.session.api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', bytes, replaced);
-    const id = messageId(this.session.self, write.ts, bytes);
-    return { write, id, control: base64(control), encrypted: sealed !== undefined, sealedFor: sealed?.sealedFor };
+    const bytes = utf8(text).length + control.length + 9;
+    if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
+    const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
+    const { key, conditions } = choice;
+    const sealed = seal(key, { chat: chat.id, author: self }, { type, text, control }, env.random);
+    const fields = { msg_type: type === TEXT ? TEXT : NOT_FOR_READING, text: '', control: sealed, until };
+    await this.sealer.use(chat, choice);
+    const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, type, targets[0]));
+    return {
+      ...signed,
+      control: base64(control),
+      shared: key.shared || undefined,
+      until,
+      keyId: key.id,
+      timer,
+      conditions,
+    };
+  }
+
+  /** The user's delete of their own messages. The nodes see what it names, so it is not encrypted. */
+  private async signErasure(chat: Chat, { targets = [] }: Outgoing): Promise<Signed> {
+    const erases = [...new Set(targets)].sort();
+    const fields = { msg_type: DELETE, text: '', control: new Uint8Array(), erases };
+    const { control } = encodeContent({ type: DELETE, targets: erases });
+    return { ...(await signMessage(this.session, chat, fields)), control: base64(control), isErasure: true };
+  }
+
+  /** Those of the messages that a change targets which are stored. */
+  private async targetsOf(outgoing: Outgoing): Promise<Message[]> {
+    const { db, tables } = this.session.store;
+    const { chat, targets = [] } = this.withSentIds(outgoing);
+    const found = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
+    return found.flatMap(message => message ?? []);
+  }
+
+  /** The timer of a text in seconds; else 0. A text that was written to disappear does so, even if the timer is off now. */
+  private timerFor(chat: Chat, { type, timer }: Outgoing, audience: Snapshot): number {
+    return type === TEXT ? timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
+  }
+
+  /** Later members may read the texts that stay while the history is on, and the changes of such texts. */
+  private sharingOf(chat: Chat, outgoing: Outgoing, targets: readonly Message[]): Sharing {
+    if (outgoing.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
+    return () => !chat.peer && targets.some(({ shared }) => shared);
+  }
+
+  /** When the last of some texts disappears; undefined if one stays. */
+  private endOf({ id }: Chat, texts: readonly Message[]): Time | undefined {
+    const [facts, now] = [this.messages.facts(id), this.session.env.now()];
+    const end = Math.max(...texts.map(text => viewOf(text, facts, now).disappearsAt ?? Infinity));
+    return Number.isFinite(end) ? end : undefined;
   }
 
   private withSentIds(outgoing: Outgoing): Outgoing {
@@ -193,11 +280,9 @@ export class Outbox {
   }
 
   /** The signed time of what a change or a timer replaces; 0 if nothing. */
-  private async replacedBy(chat: Chat, { type, targets }: Outgoing): Promise<Time> {
-    const { store, self } = this.session;
+  private replacedBy(chat: Chat, type: number, target: Message | undefined): Time {
     if (type === TIMER) return latestTimer(chat.timers ?? [], this.session.env.now())?.ts ?? 0;
-    const target = targets && (await store.db.message(store.tables.chat.numberOf(chat.id)!, targets[0]!));
-    const own = target?.changes?.filter(one => one.author === self && one.type === type) ?? [];
+    const own = target?.changes?.filter(one => one.author === this.session.self && one.type === type) ?? [];
     return Math.max(0, ...own.map(({ ts }) => ts));
   }
 
@@ -216,16 +301,14 @@ export class Outbox {
   }
 
   /** Moves a sent message from the outbox to the chat's history. */
-  private async keep({ id: local, chat, type, text, to }: Outgoing, signed: Signed, hlc: string): Promise<void> {
-    const {
-      write: { ts },
-      id,
-      control,
-      encrypted,
-      sealedFor,
-    } = signed;
-    if (!to) this.sealer.accepted(chat, ts);
-    const message = { id, author: this.session.self, ts, hlc, type, text, control, encrypted, sealedFor, local };
+  private async keep({ id: local, chat, type, text }: Outgoing, signed: Signed, hlc: string): Promise<void> {
+    const { id, write, control, shared, until, isErasure } = signed;
+    const message: Message = {
+      ...{ id, author: this.session.self, ts: write.ts, hlc, type, text, control, encrypted: !isErasure, local },
+      ...(shared && { shared }),
+      ...(until && { until }),
+      ...(isErasure && { isErasure }),
+    };
     this.sentAs.set(local, id);
     await this.messages.add(chat, [message]);
     await this.chats.received(chat, [message], false);
@@ -303,6 +386,8 @@ export function problemOf(env: Environment, e: unknown, quota = 0): Problem {
     case 'node_removed':
     case 'disk_low':
       return { code: e.code };
+    case 'group_full':
+      return { code: e.code, limit: MAX_MEMBERS };
     case 'not_invited':
       return { code: e.code, ...(e.members['reason'] === 'replaced' && { replaced: true }) };
     case 'too_many_invitations':

@@ -2,13 +2,13 @@
 import type { Problem } from '../model';
 import { base64, unbase64 } from './bytes';
 import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from './identity';
-import { follow, presentKey, RENEW_AFTER, renewed } from './e2ee/keyring';
+import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
 import { Unreachable } from './node/api';
 import { identityOf, type People } from './people';
 import { requireFitting } from './profile-picture';
 import { hlcAt, identityContent, isNewerIdentity } from './records';
 import type { Session } from './session';
-import type { Account, SecretLine } from './store/documents';
+import type { Account } from './store/documents';
 
 const ME = 'me';
 /** No node accepts an identity that is further ahead. It is from a wrong clock, and any other replaces it. */
@@ -48,8 +48,8 @@ export class OwnIdentity {
   }
 
   /**
-   * Compares the identity at the node with the secrets of this device, and publishes a new key or name if one is due,
-   * or the present ones again if the node has an older identity, or a private node has none. Never replaces a key that
+   * Compares the identity at the node with the secret of this device, and publishes the first key or a new name if one
+   * is due, or the present ones again if the node has an older identity, or a private node has none. Never replaces a key that
    * was made elsewhere: that is the user's decision.
    * @returns a problem that the user has to decide on
    */
@@ -60,21 +60,16 @@ export class OwnIdentity {
     const identity = identityOf(known);
     const key = keyOf(identity);
     if (!known || !key) return this.begin(identity);
-    const line = this.account.secrets.at(-1);
-    const followed = line && follow(line, identity!, known.ts);
-    if (!followed) return { code: 'keys_replaced', time: known.ts };
-    await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, followed), identityTs: known.ts }));
+    if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
+    if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
     const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
     this.isPostponed = (!served || isServedOlder) && (await this.session.api.node(true)).network.catching_up;
     if (this.isPostponed) return undefined;
     // The node may hide a newer key, so the user decides whether this one is published again. But in a private network,
     // identities are deleted by purges.
     if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
-    if (this.session.env.now() - known.ts > RENEW_AFTER) {
-      await this.publish(identity!, renewed(followed, this.session.env.now()));
-    } else if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined) {
-      await this.publish(identity!, followed);
-    }
+    if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined)
+      await this.publish(identity!);
     return undefined;
   }
 
@@ -83,20 +78,18 @@ export class OwnIdentity {
     const { network } = await this.session.api.node(true);
     this.isPostponed = network.catching_up;
     if (this.isPostponed) return undefined;
-    const { identityTs, madeHere, secrets } = this.account;
-    if (identityTs > 0 || !madeHere) return { code: 'keys_unknown' };
-    await this.publish(identity ?? NO_IDENTITY, secrets.at(-1)!);
+    const { identityTs, madeHere, secret } = this.account;
+    if (!secret || !(identity?.isOutdated || (madeHere && identityTs === 0))) return { code: 'keys_unknown' };
+    await this.publish(identity ?? NO_IDENTITY);
     return undefined;
   }
 
-  /** Announces the newest key of a line, and the name and picture that the user has chosen. */
-  async publish(identity: Identity, line: SecretLine): Promise<void> {
-    const { name, picture } = this.account;
-    const next = { ...identity, epoch: line.latest, key: presentKey(line).public };
+  /** Announces the key of this device's secret, and the name and picture that the user has chosen. */
+  async publish({ items }: Identity): Promise<void> {
+    const { name, picture, secret } = this.account;
+    const next = { items, key: publicKeyOfSecret(secret!) };
     const named = name === undefined ? next : withName(next, name);
     const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
-    // Stores the secret first, so that messages encrypted for the announced key are always readable.
-    await this.change(old => ({ ...old, secrets: replaceLast(old.secrets, line) }));
     const write = await this.session.api.prepare(
       'PUT',
       '/identity',
@@ -139,5 +132,3 @@ export class OwnIdentity {
     await this.check().catch(e => e instanceof Unreachable || Promise.reject(e));
   }
 }
-
-const replaceLast = (lines: readonly SecretLine[], line: SecretLine): SecretLine[] => [...lines.slice(0, -1), line];

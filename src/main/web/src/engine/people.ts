@@ -2,7 +2,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, Person, Time } from '../model';
 import { ApiError } from './node/api';
-import { Malformed, unbase64 } from './bytes';
+import { equal, Malformed, unbase64 } from './bytes';
 import { Cache } from './cache';
 import { computedFor } from './signals';
 import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from './identity';
@@ -26,23 +26,25 @@ const identities = new Cache<string, Identity | undefined>(10_000);
 export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | undefined =>
   person && identities.of(person.blob, () => parseIdentity(unbase64(person.blob)));
 
-const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0, hadKey: false };
+const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
 
 export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
 
 /** A person after the node has answered with a verified identity, or with none. */
-function withIdentity(old: Known, identity: WireIdentity | undefined, now: Time): Known {
+export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
   const asked = now;
   if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
   const parsed = parseIdentity(unbase64(identity.blob));
   const former = nameOf(identityOf(old));
   const renamed = former !== '' && former !== nameOf(parsed);
+  const formerKey = keyOf(identityOf(old));
+  const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
   return {
     ...old,
     blob: identity.blob,
     ts: identity.ts,
     asked,
-    hadKey: old.hadKey || keyOf(parsed) !== undefined,
+    ...(isKeyReplaced && { keyChanged: now }),
     ...(renamed && { formerName: { name: former, until: identity.ts } }),
   };
 }

@@ -1,14 +1,27 @@
 /** Verifies and decrypts message records. Only authentic messages from allowed authors pass. */
 import type { ChatId } from '../model';
+import { base64 } from './bytes';
+import { DELETE, encodeContent, TEXT } from './content';
 import { isSealed } from './e2ee/sealed';
-import { mayWrite } from './group';
+import { mayRespond, mayWrite } from './group';
 import type { Groups } from './groups';
 import type { Opener } from './e2ee/opener';
 import { keepValid, pacer } from './pace';
 import type { Kind } from './records';
 import type { Session } from './session';
-import type { Message } from './store/documents';
+import type { ChatAddress, Message } from './store/documents';
 import { checkMessage, controlOf, type WireMessage } from './wire';
+
+/** A verified record as a message. An encrypted one is `waiting`. */
+function messageOf(wire: WireMessage): Message {
+  const { msg_id: id, author, ts, hlc, msg_type: type, text, control = '', erases, until } = wire;
+  const message = { id, author, ts, hlc, type, text, control, encrypted: false, ...(until && { until }) };
+  if (erases) {
+    const items = base64(encodeContent({ type: DELETE, targets: erases }).control);
+    return { ...message, type: DELETE, text: '', control: items, isErasure: true };
+  }
+  return isSealed(text, controlOf(wire)) ? { ...message, encrypted: true, closed: 'waiting' } : message;
+}
 
 export class Reader {
   constructor(
@@ -17,53 +30,30 @@ export class Reader {
     private readonly opener: Opener,
   ) {}
 
-  /** Returns the authentic messages, and earlier ones that their keys decrypt. */
-  async read(chat: ChatId, wires: readonly WireMessage[], pause = pacer(this.session.env)): Promise<Message[]> {
-    const kind = this.session.store.tables.chat.at(chat).peek()?.kind;
-    const messages: Message[] = [];
-    // The oldest first: it may have the keys of the others.
-    for (const wire of (await this.verify(chat, kind, wires, pause)).sort((a, b) => a.ts - b.ts)) {
-      messages.push(...(await this.readOne(chat, wire)));
-      await pause();
-    }
-    return messages;
+  /** Returns the authentic messages, oldest first, decrypted if this device has their keys. */
+  async read(chat: ChatAddress, wires: readonly WireMessage[], pause = pacer(this.session.env)): Promise<Message[]> {
+    const verified = await this.verify(chat.id, chat.kind, wires, pause);
+    return this.opener.open(chat, verified.sort((a, b) => a.ts - b.ts).map(messageOf), pause);
   }
 
   /** Keeps the messages that were signed for this chat, by authors who may write in it. */
-  async verify(
+  private async verify(
     chat: ChatId,
-    kind: Kind | undefined,
+    kind: Kind,
     wires: readonly WireMessage[],
-    pause = pacer(this.session.env),
+    pause: () => Promise<void>,
   ): Promise<WireMessage[]> {
     // Anybody can sign a message to a "group" with the id of a dialog or a channel.
-    const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind);
+    const here = wires.filter(wire => wire.chat_id === chat && wire.kind === kind && !wire.to);
     const genuine = await keepValid(this.session.env, here, wire => checkMessage(wire, this.session.self), pause);
     return genuine.length === 0 || kind === 'dm' ? genuine : this.allowed(chat, genuine);
-  }
-
-  private async readOne(chat: ChatId, wire: WireMessage): Promise<Message[]> {
-    const message = {
-      id: wire.msg_id,
-      author: wire.author,
-      ts: wire.ts,
-      hlc: wire.hlc,
-      type: wire.msg_type,
-      text: wire.text,
-      control: wire.control ?? '',
-    };
-    return isSealed(wire.text, controlOf(wire))
-      ? this.opener.open(
-          { chat, author: wire.author, dialog: wire.kind === 'dm' },
-          { ...message, encrypted: true, closed: 'waiting' },
-        )
-      : [{ ...message, encrypted: false }];
   }
 
   /** Drops messages whose authors may not write in this chat, which a dishonest node could deliver. */
   private async allowed(chat: ChatId, wires: readonly WireMessage[]): Promise<WireMessage[]> {
     let state = await this.groups.state(chat);
-    const isAllowed = ({ author, hlc }: WireMessage): boolean => state !== undefined && mayWrite(state, author, hlc);
+    const isAllowed = ({ author, hlc, msg_type, erases }: WireMessage): boolean =>
+      state !== undefined && (msg_type === TEXT && !erases ? mayWrite : mayRespond)(state, author, hlc);
     if (!wires.every(isAllowed)) state = this.groups.require(chat, (await this.groups.fetch(chat)).ops);
     return wires.filter(isAllowed);
   }

@@ -42,7 +42,22 @@ const recordId =
 export const messageId = recordId('msg');
 export const opId = recordId('op');
 
-export interface MessageFields {
+/** The largest possible time of a stamp. */
+export const LATEST = 2 ** 47 - 1;
+/** The most addresses in `to`, and the most ids in `erases`. */
+export const MAX_NAMED = 16;
+
+/** What a message asks of the nodes. It has at most one of these fields, whose lists are ascending. */
+export interface Directive {
+  /** Only these users get it. */
+  readonly to?: readonly Address[] | undefined;
+  /** The nodes delete these messages of the same author. */
+  readonly erases?: readonly string[] | undefined;
+  /** The nodes delete it after this time. */
+  readonly until?: number | undefined;
+}
+
+export interface MessageFields extends Directive {
   readonly chat_id: ChatId;
   readonly kind: Kind;
   /** The other user of a dialog. */
@@ -69,8 +84,15 @@ const NOBODY = new Uint8Array(20);
 export const chatContent = ({ chat_id, kind, peer }: Pick<MessageFields, 'chat_id' | 'kind' | 'peer'>): Uint8Array =>
   concat(unhex(chat_id), uint(KINDS.indexOf(kind), 1), peer ? unhex(peer) : NOBODY);
 
+function directiveContent({ to, erases, until }: Directive): Uint8Array {
+  const named = to ?? erases;
+  if (named) return concat(Uint8Array.of(to ? 1 : 2, named.length), ...named.map(unhex));
+  return until === undefined ? new Uint8Array() : concat(Uint8Array.of(3), uint(until, 8));
+}
+
 export function messageContent(message: MessageFields): Uint8Array {
-  return concat(chatContent(message), uint(message.msg_type, 1), sized(utf8(message.text)), sized(message.control));
+  const { msg_type, text, control } = message;
+  return concat(chatContent(message), uint(msg_type, 1), sized(utf8(text)), sized(control), directiveContent(message));
 }
 
 export const OPS = ['create', 'add', 'remove', 'set_title', 'configure', 'purge'] as const;

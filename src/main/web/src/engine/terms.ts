@@ -12,7 +12,9 @@ export const Term = {
   timer: 8,
   group: 9,
   consent: 10,
+  history: 11,
   admin: 12,
+  responses: 14,
   messageDays: 16,
   fileDays: 17,
   quota: 18,
@@ -38,6 +40,12 @@ export function readTerms(terms = ''): Map<number, Uint8Array> {
     last = type;
   }
   return values;
+}
+
+/** Whether an op turns on that new members see earlier messages, if it counts; undefined if it does not say. */
+export function historyIn({ op, terms }: { readonly op: string; readonly terms?: string | undefined }) {
+  const value = op === 'create' || op === 'set_title' ? readTerms(terms).get(Term.history) : undefined;
+  return value?.length === 1 ? value[0] === 1 : undefined;
 }
 
 export type TermValues = { readonly [name in keyof typeof Term]?: Uint8Array | undefined };

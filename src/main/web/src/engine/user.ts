@@ -15,7 +15,12 @@ import type { Shared } from './devices';
 import type { DeviceList } from './devices/device-list';
 import type { DeviceMap } from './devices/device-map';
 import { watchTransfers } from './devices/transfers';
-import type { EarlierKeys } from './e2ee/earlier-keys';
+import { Audiences } from './e2ee/audiences';
+import { GrantReader } from './e2ee/grant-reader';
+import { GrantWriter } from './e2ee/grant-writer';
+import { exchangeKeys } from './e2ee/key-exchange';
+import { KeyGiver } from './e2ee/key-giver';
+import { KeyStore } from './e2ee/key-store';
 import { Failover, othersIn } from './node/failover';
 import { Files } from './files/files';
 import { Groups } from './groups';
@@ -66,8 +71,11 @@ export class User {
   readonly contents: Contents;
   readonly chats: Chats;
   readonly history: History;
-  /** Loaded lazily, since few users need it. */
-  readonly earlierKeys: () => Promise<EarlierKeys>;
+  readonly audiences: Audiences;
+  readonly chatKeys: KeyStore;
+  readonly grants: GrantReader;
+  readonly grantWriter: GrantWriter;
+  readonly keyGiver = new KeyGiver(this);
   readonly identity: OwnIdentity;
   readonly conversations: Conversations;
   readonly progress: Progress;
@@ -87,6 +95,7 @@ export class User {
   /** Whether the browser has granted persistent storage. */
   private readonly persists: Signal<boolean> = signal(true);
   private readonly end = new AbortController();
+  private readonly sealer: Sealer;
   private readonly outbox: Outbox;
   private readonly sync: Sync;
   private loadedShared: Promise<Shared> | undefined;
@@ -104,14 +113,17 @@ export class User {
     this.groups = new Groups(session);
     this.network = new NetworkState(session, this.people);
     this.newcomers = new Newcomers(session, this.people, this.end.signal);
-    const opener = new Opener(session);
+    this.audiences = new Audiences(session, this.people, this.groups, this.rosterWatch);
+    this.chatKeys = new KeyStore(session);
+    this.grants = new GrantReader(session, this.chatKeys, this.audiences);
+    this.grantWriter = new GrantWriter(session, this.audiences);
+    const opener = new Opener(session, this.chatKeys, this.audiences);
     const reader = new Reader(session, this.groups, opener);
     const messages = (this.messages = new Messages(session, this.groups, async all => (await this.map()).take(all)));
     this.contents = new Contents(session, this.people, messages);
     this.chats = new Chats(session, this.groups, messages);
-    this.history = new History(session, reader, opener, this.chats, messages);
-    this.earlierKeys = async () =>
-      new (await import('./e2ee/earlier-keys')).EarlierKeys(session, opener, this.history, messages, this.contents);
+    this.history = new History(session, reader, opener, this.chatKeys, this.grants, this.chats, messages);
+    this.sealer = new Sealer(session, this.people, this.audiences, this.chatKeys, this.grantWriter, this.history);
     this.identity = new OwnIdentity(session, this.people);
     this.contacts = new Contacts(session, this.people);
     this.deletions = new Deletions(session, messages);
@@ -129,12 +141,7 @@ export class User {
       new Clock(session.env, this.end.signal),
       this.successors,
     );
-    this.outbox = new Outbox(
-      session,
-      new Sealer(session, this.people, this.groups, this.rosterWatch),
-      this.chats,
-      messages,
-    );
+    this.outbox = new Outbox(session, this.sealer, this.chats, messages);
     this.progress = new Progress(session, this.conversations);
     this.room = new Room(session.store, this.end.signal);
     const arrivals = new Arrivals(
@@ -153,7 +160,7 @@ export class User {
         this.people,
         this.history,
         reader,
-        opener,
+        this.grants,
         messages,
       );
     this.sync = new Sync(
@@ -305,6 +312,7 @@ export class User {
     await tabs.lead(this.end.signal);
     this.leads = true;
     this.session.background(this.shared().then(shared => shared.lead(this.end.signal)));
+    this.session.background(exchangeKeys(this, this.end.signal));
     let awaitsKeys = false;
     const stop = effect(() => {
       if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
@@ -318,10 +326,7 @@ export class User {
     });
     const stops = [
       stop,
-      this.files.lead(
-        new Sealer(this.session, this.people, this.groups, this.rosterWatch),
-        id => this.conversations.listOf(id).value === 'accepted',
-      ),
+      this.files.lead(this.sealer, id => this.conversations.listOf(id).value === 'accepted'),
       watchTransfers(this, this.end.signal),
       this.watchGroups(),
       this.watchPeople(() => [...this.contacts.fellows.value]),
@@ -457,7 +462,7 @@ export class User {
 
   /** What the view of a chat needs. */
   partsOf(id: ChatId, group?: GroupView): Parts {
-    const { session, people, chats, history, earlierKeys, status } = this;
+    const { session, people, chats, history, status } = this;
     return {
       session,
       people,
@@ -467,7 +472,6 @@ export class User {
       contents: this.contents,
       files: this.files,
       actions: async () => new (await import('./actions/messages')).MessageActions(this, id),
-      earlierKeys,
       status,
       typing: this.typing,
       conversation: this.conversations.at(id),

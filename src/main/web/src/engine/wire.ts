@@ -4,12 +4,15 @@ import { Malformed, unbase64 } from './bytes';
 import { MAX_HEADS, type Op } from './group';
 import {
   dialogId,
+  type Directive,
   groupId,
   hlcAt,
   identityContent,
   isLimited,
   type Kind,
   KINDS,
+  LATEST,
+  MAX_NAMED,
   messageContent,
   messageId,
   opContent,
@@ -31,7 +34,7 @@ interface WireRecord extends Signature {
   readonly origin: string;
 }
 
-export interface WireMessage extends WireRecord {
+export interface WireMessage extends WireRecord, Directive {
   readonly msg_id: MessageId;
   readonly chat_id: ChatId;
   readonly kind: Kind;
@@ -87,6 +90,18 @@ function checkSignature(record: WireRecord, author: Address, kind: RecordKind, c
   require(isSignedBy(author, text, record), 'the signature is not the author’s');
 }
 
+function checkDirective({ to, erases, until }: Directive): void {
+  const isList = (list: unknown, isItem: (item: unknown) => item is string): boolean =>
+    Array.isArray(list) &&
+    list.length > 0 &&
+    list.length <= MAX_NAMED &&
+    list.every((item, i) => isItem(item) && item > (list[i - 1] ?? ''));
+  require([to, erases, until].filter(field => field !== undefined).length <= 1, 'several directives');
+  require(to === undefined || isList(to, isAddress), 'addressees');
+  require(erases === undefined || isList(erases, isHash), 'erased ids');
+  require(until === undefined || (isTime(until) && until > 0 && until <= LATEST), 'an end');
+}
+
 /** Throws {@link Malformed} unless the author wrote this message in this chat, at about this time. */
 export function checkMessage(message: WireMessage, self: Address): void {
   const { msg_id: id, chat_id: chat, kind, author, peer, msg_type: type, text, control = '' } = message;
@@ -98,6 +113,7 @@ export function checkMessage(message: WireMessage, self: Address): void {
   } else {
     require(peer === undefined, 'fields');
   }
+  checkDirective(message);
   const content = messageContent({ ...message, control: controlOf(message) });
   require(messageId(author, message.ts, content) === id, 'the id does not derive from the content');
   checkSignature(message, author, 'message', content);

@@ -3,8 +3,6 @@ import type { Account } from '../../model';
 import { Refusal } from '../../model';
 import { hex } from '../bytes';
 import type { Device } from '../device';
-import type { UserSecret } from '../e2ee/keys';
-import { lineOf } from '../e2ee/keyring';
 import { clean } from '../names';
 import { addressOf } from '../signing';
 import type { Account as Stored } from '../store/documents';
@@ -12,7 +10,7 @@ import type { Account as Stored } from '../store/documents';
 /** Imported keys. */
 export interface Keys {
   readonly key: Uint8Array;
-  readonly secret?: UserSecret | undefined;
+  readonly secret?: Uint8Array | undefined;
 }
 
 /** Creates and locks the user's keys. */
@@ -46,11 +44,11 @@ export class AccountActions implements Account {
 
   /** Makes both keys from recovery words, and keeps these until the user has written them down. */
   async create(about: Partial<Stored>, chosen?: Uint8Array): Promise<void> {
-    const { firstLine, newEntropy, signingKey } = await import('../keys/words');
+    const { newEntropy, secretOf, signingKey } = await import('../keys/words');
     const entropy = chosen ?? newEntropy(this.device.env.random);
     await this.begin(
-      { key: await signingKey(entropy) },
-      { entropy: hex(entropy), madeHere: true, secrets: [firstLine(entropy)], ...about },
+      { key: await signingKey(entropy), secret: secretOf(entropy) },
+      { entropy: hex(entropy), madeHere: true, ...about },
     );
   }
 
@@ -62,7 +60,7 @@ export class AccountActions implements Account {
       key: hex(key),
       wallet: false,
       madeHere: false,
-      secrets: secret ? [lineOf(secret)] : [],
+      secret: secret && hex(secret),
       identityTs: 0,
       ...about,
     };

@@ -3,7 +3,8 @@ import type { Address, ChatId, Groups, Role, Time, Undo } from '../../model';
 import { Refusal } from '../../model';
 import { base64, hex, uint, unhex } from '../bytes';
 import { MOVED } from '../chat-state';
-import { membersOf } from '../group';
+import { MAX_MEMBERS } from '../e2ee/audience';
+import { type GroupState, membersOf } from '../group';
 import { GroupWriter } from '../group-writer';
 import { newOutgoing } from '../messages/outgoing';
 import { clean } from '../names';
@@ -11,9 +12,15 @@ import type { Change } from '../op-sender';
 import { problemOf } from '../outbox';
 import { pictureOfOp, pictureUrl, requireFitting } from '../profile-picture';
 import { groupId, type GroupKind } from '../records';
-import { writeTerms } from '../terms';
+import { type TermValues, writeTerms } from '../terms';
 import { planUndo } from '../undo';
 import type { User } from '../user';
+
+const historyTerm = (isOn: boolean): Uint8Array => uint(Number(isOn), 1);
+
+function requireRoom(members: Iterable<Address>): void {
+  if (new Set(members).size > MAX_MEMBERS) throw new Refusal({ code: 'group_full', limit: MAX_MEMBERS });
+}
 
 /** The user's actions in groups and channels. The node checks the permissions. */
 export class GroupActions implements Groups {
@@ -27,17 +34,20 @@ export class GroupActions implements Groups {
     return new GroupWriter(this.present.session, this.present.groups);
   }
 
-  async create(kind: GroupKind, title: string, members: readonly Address[]): Promise<ChatId> {
-    return this.found(kind, title, new Map(members.map(member => [member, 'member'])));
+  async create(kind: GroupKind, title: string, members: readonly Address[], history = false): Promise<ChatId> {
+    const terms = { history: history ? historyTerm(true) : undefined };
+    return this.found(kind, title, new Map(members.map(member => [member, 'member'])), terms);
   }
 
   private async found(
     kind: GroupKind,
     title: string,
     members: ReadonlyMap<Address, Role>,
-    terms = '',
+    values: TermValues,
   ): Promise<ChatId> {
     const { self } = this.present.session;
+    requireRoom([self, ...members.keys()]);
+    const terms = writeTerms({ ...values, responses: kind === 'channel' ? new Uint8Array() : undefined });
     const nonce = hex(this.present.session.env.random(16));
     const chat = groupId(self, kind, nonce);
     const adds = [...members]
@@ -66,12 +76,21 @@ export class GroupActions implements Groups {
     await this.present.chats.group(chat);
   }
 
-  private change(chat: ChatId, changes: (kind: GroupKind) => readonly Change[]): Promise<void> {
-    return this.write(chat, () => this.writer.change(chat, ({ create }) => changes(create.kind)));
+  private change(chat: ChatId, changes: (kind: GroupKind, state: GroupState) => readonly Change[]): Promise<void> {
+    return this.write(chat, () => this.writer.change(chat, state => changes(state.create.kind, state)));
   }
 
-  add(chat: ChatId, people: readonly Address[], role: Role = 'member'): Promise<void> {
-    return this.change(chat, kind => people.map(target => ({ op: 'add', target, role, kind })));
+  async add(chat: ChatId, people: readonly Address[], role: Role = 'member'): Promise<void> {
+    let newcomers: Address[] = [];
+    await this.change(chat, (kind, state) => {
+      const members = membersOf(state);
+      newcomers = people.filter(one => !members.has(one));
+      if (newcomers.length > 0) requireRoom([...members.keys(), ...newcomers]);
+      return people.map(target => ({ op: 'add', target, role, kind }));
+    });
+    const { session, keyGiver } = this.present;
+    const stored = session.store.tables.chat.at(chat).peek();
+    if (stored?.history) session.background(keyGiver.welcome(stored, newcomers));
   }
 
   setRole(chat: ChatId, member: Address, role: Role): Promise<void> {
@@ -88,6 +107,10 @@ export class GroupActions implements Groups {
 
   setTimer(chat: ChatId, seconds: number): Promise<void> {
     return this.write(chat, () => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
+  }
+
+  setHistory(chat: ChatId, isOn: boolean): Promise<void> {
+    return this.write(chat, () => this.writer.retitle(chat, { history: historyTerm(isOn) }));
   }
 
   async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
@@ -123,10 +146,11 @@ export class GroupActions implements Groups {
       .catch(e => Promise.reject(new Refusal(problemOf(this.present.session.env, e))));
     const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
     const picture = pictureOfOp(state.titled);
-    const terms = writeTerms({
+    const terms = {
       picture: pictureUrl(picture) ? picture : undefined,
       timer: state.timer ? uint(state.timer, 4) : undefined,
-    });
+      history: state.history ? historyTerm(true) : undefined,
+    };
     const next = await this.found(state.create.kind, state.title, members, terms);
     const text = `This group goes on as ${next}`;
     const moved = newOutgoing(this.present.session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });

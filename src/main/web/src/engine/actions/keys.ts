@@ -5,18 +5,18 @@ import { hex, unhex } from '../bytes';
 import type { Device } from '../device';
 import { activeUser, tolerate } from '../errors';
 import { keyOf, NO_IDENTITY } from '../identity';
-import { follow, isSameLine, presentKey } from '../e2ee/keyring';
+import { isSecretOf } from '../e2ee/own-key';
 import { readCopy } from '../keys/copy';
 import { parseCode } from '../keys/device-code';
 import { join, Offer } from '../keys/link';
-import { recoverLine } from '../keys/recover';
+import { requireAccount } from '../keys/recover';
 import { askWallet } from '../keys/wallet';
-import { entropyOf, firstLine, newEntropy, newPassphrase, signingKey, wordsOf } from '../keys/words';
+import { entropyOf, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
 import { clean } from '../names';
 import { identityOf } from '../people';
 import { originOf } from '../browser/location';
 import { addressOf } from '../signing';
-import type { Account as Stored, SecretLine, Transfer } from '../store/documents';
+import type { Account as Stored, Transfer } from '../store/documents';
 import type { AccountActions } from './account';
 
 /** Far more than a key file has. A video that was picked by mistake is not read whole. */
@@ -78,11 +78,8 @@ export class KeyActions {
 
   async confirmWords(words: string): Promise<void> {
     const entropy = entropyOf(words);
-    const { address, secrets } = this.stored;
-    const line = secrets.at(-1);
-    const isOwn =
-      addressOf(await signingKey(entropy)) === address ||
-      (line && follow(firstLine(entropy), { epoch: line.latest, key: presentKey(line).public }, 0));
+    const { address, secret } = this.stored;
+    const isOwn = addressOf(await signingKey(entropy)) === address || hex(secretOf(entropy)) === secret;
     if (!isOwn) throw new Refusal({ code: 'wrong_words' });
     // A join that was interrupted has left them here too.
     await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
@@ -96,53 +93,38 @@ export class KeyActions {
   async startWithWords(words: string, { anyway = false } = {}): Promise<void> {
     this.requireSafePage();
     const entropy = entropyOf(words);
-    const [key, first] = [await signingKey(entropy), firstLine(entropy)];
-    await this.account.begin(
-      { key },
-      { secrets: [anyway ? first : await recoverLine(this.device.env, this.device.base, key, first)] },
-    );
-  }
-
-  async useWords(words: string): Promise<void> {
-    this.requireSafePage();
-    const user = activeUser(this.device.user.peek());
-    await this.use(firstLine(entropyOf(words)));
-    user.checkKeys();
-    await user.history.openAgain();
+    const key = await signingKey(entropy);
+    if (!anyway) await requireAccount(this.device.env, this.device.base, key);
+    await this.account.begin({ key, secret: secretOf(entropy) });
   }
 
   /** Imports the secret that another device uses now. */
-  private async use(first: SecretLine): Promise<void> {
-    const { people, session, identity: own } = activeUser(this.device.user.peek());
-    const known = await people.ask(session.self, 0);
-    const identity = identityOf(known);
-    const line = identity && follow(first, identity, session.env.now());
-    if (!line) throw new Refusal({ code: 'wrong_words' });
-    await own.change(old => ({
-      ...old,
-      secrets: [...retired(old.secrets, known!.ts), line],
-      secondEntropy: undefined,
-      identityTs: known!.ts,
-    }));
+  async useWords(words: string): Promise<void> {
+    this.requireSafePage();
+    const user = activeUser(this.device.user.peek());
+    const secret = hex(secretOf(entropyOf(words)));
+    const known = await user.people.ask(user.session.self, 0);
+    if (!isSecretOf(secret, keyOf(identityOf(known)))) throw new Refusal({ code: 'wrong_words' });
+    await user.identity.change(old => ({ ...old, secret, secondEntropy: undefined, identityTs: known!.ts }));
+    user.checkKeys();
   }
 
   /**
-   * Replaces the announced key with a new one; if none is announced, announces this device's key. Old messages stay
-   * readable here.
+   * Replaces the announced key with a new one; if none is announced, announces this device's key. The messages and chat
+   * keys on this device stay.
    */
   async resetEncryptionKey(): Promise<void> {
     const { people, session, identity: own } = activeUser(this.device.user.peek());
     const served = await people.fetch(session.self);
-    const known = session.store.tables.person.at(session.self).peek();
-    const identity = identityOf(known) ?? NO_IDENTITY;
-    const last = this.stored.secrets.at(-1);
-    const kept = keyOf(identity) ? last && !served && follow(last, identity, known!.ts) : last;
-    if (kept) return own.publish(identity, kept);
-    const entropy = newEntropy(session.env.random);
-    const line = firstLine(entropy, identity.epoch + 1);
-    const now = session.env.now();
-    await own.change(old => ({ ...old, secrets: [...retired(old.secrets, now), line], secondEntropy: hex(entropy) }));
-    await own.publish(identity, line);
+    const identity = identityOf(session.store.tables.person.at(session.self).peek()) ?? NO_IDENTITY;
+    const { secret } = this.stored;
+    const keepsSecret = keyOf(identity) ? !served && isSecretOf(secret, keyOf(identity)) : secret !== undefined;
+    if (!keepsSecret) {
+      const entropy = newEntropy(session.env.random);
+      // It is stored first, so that all that is encrypted for the announced key is readable.
+      await own.change(old => ({ ...old, secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) }));
+    }
+    await own.publish(identity);
   }
 
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
@@ -153,15 +135,15 @@ export class KeyActions {
     const movesTo = purpose === 'move' ? api.url : undefined;
     return Offer.start(new URL(api.url), api, purpose, async () => {
       await transfer.change(id, old => old ?? { ...newTransfer('old', history, this.device.env.now()), movesTo });
-      const { key, secrets } = this.stored;
-      return JSON.stringify({ key, secrets, history, file_budget: settings.at('settings').peek()?.fileBudget });
+      const { key, secret } = this.stored;
+      return JSON.stringify({ key, secret, history, file_budget: settings.at('settings').peek()?.fileBudget });
     });
   }
 
   async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {
     this.requireSafePage();
     const answer = JSON.parse(await join(this.device.env, this.device.base, parseCode(code), show, signal));
-    const { key, secrets, history, file_budget: fileBudget } = answer;
+    const { key, secret, history, file_budget: fileBudget } = answer;
     const { store } = this.device;
     const address = addressOf(unhex(key));
     // One transaction, so that a device never has the account without waiting for the history.
@@ -172,11 +154,11 @@ export class KeyActions {
       );
       // A lower limit would delete files as they arrive.
       if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
-      const fresh = { address, key, secrets, wallet: false, madeHere: false, identityTs: 0 };
+      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
       const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
       if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
       // The other page would delete a secret that this one lacks, or it is a thief's from before a key reset.
-      if (!isSameLine(kept.secrets.at(-1), secrets.at(-1))) throw new Refusal({ code: 'other_secret' });
+      if (kept.secret !== secret) throw new Refusal({ code: 'other_secret' });
       return merge;
     });
     merged.publish();
@@ -188,6 +170,3 @@ export class KeyActions {
 function newTransfer(role: Transfer['role'], secret: string, now: Time): Transfer {
   return { role, secret, began: now, active: now, count: 0, share: 0 };
 }
-
-const retired = (lines: readonly SecretLine[], replaced: number): SecretLine[] =>
-  lines.map(line => ({ replaced, ...line }));

@@ -5,10 +5,11 @@ import { backInList } from '../chat-state';
 import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, TEXT, TIMER } from '../content';
 import { isOneEmoji } from '../conversation/emoji';
 import type { MessageView } from '../conversation/message-view';
+import { chunks } from '../e2ee/grant-writer';
 import { attachmentOf } from '../files/item';
 import { markupOf, newOutgoing } from '../messages/outgoing';
 import { idOf } from '../messages/stored';
-import { discard } from '../outbox';
+import { changesOf, discard } from '../outbox';
 import type { Message, Outgoing } from '../store/documents';
 import type { User } from '../user';
 
@@ -16,6 +17,12 @@ import type { User } from '../user';
 export type Target = Message | Outgoing;
 
 const isStored = (target: Target): target is Message => 'author' in target;
+
+/** The ids of a text's edits by its author, also those that later ones have replaced. */
+const editsOf = ({ author, changes = [], replacedEdits = [] }: Message): MessageId[] => [
+  ...changes.filter(one => one.type === EDIT && one.author === author).map(({ id }) => id),
+  ...replacedEdits,
+];
 
 /** For how many of those who have reacted the names are fetched. */
 const NAMED = 100;
@@ -41,22 +48,10 @@ export class MessageActions {
     return isStored(target) ? contents.view(this.chat, target) : contents.viewOfOutgoing(target);
   }
 
-  /** A change may be as plain as its target, unless the reader has had a key since. */
-  private mayBePlain(target: Target): boolean {
-    const { peer } = this.tables.chat.at(this.chat).peek()!;
-    if (!isStored(target)) return target.plain;
-    return !target.encrypted && !(peer && this.tables.person.at(peer).peek()?.hadKey);
-  }
-
   async react(target: Target, emoji: string): Promise<void> {
     if (emoji && !isOneEmoji(emoji)) throw new Refusal({ code: 'refused', detail: 'not one emoji' });
     if (this.viewOf(target).state !== 'shown') return;
-    await this.enqueue(this.chat, {
-      type: REACTION,
-      text: emoji,
-      targets: [target.id],
-      plain: this.mayBePlain(target),
-    });
+    await this.enqueue(this.chat, { type: REACTION, text: emoji, targets: [target.id] });
   }
 
   reactors(target: Target) {
@@ -69,22 +64,29 @@ export class MessageActions {
     const bytes = utf8(draft.text).length;
     if (bytes > MAX_TEXT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_TEXT });
     if (this.viewOf(target).state !== 'shown') return;
-    const [markup, plain] = [markupOf(draft), this.mayBePlain(target)];
-    await this.enqueue(this.chat, { type: EDIT, text: draft.text, markup, targets: [target.id], plain });
+    await this.enqueue(this.chat, { type: EDIT, text: draft.text, markup: markupOf(draft), targets: [target.id] });
   }
 
-  /** A message that no node can have is only taken out of the outbox. A delete has no text, so it may be plain. */
+  /** A message that no node can have is only taken out of the outbox. */
   async delete(targets: readonly Target[]): Promise<void> {
     const { session } = this.user;
-    const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids, plain: true });
+    const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids });
     for (const { id } of targets.filter(one => !isStored(one))) {
-      if (!(await discard(session, id, ({ signed, problem }) => !signed || problem !== undefined))) await send([id]);
+      if (!(await discard(session, id, ({ signed, problem }) => !signed || problem !== undefined)))
+        await send([id, ...this.unsentEdits(id)].slice(0, MAX_TARGETS));
     }
-    // A failure shows differently at the user's own messages.
-    for (const own of [true, false]) {
-      const ids = targets.filter(one => isStored(one) && (one.author === session.self) === own).map(({ id }) => id);
-      for (let from = 0; from < ids.length; from += MAX_TARGETS) await send(ids.slice(from, from + MAX_TARGETS));
-    }
+    const stored = targets.filter(isStored);
+    // The nodes erase the user's own messages, and their edits with them.
+    const own = stored
+      .filter(({ author }) => author === session.self)
+      .flatMap(one => [one.id, ...editsOf(one), ...this.unsentEdits(one.id)]);
+    const others = stored.filter(({ author }) => author !== session.self).map(({ id }) => id);
+    for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
+  }
+
+  /** They are sent before the delete, which then names the ids that they got. */
+  private unsentEdits(target: MessageId): string[] {
+    return changesOf(this.user.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
   }
 
   /** The copy has no quote and no mentions, and the timer of its chat. Its files get new keys in each chat. */
@@ -113,7 +115,7 @@ export class MessageActions {
   async setTimer(seconds: number): Promise<void> {
     const { kind, timer } = this.user.conversations.at(this.chat).peek();
     if (seconds === timer) return;
-    if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds, plain: true });
+    if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds });
     await new (await import('./groups')).GroupActions(() => this.user).setTimer(this.chat, seconds);
   }
 }

@@ -13,7 +13,7 @@ import type { Database } from '../store/database';
 import type { Change, Message } from '../store/documents';
 import { LIST } from '../store/held';
 import type { User } from '../user';
-import type { ArchiveRecord } from './records';
+import type { ArchivedKey, ArchiveRecord } from './records';
 
 /** A record takes no further item beyond so many characters, which keeps it below its limit in bytes. */
 const BATCH_CHARS = 128 * 1024;
@@ -32,9 +32,10 @@ export function* batches<T>(items: readonly T[]): Generator<T[]> {
   if (batch.length > 0) yield batch;
 }
 
-function asMessage({ id, author, ts, hlc, encrypted, content }: Change): Message {
+function asMessage({ id, author, ts, hlc, encrypted, isErasure, content }: Change): Message {
   const { type, text, control } = encodeContent(content);
-  return { id, author, ts, hlc, encrypted, type, text, control: base64(control) };
+  // An erasure counts for an encrypted text, as only an encrypted delete does.
+  return { id, author, ts, hlc, encrypted: encrypted || isErasure === true, type, text, control: base64(control) };
 }
 
 /** A device stores a delete once for each of its targets. */
@@ -64,13 +65,23 @@ export async function* messagesOf({ session, messages }: User, id: ChatId, which
 
 export function chatOf({ session }: User, id: ChatId): ArchiveRecord & { type: 'chat' } {
   const chat = session.store.tables.chat.at(id).peek()!;
-  return { ...chat, type: 'chat', keys: chat.given ?? [] };
+  return { ...chat, type: 'chat' };
+}
+
+/** The keys of a chat that have opened a message. The others are still in their grants. */
+async function keysOf({ session, chatKeys }: User, chat: ChatId): Promise<ArchivedKey[]> {
+  const [stored = [], held] = [await session.store.tables.keys.read(chat), await chatKeys.of(chat)];
+  const keys: ArchivedKey[] = [];
+  for (const key of stored.filter(({ id }) => held.get(id)?.writers))
+    keys.push({ ...key, readers: await chatKeys.notedReaders(chat, held.get(key.id)!) });
+  return keys;
 }
 
 export async function* historyOf(user: User, chat: ChatId, which: Which): AsyncGenerator<ArchiveRecord> {
   const { db, tables } = user.session.store;
   yield chatOf(user, chat);
   for (const ops of batches((await tables.group.read(chat))?.ops ?? [])) yield { type: 'ops', chat, ops };
+  for (const keys of batches(await keysOf(user, chat))) yield { type: 'keys', chat, keys };
   const waiting = await db.withRows(tables.chat.numberOf(chat)!, rows => rows.allWaiting());
   const deletes = waiting.flatMap(({ changes }) => changes);
   for await (const page of messagesOf(user, chat, which)) {
@@ -98,12 +109,12 @@ export async function* piecesOf(db: Database, chat: ChatId, message: Message): A
 
 export function accountOf(user: User): ArchiveRecord {
   const { tables } = user.session.store;
-  const { key, secrets } = tables.account.at('me').peek()!;
+  const { key, secret } = tables.account.at('me').peek()!;
   const former = user.successors.former.peek();
   return {
     type: 'account',
     key,
-    secrets,
+    secret,
     former,
     saved: user.session.env.now(),
     covered: coveredPeriods(user.session.store),

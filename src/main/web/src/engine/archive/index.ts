@@ -51,16 +51,13 @@ async function check(records: AsyncGenerator<ArchiveRecord>): Promise<ArchivedAc
 
 /** A thief can write an archive of a former key. So nothing is taken from one that decides who can read new messages. */
 async function* historyIn(records: AsyncGenerator<ArchiveRecord>): AsyncGenerator<ArchiveRecord> {
-  for await (const record of records) {
-    if (record.type === 'chat') yield { ...record, plain: false };
-    if (record.type === 'messages' || record.type === 'piece') yield record;
-  }
+  for await (const record of records) if (['chat', 'messages', 'piece'].includes(record.type)) yield record;
 }
 
 /** Checks a whole archive. Nothing changes before `use`. */
 export async function openArchive(device: Device, file: Blob, passphrase: string, progress: Progress): Promise<Copy> {
   const fileKey = await unlock(file, passphrase).catch(explain);
-  const { key, secrets } = await check(decodeRecords(decrypt(file, fileKey, progress))).catch(explain);
+  const { key, secret } = await check(decodeRecords(decrypt(file, fileKey, progress))).catch(explain);
   const address = addressOf(unhex(key));
   const { db, tables } = device.store;
   const belongsTo = (self: Address): boolean => self === address || wasOwn(tables.person.at(address).peek());
@@ -78,7 +75,7 @@ export async function openArchive(device: Device, file: Blob, passphrase: string
         throw write.tx.error ?? e;
       });
       // The account is published last, because the engine starts as soon as it is there.
-      const fresh = { address, key, secrets, wallet: false, madeHere: false, identityTs: 0 };
+      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
       await merge.change('account', 'me', old => old ?? fresh);
       return merge;
     });

@@ -1,5 +1,5 @@
 /** Merges records into the database within one transaction, so that a failure changes nothing. */
-import type { Address, ChatId, Time } from '../../model';
+import type { Address, ChatId } from '../../model';
 import { withCovered } from '../backfill/coverage';
 import { equal, unhex } from '../bytes';
 import { isDeleted, isShown } from '../chat-state';
@@ -7,34 +7,27 @@ import { newChat, withReadings } from '../chats';
 import { DELETE, filesOf } from '../content';
 import { merged } from '../devices/device-map';
 import { decodeEntries, idOf, Kind, MAX_AHEAD_MS } from '../devices/entries';
-import { MAX_KEPT_KEYS } from '../e2ee/earlier-keys';
-import { keyId } from '../e2ee/sealed';
+import { readersId, withKeys } from '../e2ee/key-store';
 import { addPiece } from '../files/held-files';
 import { heldName } from '../files/item';
 import { idInList, idOfBytes, recordSize } from '../files/pieces';
 import type { GroupState } from '../group';
 import { previewOf, viewOf } from '../messages/stored';
 import { Update } from '../messages/update';
-import { newPerson } from '../people';
-import { compareHlc, isNewerIdentity, laterHlc, timeOf } from '../records';
+import { newPerson, withIdentity } from '../people';
+import { compareHlc, laterHlc, timeOf } from '../records';
 import { resolve } from '../rules/resolve';
 import { changeDocument, type Edit, type Found } from '../store/database';
-import type { DocumentType, KeptKey, Message } from '../store/documents';
+import type { DocumentType, Message } from '../store/documents';
 import { LIST } from '../store/held';
 import { Rows } from '../store/rows';
 import type { Write } from '../store/schema';
 import type { Store, Written } from '../store/store';
 import { require } from '../wire';
-import { type ArchivedChat, type ArchiveRecord, MAX_GIVEN, type Piece } from './records';
+import { type ArchivedChat, type ArchivedKey, type ArchiveRecord, type Piece } from './records';
 
 /** How long a change waits for a message that the archive does not have. */
 const WAITING_MS = 31 * 86_400_000;
-
-function withKeys(old: readonly KeptKey[] = [], keys: ArchivedChat['keys'], limit: number, now: Time): KeptKey[] {
-  const known = new Set(old.map(({ key }) => key));
-  const added = keys.filter(({ key, until }) => until > now && !known.has(key));
-  return [...added.map(({ key, until }) => ({ id: keyId(unhex(key)), key, until })), ...old].slice(-limit);
-}
 
 export class Merge {
   private readonly changed = new Map<DocumentType, Map<string, Found<DocumentType> | undefined>>();
@@ -86,9 +79,10 @@ export class Merge {
         return undefined;
       case 'people':
         for (const one of record.people)
-          await this.change('person', one.address, (old = newPerson(one.address)) =>
-            isNewerIdentity(one, old) ? { ...old, ...one, hadKey: old.hadKey || one.hadKey } : old,
-          );
+          await this.change('person', one.address, (old = newPerson(one.address)) => ({
+            ...withIdentity(old, one, this.store.env.now()),
+            asked: old.asked,
+          }));
         return undefined;
       case 'chat':
         return this.addChat(record);
@@ -98,6 +92,8 @@ export class Merge {
           const ids = new Set(old.ops.map(op => op.op_id));
           return { ...old, ops: [...old.ops, ...record.ops.filter(op => !ids.has(op.op_id) && ids.add(op.op_id))] };
         });
+      case 'keys':
+        return this.addKeys(record.chat, record.keys);
       case 'messages':
         return this.addMessages(record.chat, record.messages);
       case 'piece':
@@ -106,17 +102,27 @@ export class Merge {
   }
 
   private async addChat(record: ArchivedChat): Promise<void> {
-    const { id, kind, peer, accepted, position, reads, plain, keys, kept, unsent } = record;
+    const { id, kind, peer, accepted, position, reads, unsent } = record;
     const readings = Object.entries(reads).map(([user, { position, time }]) => [user, { position, ts: time }] as const);
     await this.change('chat', id, old => {
       const chat = old ?? { ...newChat(id, { kind, peer }, this.store.env.now()), accepted, position };
       const draft = unsent && !chat.draft && { draft: unsent.text, draftMentions: unsent.mentions };
-      const given = withKeys(chat.given, keys, MAX_GIVEN, this.store.env.now());
       // Where something is unread, the count and the position must stay in step.
       const read = chat.unread > 0 ? chat.position : laterHlc(chat.position, position);
-      return withReadings({ ...chat, ...draft, given, plain: chat.plain || plain, position: read }, new Map(readings));
+      return withReadings({ ...chat, ...draft, position: read }, new Map(readings));
     });
-    if (kept) await this.change('keys', id, old => withKeys(old, kept, MAX_KEPT_KEYS, this.store.env.now()));
+  }
+
+  private async addKeys(chat: ChatId, keys: readonly ArchivedKey[]): Promise<void> {
+    await this.change('keys', chat, (old = []) =>
+      withKeys(
+        old,
+        keys.map(({ readers: _, ...key }) => key),
+      ),
+    );
+    for (const { id, readers } of keys)
+      if (readers)
+        await this.change('keyReaders', readersId(chat, id), (old = []) => [...new Set([...old, ...readers])]);
   }
 
   private numberOf(chat: ChatId): number | undefined {

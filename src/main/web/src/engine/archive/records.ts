@@ -1,13 +1,22 @@
 /** The records of an archive, and of the history that a new device gets. Everything here is pure. */
-import type { Address, ChatId, DraftMention, MessageId, Period, Time } from '../../model';
+import {
+  type Address,
+  type ChatId,
+  type DraftMention,
+  type MessageId,
+  type Period,
+  Refusal,
+  type Time,
+} from '../../model';
 import { MAX_PERIODS } from '../backfill/coverage';
 import { concat, fromJson, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../bytes';
 import { TEXT } from '../content';
-import { LATEST } from '../e2ee/key-messages';
+import { keyId, parseKey } from '../e2ee/chat-key';
+import { MAX_SEEN } from '../e2ee/grant';
 import type { Op } from '../group';
-import { KINDS } from '../records';
+import { KINDS, LATEST } from '../records';
 import { isPrivateKey } from '../signing';
-import type { Chat, Message, Person, SecretLine } from '../store/documents';
+import type { Chat, Message, Person, StoredKey } from '../store/documents';
 import { LIST } from '../store/held';
 import { checkedContent, isAddress, isBase64, isHash, isHlc, isText, opOf, require } from '../wire';
 import { ByteQueue } from './byte-queue';
@@ -15,20 +24,18 @@ import { ByteQueue } from './byte-queue';
 export const MAX_RECORD_BYTES = 1024 * 1024;
 const HEAD_BYTES = 5;
 const MAX_FIELD_BYTES = 65_536;
-const MAX_LINES = 64;
-const MAX_EPOCHS = 1_000;
 const MAX_FORMER = 256;
-const MAX_READERS = 256;
-export const MAX_GIVEN = 2_048;
+const MAX_READINGS = 256;
 /** The index of a file's list, where the other records have that of a piece. */
 const LIST_INDEX = 0xffffffff;
 
 /** A record's kind is its position here, from 1. */
-const TYPES = ['account', 'map', 'people', 'chat', 'ops', 'messages', 'piece'] as const;
+const TYPES = ['account', 'map', 'people', 'chat', 'ops', 'messages', 'piece', 'keys'] as const;
 
 export interface ArchivedAccount {
   readonly key: string;
-  readonly secrets: readonly SecretLine[];
+  /** Absent if the device has only a signing key. */
+  readonly secret?: string | undefined;
   /** The addresses that the account had before it got new keys. */
   readonly former: readonly Address[];
   readonly saved: Time;
@@ -36,14 +43,16 @@ export interface ArchivedAccount {
   readonly covered?: readonly Period[];
 }
 
-export type ArchivedPerson = Pick<Person, 'address' | 'blob' | 'ts' | 'hadKey'>;
+export type ArchivedPerson = Pick<Person, 'address' | 'blob' | 'ts'>;
 
-export interface ArchivedChat extends Pick<Chat, 'id' | 'kind' | 'peer' | 'accepted' | 'position' | 'reads' | 'plain'> {
-  readonly keys: readonly { readonly key: string; readonly until: Time }[];
-  /** Only for a new device: the message keys that have outlived the user's secrets. */
-  readonly kept?: ArchivedChat['keys'];
+export interface ArchivedChat extends Pick<Chat, 'id' | 'kind' | 'peer' | 'accepted' | 'position' | 'reads'> {
   /** Only in a move: the draft. */
   readonly unsent?: { readonly text: string; readonly mentions: readonly DraftMention[] };
+}
+
+/** A chat key with its noted readers. */
+export interface ArchivedKey extends StoredKey {
+  readonly readers?: readonly Address[] | undefined;
 }
 
 export interface Piece {
@@ -62,7 +71,8 @@ export type ArchiveRecord =
   | ({ readonly type: 'chat' } & ArchivedChat)
   | { readonly type: 'ops'; readonly chat: ChatId; readonly ops: readonly Op[] }
   | { readonly type: 'messages'; readonly chat: ChatId; readonly messages: readonly Message[] }
-  | ({ readonly type: 'piece' } & Piece);
+  | ({ readonly type: 'piece' } & Piece)
+  | { readonly type: 'keys'; readonly chat: ChatId; readonly keys: readonly ArchivedKey[] };
 
 export const encodeRecord = (record: ArchiveRecord): Uint8Array =>
   concat(uint(TYPES.indexOf(record.type) + 1, 1), sized(bodyOf(record)));
@@ -72,25 +82,26 @@ const json = (value: object): Uint8Array => utf8(JSON.stringify(value));
 function bodyOf(record: ArchiveRecord): Uint8Array {
   switch (record.type) {
     case 'account': {
-      const { key, secrets, former, saved, covered } = record;
-      return json({ key, secrets: secrets.map(lineOf), former, saved, covered });
+      const { key, secret, former, saved, covered } = record;
+      return json({ key, secret, former, saved, covered });
     }
     case 'map':
       return record.entries;
     case 'people':
       return json({
-        people: record.people.map(({ address, blob, ts, hadKey }) => ({ address, blob, ts, had_key: hadKey })),
+        people: record.people.map(({ address, blob, ts }) => ({ address, blob, ts })),
       });
     case 'chat': {
-      const { id, kind, peer, accepted, position, plain, unsent: draft } = record;
+      const { id, kind, peer, accepted, position, unsent: draft } = record;
       const reads = Object.entries(record.reads).map(([user, { position, time }]) => ({ user, position, ts: time }));
-      const [keys, kept] = [record.keys, record.kept].map(all => all?.map(({ key, until }) => ({ key, until })));
-      return json({ chat_id: id, kind, peer, accepted, read_position: position, reads, plain, keys, kept, draft });
+      return json({ chat_id: id, kind, peer, accepted, read_position: position, reads, draft });
     }
     case 'ops':
       return json({ chat_id: record.chat, ops: record.ops.map(opOf) });
     case 'messages':
       return json({ chat_id: record.chat, messages: record.messages.map(messageJson) });
+    case 'keys':
+      return json({ chat_id: record.chat, keys: record.keys.map(keyJson) });
     case 'piece': {
       const { chat, message, file, index, bytes } = record;
       return concat(unhex(chat), unhex(message), unhex(file), uint(index === LIST ? LIST_INDEX : index, 4), bytes);
@@ -98,14 +109,18 @@ function bodyOf(record: ArchiveRecord): Uint8Array {
   }
 }
 
-const lineOf = ({ epoch, secret, latest, announced, replaced }: SecretLine): SecretLine => ({
-  ...{ epoch, secret, latest, announced },
-  ...(replaced !== undefined && { replaced }),
+const keyJson = ({ key, used, grant, readers, writers, awaits }: ArchivedKey) => ({
+  key,
+  used,
+  grant,
+  readers,
+  writers,
+  awaits,
 });
 
 const messageJson = ({ id, author, ts, hlc, type, text, control, encrypted, erased, ...more }: Message) => ({
   ...{ msg_id: id, author, ts, hlc, msg_type: type, text, control, encrypted },
-  ...{ readers: more.readers, sealed_for: more.sealedFor, old_key: more.oldKey },
+  ...{ shared: more.shared, until: more.until },
   ...(erased && { deleted_by: erased.admin ?? author, disappears: erased.hasDisappeared ? 0 : erased.disappearsAt }),
 });
 
@@ -147,7 +162,7 @@ function listOf<T>(value: unknown, read: (item: any) => T, limit = Infinity): T[
   return value.map(read);
 }
 
-function addressesIn(value: unknown, limit: number): Address[] {
+function addressesIn(value: unknown, limit = Infinity): Address[] {
   const addresses = listOf(value, address => address, limit);
   require(addresses.every(isAddress), 'addresses');
   return addresses;
@@ -176,6 +191,11 @@ function decodeRecord(kind: number, body: Uint8Array): ArchiveRecord {
       require(isHash(chat), 'a chat id');
       return { type, chat, messages: listOf(messages, readMessage) };
     }
+    case 'keys': {
+      const { chat_id: chat, keys } = parse(body);
+      require(isHash(chat), 'a chat id');
+      return { type, chat, keys: listOf(keys, key => readKey(key, chat)) };
+    }
     case 'piece': {
       const reader = new Reader(body);
       const [chat, message, file] = [hex(reader.take(32)), hex(reader.take(32)), hex(reader.take(32))];
@@ -187,11 +207,13 @@ function decodeRecord(kind: number, body: Uint8Array): ArchiveRecord {
   }
 }
 
-function readAccount({ key, secrets, former = [], saved, covered }: Unchecked): ArchivedAccount {
+function readAccount({ key, secret, secrets, former = [], saved, covered }: Unchecked): ArchivedAccount {
+  if (secrets !== undefined) throw new Refusal({ code: 'archive_outdated' });
+  require(secret === undefined || isHash(secret), 'the secret');
   require(isHash(key) && isPrivateKey(unhex(key)) && isTime(saved), 'the account');
   return {
     key,
-    secrets: listOf(secrets, readLine, MAX_LINES),
+    secret,
     former: addressesIn(former, MAX_FORMER),
     saved,
     ...(covered && { covered: listOf(covered, readPeriod, MAX_PERIODS) }),
@@ -203,37 +225,34 @@ function readPeriod({ from, to }: Unchecked): Period {
   return { from, to };
 }
 
-function readLine(line: SecretLine): SecretLine {
-  const { epoch, secret, latest, replaced = 0 } = line;
-  const announced = listOf(line.announced, time => time, MAX_EPOCHS);
-  require(isHash(secret) && Number.isInteger(epoch) && epoch > 0 && latest === epoch + announced.length, 'a secret');
-  require(latest < 2 ** 32 && announced.every(isTime) && isTime(replaced), 'a secret');
-  return lineOf(line);
+function readKey({ key, used, grant, readers, writers, awaits }: Unchecked, chat: ChatId): ArchivedKey {
+  const parsed = typeof key === 'string' ? parseKey(unhex(key)) : undefined;
+  require(parsed !== undefined && isTime(used) && (grant === undefined || isHash(grant)), 'a chat key');
+  require(awaits === undefined || listOf(awaits, isHash, MAX_SEEN).every(Boolean), 'ops');
+  return {
+    ...{ id: keyId(parsed, chat), key: hex(parsed.bytes), used, ...(grant && { grant }), ...(awaits && { awaits }) },
+    ...(readers && { readers: addressesIn(readers) }),
+    ...(writers?.length && { writers: addressesIn(writers) }),
+  };
 }
 
-function readPerson({ address, blob, ts, had_key: hadKey }: Unchecked): ArchivedPerson {
+function readPerson({ address, blob, ts }: Unchecked): ArchivedPerson {
   require(isAddress(address) && isBytes(blob) && isTime(ts), 'a person');
-  return { address, blob, ts, hadKey: hadKey === true };
+  return { address, blob, ts };
 }
 
 function readChat(chat: Unchecked): ArchivedChat {
-  const { chat_id: id, kind, peer, accepted, read_position: position = '0', reads = [], plain, keys = [] } = chat;
+  const { chat_id: id, kind, peer, accepted, read_position: position = '0', reads = [] } = chat;
   require(isHash(id) && KINDS.slice(0, 3).includes(kind) && isStamp(position), 'a chat');
   require(kind === 'dm' ? isAddress(peer) : peer === undefined, 'a chat');
   const readReading = ({ user, position, ts }: Unchecked) => {
     require(isAddress(user) && isStamp(position) && isTime(ts), 'a read position');
     return [user, { position, time: ts }] as const;
   };
-  const readKey = ({ key, until }: Unchecked) => {
-    require(isHash(key) && isTime(until), 'a message key');
-    return { key, until };
-  };
   return {
-    ...{ id, kind, ...(peer && { peer }), accepted: accepted === true, position, plain: plain === true },
-    reads: Object.fromEntries(listOf(reads, readReading, MAX_READERS)),
-    keys: listOf(keys, readKey, MAX_GIVEN),
+    ...{ id, kind, ...(peer && { peer }), accepted: accepted === true, position },
+    reads: Object.fromEntries(listOf(reads, readReading, MAX_READINGS)),
     ...(chat['draft'] && { unsent: readDraft(chat['draft']) }),
-    ...(chat['kept'] && { kept: listOf(chat['kept'], readKey, MAX_GIVEN) }),
   };
 }
 
@@ -257,13 +276,13 @@ function readMessage(message: Unchecked): Message {
   require(isHash(id) && isAddress(author) && isTime(ts) && isStamp(hlc) && type === (type & 255), 'a message');
   require(isText(text) && text.length <= MAX_FIELD_BYTES && isBytes(control), 'a message');
   require(deleter === undefined || (isAddress(deleter) && type === TEXT && !text && !control), 'a deleted message');
-  const { readers, sealed_for: sealedFor, old_key: oldKey, encrypted, disappears } = message;
+  const { shared, until, encrypted, disappears } = message;
+  require(until === undefined || isTime(until), 'an end');
   const timer = isTime(disappears) && (disappears ? { disappearsAt: disappears } : { hasDisappeared: true });
   return {
     ...{ id, author, ts, hlc, type, text, control, encrypted: encrypted === true },
-    ...(readers && { readers: addressesIn(readers, MAX_READERS) }),
-    ...(sealedFor && { sealedFor: addressesIn(sealedFor, MAX_READERS) }),
-    ...(oldKey === true && { oldKey }),
+    ...(shared === true && { shared }),
+    ...(until && { until }),
     ...(deleter && { erased: { ...(deleter !== author && { admin: deleter }), ...timer } }),
   };
 }

@@ -1,7 +1,6 @@
 /** Fetches all messages of the accepted chats in the background, the newest first. Only the leader tab does it. */
 import { computed, effect, signal } from '@preact/signals';
 import { type ChatId, Refusal, type Time } from '../../model';
-import { dueForForgetting } from '../e2ee/keyring';
 import { reportIfUnexpected } from '../errors';
 import { whileDue } from '../files/chore';
 import { ApiError } from '../node/api';
@@ -18,7 +17,7 @@ const LIST_PATIENCE_MS = 10_000;
 const NOTE_EVERY_MS = 10 * 60_000;
 
 /** Whether no later attempt can fetch a chat: the user has left it, or it is too large for the page. */
-export const isOutOfReach = (e: unknown): boolean =>
+const isOutOfReach = (e: unknown): boolean =>
   (e instanceof ApiError && e.code === 'not_member') || (e instanceof Refusal && e.problem.code === 'group_too_large');
 
 export class Backfill {
@@ -63,7 +62,6 @@ export class Backfill {
       ),
       whileDue(session, isDue, signal => this.fetchAll(signal)),
       this.watchCoverage(),
-      this.watchSecrets(),
     ];
     end.addEventListener('abort', () => stops.forEach(stop => stop()));
   }
@@ -126,21 +124,6 @@ export class Backfill {
       if (noted !== this.connectedAt.value) queueMicrotask(note);
       noted = this.connectedAt.value;
       return session.env.every(NOTE_EVERY_MS, note);
-    });
-  }
-
-  private watchSecrets(): () => void {
-    const { session, status } = this.user;
-    const isDue = computed(
-      () =>
-        this.hasEverything.value &&
-        !session.api.isClockWrong &&
-        !status.value.problems.some(({ code }) => code === 'keys_replaced' || code === 'keys_unknown') &&
-        dueForForgetting(session.store.tables.account.get('me')?.secrets ?? [], this.connectedAt.value) !== undefined,
-    );
-    return whileDue(session, isDue, async signal => {
-      await (await import('./forget')).forgetOldSecrets(this.user, this.connectedAt.peek(), signal);
-      return true;
     });
   }
 }

@@ -4,21 +4,7 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { filesCache, pushCache } from '../../base-url';
 import type { Environment } from '../environment';
-
-/** Relative to the page, so that the worker's scope is the node's base URL. */
-const WORKER = 'worker.js';
-
-interface Policies {
-  createPolicy(name: string, rules: { createScriptURL: () => string }): { createScriptURL(input: string): string };
-}
-
-/** The worker's URL as a Trusted Type; the page's policy allows no other script URL. */
-function workerAddress(): string {
-  const policies = (globalThis as { trustedTypes?: Policies }).trustedTypes;
-  return policies
-    ? policies.createPolicy('parley-worker', { createScriptURL: () => WORKER }).createScriptURL('')
-    : WORKER;
-}
+import { scriptUrl } from './script-urls';
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;
 
@@ -44,7 +30,7 @@ export function installWorker(
       env.after(10_000, () => location.reload());
     };
   };
-  container?.register(workerAddress()).then(
+  container?.register(scriptUrl('service')).then(
     registration => {
       offer(registration.waiting, registration);
       // Checks for an update after each reconnect: the node may have been upgraded.

@@ -1,6 +1,6 @@
 /** What the rules need to know about a chat and its reader. */
 import type { Address } from '../../model';
-import { type GroupState, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
+import { type GroupState, mayRespond as mayRespondIn, mayWrite as mayWriteIn, membershipsOf, roleOf } from '../group';
 
 export interface ChatFacts {
   /** The reader. */
@@ -12,6 +12,9 @@ export interface ChatFacts {
   /** Whether the reader has blocked a user. */
   readonly blocked: (user: Address) => boolean;
 }
+
+/** A stamp after all others. */
+export const NOW = String(2n ** 63n);
 
 const isInDialog = ({ self, peer }: ChatFacts, user: Address): boolean =>
   peer !== undefined && (user === self || user === peer);
@@ -35,6 +38,17 @@ export const isMember = (facts: ChatFacts, user: Address, hlc?: string): boolean
 /** Whether a user may write now, or might at a stamp. */
 export const mayWrite = (facts: ChatFacts, user: Address, hlc: string): boolean =>
   facts.group ? mayWriteIn(facts.group, user, hlc) : facts.peer === undefined || isInDialog(facts, user);
+
+/** Whether a user may react now, or might at a stamp. */
+export const mayRespond = (facts: ChatFacts, user: Address, hlc: string): boolean =>
+  facts.group ? mayRespondIn(facts.group, user, hlc) : mayWrite(facts, user, hlc);
+
+/** Whether a message is undecrypted because it was written while the reader was no member, and not for later ones. */
+export const isForOthers = (facts: ChatFacts, message: { hlc: string; closed?: unknown; shared?: unknown }): boolean =>
+  Boolean(message.closed) &&
+  facts.group !== undefined &&
+  !(message.shared && facts.group.history) &&
+  !isMember(facts, facts.self, message.hlc);
 
 /** Blocking hides what a user writes in groups. A dialog keeps what it has. */
 export const isHidden = (facts: ChatFacts, user: Address): boolean => facts.peer === undefined && facts.blocked(user);

@@ -25,5 +25,6 @@ export function gapBefore(
   const hasDisappeared = timer && previous.ts + timer * 1000 <= now;
   if (previous.ts > message.ts || hasDisappeared || has(previous.id)) return undefined;
   if (!isMember(facts, facts.self, hlcAt(previous.ts))) return undefined;
-  return deletesOf(previous.id, message.author, changes(previous.id), facts).length === 0 ? previous : undefined;
+  const missing = { id: previous.id, author: message.author, encrypted: false };
+  return deletesOf(missing, changes(previous.id), facts).length === 0 ? previous : undefined;
 }

@@ -1,8 +1,8 @@
 /** What is shown of one message, after its changes. */
-import type { Address, MessageId, Time } from '../../model';
+import type { Address, Time } from '../../model';
 import { ALL, type Content, DELETE, type Edit, EDIT, type Mention, type Text, TEXT } from '../content';
 import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
-import { bySignedTime, type Erased, type Posted } from './posted';
+import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 
 /** How long a device keeps a text that an admin has deleted. */
@@ -37,15 +37,16 @@ const BARE = { reactions: NO_REACTIONS, mentionsUser: false };
  */
 export function messageView(message: Posted, changes: readonly Posted[], facts: ChatFacts, now: Time): MessageView {
   const { content, erased, author } = message;
-  if (message.type !== TEXT) return { state: 'shown', content, ...BARE };
   const text = content?.type === TEXT ? content : undefined;
-  const disappearsAt = erased ? erased.disappearsAt : text?.timer ? message.ts + text.timer * 1000 : undefined;
+  const end = Math.min(message.until ?? Infinity, text?.timer ? message.ts + text.timer * 1000 : Infinity);
+  const disappearsAt = erased ? erased.disappearsAt : end === Infinity ? undefined : end;
   if (erased?.hasDisappeared || (disappearsAt !== undefined && disappearsAt <= now))
     return { state: 'disappeared', disappearsAt, ...BARE };
 
-  const deletes = deletesOf(message.id, author, changes, facts);
-  if (deletes.length === 0 && !erased)
-    return text ? shown(message, text, changes, facts, disappearsAt) : { state: 'shown', ...BARE };
+  const unchanged = { state: 'shown', ...(disappearsAt && { disappearsAt, eraseAt: disappearsAt }), ...BARE } as const;
+  if (message.type !== TEXT) return { ...unchanged, content };
+  const deletes = deletesOf(message, changes, facts);
+  if (deletes.length === 0 && !erased) return text ? shown(message, text, changes, facts, disappearsAt) : unchanged;
   const deleted = { state: 'deleted', disappearsAt, eraseAt: disappearsAt, ...BARE } as const;
   if ((erased && !erased.admin) || deletes.some(one => one.author === author)) return deleted;
 
@@ -64,13 +65,17 @@ export function erasedOf({ state, admin, disappearsAt }: MessageView): Erased | 
 }
 
 /** The deletes that count for a text. */
-export const deletesOf = (id: MessageId, author: Address, changes: readonly Posted[], facts: ChatFacts): Posted[] =>
-  changes.filter(
-    one =>
-      one.content?.type === DELETE &&
-      one.content.targets.includes(id) &&
-      (one.author === author || isAdminSince(facts, one.author, one.hlc)),
-  );
+export function deletesOf(
+  text: Pick<Posted, 'id' | 'author' | 'encrypted'>,
+  changes: readonly Posted[],
+  facts: ChatFacts,
+): Posted[] {
+  return changes.filter(one => {
+    if (one.content?.type !== DELETE || !one.content.targets.includes(text.id)) return false;
+    if (one.isErasure) return one.author === text.author;
+    return mayChange(one, text) && (one.author === text.author || isAdminSince(facts, one.author, one.hlc));
+  });
+}
 
 function shown(
   message: Posted,
@@ -99,7 +104,6 @@ function shown(
   };
 }
 
-/** A plain edit of an encrypted text is ignored: the result would look as if it were secret. */
 function latestEdit(message: Posted, text: Text, changes: readonly Posted[], facts: ChatFacts): Posted | undefined {
   let latest: Posted | undefined;
   for (const change of changes) {
@@ -107,7 +111,7 @@ function latestEdit(message: Posted, text: Text, changes: readonly Posted[], fac
       change.content?.type === EDIT &&
       change.content.target === message.id &&
       change.author === message.author &&
-      (change.encrypted || !message.encrypted) &&
+      mayChange(change, message) &&
       (change.content.text || text.files) &&
       (!latest || bySignedTime(change, latest) > 0) &&
       mayWrite(facts, change.author, change.hlc)

@@ -21,6 +21,10 @@ export interface Posted {
   /** The inner type, or the outer one while it is unreadable. */
   readonly type: number;
   readonly encrypted: boolean;
+  /** It is a delete by the signed field `erases`: it needs no key, and counts only for its author's own messages. */
+  readonly isErasure?: boolean | undefined;
+  /** The time at which its author has asked nodes and devices to erase it. */
+  readonly until?: Time | undefined;
   /** Absent if it is unreadable, malformed, erased or of another type. */
   readonly content?: Content | undefined;
   /** When this device got it. Without it, an admin's delete hides and never erases. */
@@ -34,3 +38,7 @@ export const compareIds = (a: MessageId, b: MessageId): number => (a < b ? -1 : 
 
 /** Of two changes, the later one in this order wins. */
 export const bySignedTime = (a: Signed, b: Signed): number => a.ts - b.ts || compareIds(a.id, b.id);
+
+/** A plain change counts only for a plain text: else the result would look as if it were secret. */
+export const mayChange = (change: Posted, text: Pick<Posted, 'encrypted'>): boolean =>
+  change.encrypted || !text.encrypted;

@@ -1,9 +1,9 @@
 /** The reactions to one text. */
 import type { Address } from '../../model';
 import { REACTION } from '../content';
-import { type ChatFacts, isHidden, mayWrite } from './chat-facts';
+import { type ChatFacts, isHidden, mayRespond } from './chat-facts';
 import { withoutSelectors } from './emoji';
-import { bySignedTime, type Posted } from './posted';
+import { bySignedTime, mayChange, type Posted } from './posted';
 
 /** How many different emoji are shown. */
 export const MAX_EMOJI = 20;
@@ -34,9 +34,9 @@ export function reactionsTo(text: Posted, changes: readonly Posted[], facts: Cha
   const latest = new Map<Address, Pick<Posted, 'ts' | 'id'> & Reactor>();
   for (const change of changes) {
     const { id, ts, author, hlc, content } = change;
-    if (content?.type !== REACTION || content.target !== text.id) continue;
+    if (content?.type !== REACTION || content.target !== text.id || !mayChange(change, text)) continue;
     const other = latest.get(author);
-    if ((other && bySignedTime(change, other) < 0) || !mayWrite(facts, author, hlc) || isHidden(facts, author))
+    if ((other && bySignedTime(change, other) < 0) || !mayRespond(facts, author, hlc) || isHidden(facts, author))
       continue;
     latest.set(author, { id, ts, user: author, emoji: content.emoji });
   }

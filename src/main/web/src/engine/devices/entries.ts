@@ -1,7 +1,7 @@
 /** The entries of the map that a user's devices share: their bytes, and which of two wins. */
 import type { Time } from '../../model';
 import { concat, hex, Malformed, Reader, uint, unhex } from '../bytes';
-import { LATEST } from '../e2ee/key-messages';
+import { LATEST } from '../records';
 
 export const Kind = {
   accepted: 1,

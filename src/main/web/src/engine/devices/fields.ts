@@ -6,9 +6,8 @@ import { TIMER } from '../content';
 import { latestTimer } from '../conversation/chat-timer';
 import { bySignedTime } from '../conversation/posted';
 import { DEFAULT_SETTINGS } from '../default-settings';
-import { LATEST } from '../e2ee/key-messages';
 import { clean } from '../names';
-import { compareHlc, dialogId, laterHlc, timeOf } from '../records';
+import { compareHlc, dialogId, laterHlc, timeOf, LATEST } from '../records';
 import type { Chat, Deleted, Person } from '../store/documents';
 import { type Entry, Kind, MAX_AHEAD_MS } from './entries';
 

@@ -1,7 +1,9 @@
 /** Keeps this device and the user's other devices in agreement. Only the leader tab does it. */
 import { computed, effect } from '@preact/signals';
 import type { Time } from '../../model';
+import { hex } from '../bytes';
 import { newChat } from '../chats';
+import { announcedSecret, publicKeyOfSecret } from '../e2ee/own-key';
 import type { Cancel } from '../environment';
 import { newPerson } from '../people';
 import { MuteTeller } from '../push/mutes';
@@ -16,7 +18,6 @@ import type { DeviceMap } from './device-map';
 import { idOf, inMessages, Kind, MAX_AHEAD_MS } from './entries';
 import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from './fields';
 import { Mirror } from './mirror';
-import { announcedKey } from './own-keys';
 import { sendEntries } from './send';
 
 const DAY = 86_400_000;
@@ -96,8 +97,14 @@ export class Sharing {
     const connection = computed(() => {
       const { state, messageDays } = this.user.status.value;
       const { era, listed } = node.get('current') ?? {};
-      const { identityTs, secrets } = account.get('me') ?? {};
-      return [state, messageDays, era, listed, identityTs, secrets?.at(-1)?.latest].join();
+      return [
+        state,
+        messageDays,
+        era,
+        listed,
+        account.get('me')?.identityTs,
+        announcedSecret(this.user.session),
+      ].join();
     });
     this.stops.push(
       this.user.session.env.every(CHECK_MS, () => exchange()),
@@ -151,7 +158,7 @@ export class Sharing {
   }
 
   private async exchange(): Promise<void> {
-    if (this.user.status.peek().state !== 'live' || !announcedKey(this.user.session)) return;
+    if (this.user.status.peek().state !== 'live' || !announcedSecret(this.user.session)) return;
     await this.read();
     this.mutes.tell(this.map.stored());
     await this.devices.announce();
@@ -162,19 +169,19 @@ export class Sharing {
   private async read(): Promise<void> {
     const { session, chats, history } = this.user;
     const { era } = this.tables.node.at('current').peek()!;
-    const line = this.tables.account.at('me').peek()!.secrets.at(-2)?.replaced ?? 0;
+    const key = hex(publicKeyOfSecret(this.tables.account.at('me').peek()!.secret!).subarray(0, 16));
     const { read } = this.tables.device.at('this').peek()!;
-    if (read?.era === era && read.line === line) return;
+    if (read?.era === era && read.key === key) return;
     const time = session.env.now();
-    const since = read?.line === line ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
+    const since = read?.key === key ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
     const own = { id: dialogId(session.self, session.self), kind: 'dm', peer: session.self } as const;
     const { messages } = await session.api.get<{ messages: unknown[] }>(`${pathOf(own)}/messages?limit=1`);
     require(Array.isArray(messages), 'a list of messages');
     // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
-    if (read && (read.line !== line || messages.length === 0))
+    if (read && (read.key !== key || messages.length === 0))
       await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));
     if (messages.length > 0) await history.fetchMissedChanges(await chats.dialog(session.self), hlcAt(since));
-    await this.tables.device.change('this', old => old && { ...old, read: { era, line, time } });
+    await this.tables.device.change('this', old => old && { ...old, read: { era, key, time } });
   }
 
   /** Sends what is new, or everything before the nodes delete some of it. */

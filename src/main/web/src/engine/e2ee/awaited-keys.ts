@@ -1,4 +1,4 @@
-/** Messages that failed because their reader has no key. */
+/** Messages that wait because the other user of their dialog has no public key. */
 import { effect } from '@preact/signals';
 import { keyOf } from '../identity';
 import { identityOf } from '../people';

@@ -3,7 +3,6 @@ import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../model';
 import { unhex } from '../bytes';
 import { isHeld } from '../chat-state';
-import { TEXT } from '../content';
 import type { Sealer } from '../e2ee/sealer';
 import { reportIfUnexpected } from '../errors';
 import { bytesToSend, isEncrypted, needsUpload } from '../messages/outgoing';
@@ -149,14 +148,14 @@ export class Uploads {
   }
 
   /** Fails before the upload if the message could not be signed or encrypted after it. */
-  private async check({ chat: id, plain }: Outgoing): Promise<Chat> {
+  private async check({ chat: id }: Outgoing): Promise<Chat> {
     const { api } = this.parts.session;
     const chat = this.tables.chat.at(id).peek();
     if (!chat) throw new Refusal({ code: 'not_member' });
     // The node may have been replaced, and records are signed for it.
     await api.node(true);
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-    await this.parts.sealer.seal(chat, { type: TEXT, text: '', control: new Uint8Array() }, plain);
+    await this.parts.sealer.audienceOf(chat);
     return chat;
   }
 

@@ -10,7 +10,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { keccak_256 } from '@noble/hashes/sha3.js';
 import { Refusal } from '../../model';
 import { concat, equal, Malformed, uint, unhex, utf8 } from '../bytes';
-import { derive, type UserSecret } from '../e2ee/keys';
+import { derive } from '../e2ee/keys';
 import { addressOf, isPrivateKey } from '../signing';
 
 const MAX_CHARS = 16 * 1024;
@@ -24,8 +24,8 @@ const MAX_ITERATIONS = 5_000_000;
 
 export interface Keys {
   readonly key: Uint8Array;
-  /** The oldest secret for encryption that is in use; absent in the files of other programs. */
-  readonly secret?: UserSecret | undefined;
+  /** The secret for encryption; absent in the files of other programs. */
+  readonly secret?: Uint8Array | undefined;
 }
 
 interface KeyFile {
@@ -100,13 +100,10 @@ export const secretCipher = (key: Uint8Array, salt: Uint8Array, epoch: number) =
   return chacha20poly1305(derived.subarray(0, 32), derived.subarray(32), concat(unhex(addressOf(key)), uint(epoch, 4)));
 };
 
-function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['parley']>): UserSecret {
+function openSecret(key: Uint8Array, { epoch, secret }: NonNullable<KeyFile['parley']>): Uint8Array {
   const sealed = bytes(secret, SALT_BYTES + KEY_BYTES + 16);
   try {
-    return {
-      epoch,
-      secret: secretCipher(key, sealed.subarray(0, SALT_BYTES), epoch).decrypt(sealed.subarray(SALT_BYTES)),
-    };
+    return secretCipher(key, sealed.subarray(0, SALT_BYTES), epoch).decrypt(sealed.subarray(SALT_BYTES));
   } catch {
     throw new Refusal({ code: 'not_a_copy' });
   }

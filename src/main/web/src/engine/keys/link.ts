@@ -3,8 +3,6 @@
  * addresses through their nodes. Others may have seen the code: they cannot decrypt the keys or answer in place of the
  * old device, and if they ask for the keys, the two screens show different digits.
  */
-import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import type { Address, DeviceOffer, OfferState, Problem } from '../../model';
 import { Refusal } from '../../model';
@@ -12,7 +10,8 @@ import { type Environment, sleep } from '../environment';
 import { tolerate } from '../errors';
 import { Api, ApiError } from '../node/api';
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../bytes';
-import { agree, derive, isUsable } from '../e2ee/keys';
+import { openBox, publicKeyOf, sealBox } from '../e2ee/hpke';
+import { derive, isUsable, PUBLIC_KEY_BYTES } from '../e2ee/keys';
 import { digitGroups } from '../e2ee/safety';
 import { isTemporary, problemOf } from '../outbox';
 import { originOf } from '../browser/location';
@@ -21,7 +20,7 @@ import { addressOf, keySigner, newPrivateKey } from '../signing';
 import type { WireConversation, WireMessage } from '../wire';
 import { CODE_BYTES, codeLink, showCode } from './device-code';
 
-const KEY_BYTES = 32;
+const SEED_BYTES = 32;
 const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
 /** A message type for encryption, which does not count as unread. */
@@ -33,8 +32,8 @@ const DECLINED = Uint8Array.of(0);
 
 const NONE = new Uint8Array();
 
-/** The code is a hash of the old device's key, so that the new device can tell who answers. */
-const codeOf = (oldKey: Uint8Array): Uint8Array => derive(NONE, oldKey, 'device code', [], CODE_BYTES);
+/** The code is a hash of a seed that only the old device knows, so that the new device can tell who answers. */
+const codeOf = (seed: Uint8Array): Uint8Array => derive(NONE, seed, 'device code', [], CODE_BYTES);
 /** The key of the address that the new device writes to; both devices derive it from the code. */
 const rendezvousKey = (code: Uint8Array): Uint8Array => derive(NONE, code, 'device address', [], 32);
 const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array =>
@@ -42,11 +41,6 @@ const proof = (code: Uint8Array, newKey: Uint8Array, from: Address): Uint8Array 
 /** 20 digits. With fewer, somebody could search for another key that gives the same ones. */
 const digitsOf = (code: Uint8Array, newKey: Uint8Array): string =>
   digitGroups(derive(NONE, code, 'device digits', [newKey], 20)).join(' ');
-
-function boxCipher(code: Uint8Array, shared: Uint8Array, from: Uint8Array, to: Uint8Array) {
-  const key = derive(code, shared, 'device keys', [from, to], 44);
-  return chacha20poly1305(key.subarray(0, 32), key.subarray(32));
-}
 
 /** A throwaway user for one transfer. */
 class TemporaryUser {
@@ -122,7 +116,7 @@ interface Asker {
 
 /** The old device's side. */
 export class Offer implements DeviceOffer {
-  private readonly own: ReturnType<typeof x25519.keygen>;
+  private readonly seed: Uint8Array;
   private readonly secret: Uint8Array;
   private readonly rendezvous: TemporaryUser;
   /** All addresses that have had a dialog with the rendezvous address so far. */
@@ -130,8 +124,6 @@ export class Offer implements DeviceOffer {
   private asker: Asker | undefined;
   /** Whether the keys may have left this device. From then on, the screen must not say that nobody got them. */
   private answered = false;
-  /** What the answer holds. A retry must encrypt the same bytes, since it has the same key and nonce. */
-  private content: string | undefined;
 
   readonly code: string;
   readonly link?: string;
@@ -145,8 +137,8 @@ export class Offer implements DeviceOffer {
     purpose: 'link' | 'move',
     private readonly keys: () => Promise<string>,
   ) {
-    this.own = x25519.keygen(env.random(32));
-    this.secret = codeOf(this.own.publicKey);
+    this.seed = env.random(SEED_BYTES);
+    this.secret = codeOf(this.seed);
     this.code = showCode(this.secret);
     this.expires = env.now() + LIFETIME_MS;
     this.rendezvous = new TemporaryUser(env, base, rendezvousKey(this.secret));
@@ -202,8 +194,10 @@ export class Offer implements DeviceOffer {
       more,
     } = await this.rendezvous.from(address);
     if (!control || second || more) return undefined;
-    const key = control.subarray(0, KEY_BYTES);
-    return equal(proof(this.secret, key, address), control.subarray(KEY_BYTES)) && isUsable(key) ? key : undefined;
+    const key = control.subarray(0, PUBLIC_KEY_BYTES);
+    return equal(proof(this.secret, key, address), control.subarray(PUBLIC_KEY_BYTES)) && isUsable(key)
+      ? key
+      : undefined;
   }
 
   private end(code: 'code_expired' | 'code_used_twice' | 'code_declined'): void {
@@ -219,12 +213,10 @@ export class Offer implements DeviceOffer {
     if (this.state.peek().step !== 'asking') return;
     const { address, key } = this.asker!;
     this.answered = true;
-    const fresh = await this.keys();
-    const box = boxCipher(this.secret, agree(this.own.secretKey, key)!, this.own.publicKey, key).encrypt(
-      utf8((this.content ??= fresh)),
-    );
+    const content = concat(this.seed, utf8(await this.keys()));
+    const answer = await sealBox({ publicKey: key, info: this.secret, content });
     this.problem.value = null;
-    await this.rendezvous.send(address, concat(this.own.publicKey, box)).catch(e => refuse(this.env, e));
+    await this.rendezvous.send(address, answer).catch(e => refuse(this.env, e));
     this.state.value = { step: 'done' };
   }
 
@@ -244,13 +236,12 @@ export async function join(
   show: (digits: string) => void,
   signal?: AbortSignal,
 ): Promise<string> {
-  const own = x25519.keygen(env.random(32));
+  const privateKey = env.random(32);
+  const publicKey = publicKeyOf(privateKey);
   const self = new TemporaryUser(env, base, newPrivateKey(env.random));
   const rendezvous = addressOf(rendezvousKey(code));
-  await self
-    .send(rendezvous, concat(own.publicKey, proof(code, own.publicKey, self.address)))
-    .catch(e => refuseCode(env, e));
-  show(digitsOf(code, own.publicKey));
+  await self.send(rendezvous, concat(publicKey, proof(code, publicKey, self.address))).catch(e => refuseCode(env, e));
+  show(digitsOf(code, publicKey));
   for (const expires = env.now() + LIFETIME_MS; env.now() < expires; await sleep(env, POLL_MS)) {
     signal?.throwIfAborted();
     const answers = await self.from(rendezvous).then(
@@ -258,25 +249,18 @@ export async function join(
       e => (isTemporary(e) ? [] : refuseCode(env, e)),
     );
     signal?.throwIfAborted();
-    const keys = answers.map(answer => keysIn(answer, code, own)).find(found => found !== undefined);
-    if (keys !== undefined) return keys;
+    for (const answer of answers) {
+      const keys = await keysIn(answer, code, privateKey);
+      if (keys !== undefined) return keys;
+    }
     if (answers.some(answer => equal(answer, DECLINED))) throw new Refusal({ code: 'code_declined' });
   }
   throw new Refusal({ code: 'code_expired' });
 }
 
 /** Decrypts an answer; undefined if it is not from the device that made the code. */
-function keysIn(
-  answer: Uint8Array,
-  code: Uint8Array,
-  own: { secretKey: Uint8Array; publicKey: Uint8Array },
-): string | undefined {
-  const from = answer.subarray(0, KEY_BYTES);
-  const shared = equal(codeOf(from), code) && agree(own.secretKey, from);
-  if (!shared) return undefined;
-  try {
-    return new TextDecoder().decode(boxCipher(code, shared, from, own.publicKey).decrypt(answer.subarray(KEY_BYTES)));
-  } catch {
-    return undefined;
-  }
+async function keysIn(answer: Uint8Array, code: Uint8Array, privateKey: Uint8Array): Promise<string | undefined> {
+  const content = await openBox(privateKey, code, answer);
+  if (!content || !equal(codeOf(content.subarray(0, SEED_BYTES)), code)) return undefined;
+  return new TextDecoder().decode(content.subarray(SEED_BYTES));
 }

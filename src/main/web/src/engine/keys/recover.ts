@@ -1,36 +1,18 @@
-/** Finds the account that recovery words belong to, before anything is stored. */
+/** Checks that recovery words belong to an account, before anything is stored. */
 import { Refusal } from '../../model';
-import { follow, upTo } from '../e2ee/keyring';
 import type { Environment } from '../environment';
-import { keyOf } from '../identity';
 import { Api, ApiError } from '../node/api';
 import { problemOf } from '../outbox';
-import { identityOf } from '../people';
 import { keySigner } from '../signing';
-import type { SecretLine } from '../store/documents';
 import { checkIdentity, type WireIdentity } from '../wire';
 
-/**
- * Advances the first secret of the words to the user's present epoch. Rejects if the node does not know the user: one
- * in sixteen wrong words passes the checksum, and would open an empty account.
- */
-export async function recoverLine(
-  env: Environment,
-  base: URL,
-  key: Uint8Array,
-  first: SecretLine,
-): Promise<SecretLine> {
-  const served = await ownIdentity(new Api(env, base.href, keySigner(key))).catch(e => {
+/** Rejects if the node does not know the user: one in sixteen wrong words passes the checksum. */
+export async function requireAccount(env: Environment, base: URL, key: Uint8Array): Promise<void> {
+  await ownIdentity(new Api(env, base.href, keySigner(key))).catch(e => {
     const problem = problemOf(env, e);
     if (problem.code !== 'not_invited') throw new Refusal(problem);
     throw new Refusal({ code: problem.replaced ? 'words_replaced' : 'words_no_account' });
   });
-  const identity = identityOf(served);
-  if (!identity || !keyOf(identity)) return first;
-  // The past epochs count as replaced now, so none is forgotten before the device knows which chats to fetch.
-  const now = env.now();
-  // After a new beginning, these words still open what was written before it.
-  return follow(first, identity, now) ?? upTo(first, identity.epoch - 1, now);
 }
 
 /** Undefined for a member of a private network who has published none. */

@@ -7,10 +7,8 @@ import { wordlist } from '@scure/bip39/wordlists/english.js';
 import { Refusal } from '../../model';
 import { corrections, isWord, WORD_COUNT, wordsIn } from '../../word-list';
 import { concat, uint, utf8 } from '../bytes';
-import { lineOf } from '../e2ee/keyring';
 import { derive } from '../e2ee/keys';
 import type { Random } from '../environment';
-import type { SecretLine } from '../store/documents';
 
 const HARDENED = 0x8000_0000;
 /** The derivation path of the first key in Ethereum wallets: m/44'/60'/0'/0/0. */
@@ -36,11 +34,8 @@ export function entropyOf(text: string): Uint8Array {
   }
 }
 
-/** Derives the first secret for encryption from the entropy of the words. */
-export const firstSecret = (entropy: Uint8Array): Uint8Array => derive(new Uint8Array(), entropy, 'first', [], 32);
-
-export const firstLine = (entropy: Uint8Array, epoch = 1): SecretLine =>
-  lineOf({ epoch, secret: firstSecret(entropy) });
+/** Derives the secret for encryption from the entropy of the words. */
+export const secretOf = (entropy: Uint8Array): Uint8Array => derive(new Uint8Array(), entropy, 'first', [], 32);
 
 /** Derives the signing key from the entropy of the words. */
 export async function signingKey(entropy: Uint8Array): Promise<Uint8Array> {

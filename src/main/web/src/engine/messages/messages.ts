@@ -3,6 +3,8 @@ import { batch } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { DELETE } from '../content';
 import type { ChatFacts } from '../conversation/chat-facts';
+import { KEY_REQUEST } from '../e2ee/key-request';
+import { takeKeyRequests } from '../e2ee/standing-requests';
 import type { Groups } from '../groups';
 import { keptDays } from '../network/state';
 import type { Session } from '../session';
@@ -55,6 +57,8 @@ export class Messages {
     const { self } = this.session;
     const shared = messages.filter(({ fromOwnDevice, author }) => fromOwnDevice && author === self);
     if (shared.length > 0 && this.peerOf(chat).peek() === self) await this.takeShared(shared);
+    const requests = messages.filter(({ type, encrypted }) => type === KEY_REQUEST && !encrypted);
+    await takeKeyRequests(this.session, chat, requests);
     const written = await this.update(chat, async update => {
       await update.add(messages);
       if (edit) update.chat = edit(update.chat);

@@ -15,7 +15,6 @@ export const newOutgoing = (env: Environment, chat: ChatId, fields: Partial<Outg
   type: TEXT,
   text: '',
   control: '',
-  plain: false,
   time: env.now(),
   ...fields,
 });

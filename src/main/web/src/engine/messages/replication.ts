@@ -22,8 +22,8 @@ export async function copiesOf({ api }: Session, chat: Chat, id: MessageId, hlc:
       () => 'unknown',
       e => (e instanceof ApiError && e.code === 'not_found' ? 'missing' : tolerate(api.env, 'unknown')(e)),
     );
-  const { msg_type, text, control, ts, origin: node, sig, sig_version } = found;
-  const body = JSON.stringify({ msg_type, text, control: control || undefined });
+  const { msg_type, text, control, until, ts, origin: node, sig, sig_version } = found;
+  const body = JSON.stringify({ msg_type, text, control: control || undefined, until });
   const write = { method: 'POST', path: `${path}?wait=replicated`, body, ts, node, sig, sig_version } as const;
   return (await api.write<{ status: string }>(write)).status === 'replicated' ? 'replicated' : 'unknown';
 }

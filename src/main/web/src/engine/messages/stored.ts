@@ -45,7 +45,7 @@ export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: r
 
 /** A change as it is stored with one of its targets. */
 export const changeOf = (
-  { id, author, ts, hlc, type, encrypted }: Message,
+  { id, author, ts, hlc, type, encrypted, isErasure }: Message,
   content: Content,
   target: MessageId,
   receivedAt: Time,
@@ -56,13 +56,14 @@ export const changeOf = (
   hlc,
   type,
   encrypted,
+  ...(isErasure && { isErasure }),
   content: content.type === DELETE ? { type: DELETE, targets: [target] } : content,
   receivedAt,
 });
 
-/** Changes with the same key replace each other. An edit that may not count must not replace one that does. */
-const keyOf = ({ author, type, encrypted, content }: Change): string =>
-  content.type === EDIT ? `${author} ${type} ${encrypted} ${content.text === ''}` : `${author} ${type}`;
+/** Changes with the same key replace each other. One that may not count must not replace one that does. */
+const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change): string =>
+  [author, type, encrypted, isErasure, content.type === EDIT && content.text === ''].join();
 
 /** Whether an admin's delete counts depends on its stamp: if an earlier one does, the latest does too. */
 const replaces = (one: Change, other: Change): boolean =>
@@ -115,7 +116,7 @@ export const textIn = ({ content }: MessageView): string | undefined =>
   content?.type === TEXT ? content.text : undefined;
 
 export function previewOf(message: Message, view: MessageView): Preview {
-  const { id, local, author, hlc, type, closed, encrypted, sealedFor, changes } = message;
+  const { id, local, author, hlc, type, closed, encrypted, shared, changes } = message;
   const { state, content, admin, disappearsAt } = view;
   const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
   const { files } = content?.type === TEXT ? content : {};
@@ -127,7 +128,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
     type,
     text,
     encrypted,
-    ...(sealedFor && { sealedFor }),
+    ...(shared && { shared }),
     ...(files && { files: files.map(attachmentOf) }),
     ...(mentioned.length > 0 && { mentioned }),
     ...(content?.type === TIMER && { seconds: content.seconds }),

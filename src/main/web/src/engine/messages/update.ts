@@ -2,10 +2,12 @@
 import type { MessageId, Time } from '../../model';
 import { isDeleted, isShown, isUnread } from '../chat-state';
 import { contentIn, DELETE, EDIT, filesOf, isChange, SHARED, targetsOf, TEXT, TIMER } from '../content';
-import type { ChatFacts } from '../conversation/chat-facts';
+import { type ChatFacts, mayWrite } from '../conversation/chat-facts';
 import { latestTimer } from '../conversation/chat-timer';
 import { erasedOf, type MessageView } from '../conversation/message-view';
 import { bySignedTime, type Erased } from '../conversation/posted';
+import { GRANT } from '../e2ee/grant';
+import { KEY_REQUEST } from '../e2ee/key-request';
 import { compareHlc, timeOf } from '../records';
 import { append } from '../rules/graph';
 import type { Change, Chat, Message } from '../store/documents';
@@ -65,7 +67,7 @@ export class Update {
     for (const message of messages.filter(one => !isDeleted(this.chat, one))) {
       const { id, type, closed } = message;
       const content = !closed && (isChange(type) || type === TIMER) ? contentIn(message) : undefined;
-      if (closed || !(isChange(type) || type === SHARED || (type === TIMER && !(content && this.chat.peer)))) {
+      if (closed || this.hasRow(message, content !== undefined)) {
         if (!closed || !others.has(id)) others.set(id, message);
         continue;
       }
@@ -80,6 +82,13 @@ export class Update {
     await inBatches([...changes], ([target, news]) => this.addChanges(target, news));
   }
 
+  /** Whether a readable message is stored by itself. A change is stored with its target, and some count for nothing. */
+  private hasRow({ type, author, hlc, encrypted }: Message, isWellFormed: boolean): boolean {
+    if (type === TIMER) return isWellFormed && encrypted && this.chat.peer !== undefined;
+    if (isChange(type) || type === SHARED || type === GRANT || type === KEY_REQUEST) return false;
+    return this.chat.kind !== 'channel' || mayWrite(this.facts, author, hlc);
+  }
+
   /** Removes the undecrypted version of a message that has no row of its own. */
   private async remove(id: MessageId): Promise<void> {
     const before = await this.rows.get(id);
@@ -91,14 +100,16 @@ export class Update {
 
   private async addMessage(message: Message, news: readonly Change[], hasWaiting: boolean): Promise<boolean> {
     const known = await this.rows.get(message.id);
-    if (known && (message.closed || !known.closed)) return false;
+    if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) return false;
     const { id, ts, type, author } = message;
-    if (type === TEXT && author === this.facts.self && ts >= (this.chat.lastText?.ts ?? 0))
+    // The next text names this one, and must not name one that will be gone.
+    const isOwnText = type === TEXT && author === this.facts.self;
+    if (isOwnText && this.viewOf(message).disappearsAt === undefined && ts >= (this.chat.lastText?.ts ?? 0))
       this.chat = { ...this.chat, lastText: { id, ts } };
     const waiting = hasWaiting ? await this.rows.waiting(message.id) : [];
     if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
     const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
-    const saved = await this.save(known, { ...message, ...(changes.length > 0 && { changes }) });
+    const saved = await this.save(known, this.withChanges(message, changes, [...(known?.changes ?? waiting), ...news]));
     if (saved.erased && waiting.some(({ type }) => type === EDIT)) this.rows.shred(id);
     // Older messages do not displace newer ones.
     const isWanted =
@@ -110,11 +121,32 @@ export class Update {
   }
 
   private async addChanges(target: MessageId, news: readonly Change[]): Promise<void> {
-    const message = await this.rows.get(target);
+    const message = (await this.rows.get(target)) ?? this.erasedPreview(target, news);
     if (message && (message.type !== TEXT || message.erased)) return;
     const known = message ? (message.changes ?? []) : await this.rows.waiting(target);
     const changes = mergeChanges(known, news);
-    if (changes !== known) await (message ? this.save(message, { ...message, changes }) : this.wait(target, changes));
+    if (!message) return changes === known ? undefined : this.wait(target, changes);
+    const next = this.withChanges(message, changes, [...known, ...news]);
+    if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
+      await this.save(message, next);
+  }
+
+  /** @param seen the changes from which `changes` were chosen */
+  private withChanges(message: Message, changes: readonly Change[], seen: readonly Change[]): Message {
+    const { self } = this.facts;
+    const isReplacedEdit = ({ id, type, author }: Change): boolean =>
+      type === EDIT && author === self && message.author === self && !changes.some(one => one.id === id);
+    const replacedEdits = [
+      ...new Set([...(message.replacedEdits ?? []), ...seen.filter(isReplacedEdit).map(({ id }) => id)]),
+    ];
+    return { ...message, ...(changes.length > 0 && { changes }), ...(replacedEdits.length > 0 && { replacedEdits }) };
+  }
+
+  /** The text of the preview, if only the node's list has brought it, and no node has it any longer. */
+  private erasedPreview(target: MessageId, news: readonly Change[]): Message | undefined {
+    const { id, author, hlc, encrypted = false } = this.chat.last ?? {};
+    if (id !== target || !news.some(one => one.isErasure && one.author === author)) return undefined;
+    return { id, author: author!, hlc: hlc!, ts: timeOf(hlc!), type: TEXT, text: '', control: '', encrypted };
   }
 
   /**

@@ -116,7 +116,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const people = new PeopleActions(this.user.session.env, () => this.user, new URL(api.base));
       for (const { address } of admins) {
         const id = hex(this.user.session.env.random(32));
-        const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '', plain: false };
+        const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '' };
         await store.tables.outgoing.change(id, () => ({ ...outgoing, time: this.user.session.env.now() }));
       }
     });

@@ -8,10 +8,9 @@ import { type Chats, newChat, withReadings } from '../chats';
 import { TEXT } from '../content';
 import { reportIfUnexpected, tolerate } from '../errors';
 import { ApiError } from './api';
-import { isSealed } from '../e2ee/sealed';
 import type { History } from '../history';
 import type { Messages } from '../messages/messages';
-import type { Opener } from '../e2ee/opener';
+import type { GrantReader } from '../e2ee/grant-reader';
 import { isTemporary } from '../outbox';
 import { pacer } from '../pace';
 import type { People } from '../people';
@@ -20,7 +19,7 @@ import { compareHlc, dialogId, laterHlc, pathOf, timeOf } from '../records';
 import type { Session } from '../session';
 import { type Edit, orderAfter } from '../store/database';
 import type { Chat, Message, NodeState, Preview } from '../store/documents';
-import { controlOf, isAddress, isHlc, require, type WireConversation, type WireMessage } from '../wire';
+import { isAddress, isHlc, require, type WireConversation, type WireMessage } from '../wire';
 
 /** The newest messages of the latest conversations are prefetched for offline use. Each costs a signature check. */
 const PREFETCHED_CHATS = 10;
@@ -75,7 +74,7 @@ export class ChatList {
     private readonly people: People,
     private readonly history: History,
     private readonly reader: Reader,
-    private readonly opener: Opener,
+    private readonly grants: GrantReader,
     private readonly messages: Messages,
   ) {}
 
@@ -210,7 +209,7 @@ export class ChatList {
         : await this.chats.group(id);
     if (!about) return undefined;
     const known = this.table.at(id).peek()?.last;
-    const isKnown = known?.hlc === listed.last_hlc && known?.closed !== 'waiting';
+    const isKnown = known?.hlc === listed.last_hlc;
     const newest = listed.last_hlc && !isKnown ? await this.newest(about, listed.last).catch(skip) : undefined;
     const counted = this.table.at(id).peek() ?? newChat(id, about, this.session.env.now());
     const count = await this.count(counted, listed).catch(skip);
@@ -257,7 +256,7 @@ export class ChatList {
 
   /**
    * Verifies and decrypts the newest message of a chat that is not hidden. It is fetched unless the list had it. If it
-   * is no text, will disappear or may have changes, the chat is left to `lookUp`.
+   * is no text, lacks its key, will disappear or may have changes, the chat is left to `lookUp`.
    */
   private async newest(
     chat: Pick<Chat, 'id' | 'kind' | 'peer'>,
@@ -268,11 +267,15 @@ export class ChatList {
     let wires = listed ? [listed] : await latest(1);
     if (wires[0] && this.isHidden(chat, wires[0]))
       wires = (await latest(MAX_COUNTED)).filter(wire => wire.msg_type === 0 && !this.isHidden(chat, wire));
-    const [last] = await this.reader.verify(chat.id, chat.kind, wires.slice(0, 1));
+    const read = async () => (await this.reader.read(chat, wires.slice(0, 1))).at(0);
+    let last = await read();
     if (!last) return undefined;
-    const message = last.msg_type === TEXT ? await this.open(chat.id, chat.kind === 'dm', last) : undefined;
-    const preview = message?.type === TEXT ? this.messages.previewOf(chat.id, message) : undefined;
-    if (preview && !preview.disappears && !(await this.mayHaveChanges(chat.id, last.msg_id))) return preview;
+    if (last.closed === 'waiting' && (await this.grants.readPage(chat).catch(tolerate(this.session.env))))
+      last = (await read()) ?? last;
+    // A message that waits for its key must be stored, so that it is decrypted when the key comes.
+    const preview =
+      last.type === TEXT && last.closed !== 'waiting' ? this.messages.previewOf(chat.id, last) : undefined;
+    if (preview && !preview.disappears && !(await this.mayHaveChanges(chat.id, last.id))) return preview;
     this.lookups.set(chat.id, last.hlc);
     return undefined;
   }
@@ -283,17 +286,5 @@ export class ChatList {
     if (number === undefined) return false;
     const stored = await db.message(number, id);
     return stored ? Boolean(stored.changes ?? stored.erased) : (await db.waitingChanges(number, id)).length > 0;
-  }
-
-  private async open(id: ChatId, dialog: boolean, last: WireMessage): Promise<Message> {
-    const { msg_id, author, ts, hlc, msg_type: type, text, control = '' } = last;
-    if (!isSealed(text, controlOf(last))) return { id: msg_id, author, ts, hlc, type, text, control, encrypted: false };
-    const message = { id: msg_id, author, ts, hlc, type, text, control, encrypted: true, closed: 'waiting' } as const;
-    const context = { chat: id, author, dialog };
-    const opened = this.opener.preview(context, message);
-    if (opened.closed !== 'waiting') return opened;
-    // The key is in an earlier message.
-    await this.opener.keyOf(context, controlOf(last)).catch(tolerate(this.session.env));
-    return this.opener.preview(context, message);
   }
 }

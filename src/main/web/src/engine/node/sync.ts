@@ -10,7 +10,6 @@ import type { Chats } from '../chats';
 import { Connection } from './connection';
 import { TEXT, TIMER } from '../content';
 import { readEvents, type ServerEvent } from './events';
-import { GIVES_KEYS } from '../e2ee/key-messages';
 import type { Failover } from './failover';
 import { membershipsOf } from '../group';
 import type { Groups } from '../groups';
@@ -221,24 +220,22 @@ export class Sync {
   private async takeMessage(wire: WireMessage): Promise<void> {
     const { session, people, chats, history } = this.parts;
     const { chat_id: id, kind, author, peer } = wire;
-    if (author !== session.self) await people.ask(author, FRESH_MS).catch(tolerate(this.env));
+    if (author !== session.self && !wire.to) await people.ask(author, FRESH_MS).catch(tolerate(this.env));
     const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
     if (chat?.id !== id) return;
+    if (wire.to) return history.takeGrant(chat, wire);
     if (chat.peer === author && !chat.accepted)
       await this.parts.network.findColleagues([author]).catch(tolerate(this.env));
     const taken = await history.take(id, [wire]);
     if (wire.msg_type !== TEXT && taken.length === 0) await history.fetchPreviewed(id);
     const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
-    // Old messages that were only decrypted now don't count as new.
-    const opensOthers = added.some(({ type }) => type === GIVES_KEYS);
-    await chats.received(id, added, !opensOthers);
+    await chats.received(id, added, true);
     const news = added.filter(
       message =>
         message.author !== session.self &&
         isShown(message) &&
         message.type !== TIMER &&
-        !isBeforeJoining(chat, message) &&
-        (!opensOthers || message.id === wire.msg_id),
+        !isBeforeJoining(chat, message),
     );
     if (news.length > 0) this.arrived(id, news);
   }
@@ -263,8 +260,13 @@ export class Sync {
     if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
     if (op.target === session.self && chat?.addedBy && !chat.accepted)
       await network.findColleagues([chat.addedBy]).catch(tolerate(this.env));
-    // A new reader of a channel can read its earlier messages.
-    if (standing !== null && op.target === session.self && op.op === 'add' && chat?.kind === 'channel')
+    // A new member may be able to read the earlier messages.
+    if (
+      standing !== null &&
+      op.target === session.self &&
+      op.op === 'add' &&
+      (chat?.history || chat?.kind === 'channel')
+    )
       await (await this.parts.list()).fetchLast(chat);
     if (standing === null && op.target === session.self)
       await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
@@ -355,19 +357,19 @@ export class Sync {
       this.keyRefusals.clear();
       if (this.parts.identity.isPostponed) this.checkKeysIn(CHECK_AGAIN_MS);
     } catch (e) {
-      if (!(e instanceof ApiError && isRetryable(e))) throw e;
-      // Tries again: while the key is not published, others can write to the user only in plain text.
+      // Tries again after any failure: while the key is not published, nobody can write to the user.
+      this.checkKeysIn(e instanceof ApiError && isRetryable(e) ? e.retryAfterMs : CHECK_AGAIN_MS);
+      if (!(e instanceof ApiError)) throw e;
       const problem = problemOf(this.env, e);
       this.setProblem(problem);
       this.keyRefusals.add(problem.code);
-      this.checkKeysIn(e.retryAfterMs);
     }
-    await this.parts.history.openAgain();
     this.change({});
   }
 
   private checkKeysIn(ms: number): void {
     this.cancelKeyCheck?.();
+    if (this.end?.aborted) return;
     this.cancelKeyCheck = this.env.after(ms, () => this.parts.session.background(this.attempt(() => this.checkKeys())));
   }
 

@@ -5,17 +5,17 @@ import { Tabs } from '../browser/tabs';
 import { unhex } from '../bytes';
 import { isUnread, mutedUntil } from '../chat-state';
 import { newChat, withMembership } from '../chats';
-import { follow } from '../e2ee/keyring';
+import { GrantReader } from '../e2ee/grant-reader';
+import { KeyStore } from '../e2ee/key-store';
 import { Opener } from '../e2ee/opener';
 import type { Environment } from '../environment';
 import { tolerate } from '../errors';
 import { Groups } from '../groups';
-import { keyOf } from '../identity';
 import { postedOf, viewOf } from '../messages/stored';
 import { clean } from '../names';
 import { NetworkState } from '../network/state';
 import { Api } from '../node/api';
-import { identityOf, People } from '../people';
+import { People } from '../people';
 import { Reader } from '../reader';
 import { dialogId, pathOf, timeOf } from '../records';
 import { isOwn, type Session } from '../session';
@@ -108,21 +108,8 @@ export class NewsReader {
 
   /** What the node has sent pushes for, the latest first. */
   async list(): Promise<WireNews[]> {
-    const [{ news }] = await Promise.all([this.session.api.get<{ news: WireNews[] }>('/push'), this.followKey()]);
+    const { news } = await this.session.api.get<{ news: WireNews[] }>('/push');
     return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
-  }
-
-  /** Another device may have announced the next key since the page was closed. */
-  private async followKey(): Promise<void> {
-    const { self } = this.session;
-    await this.people.askAll([self], 0);
-    const known = this.tables.person.get(self)!;
-    const identity = identityOf(known);
-    await this.tables.account.change('me', old => {
-      const line = old!.secrets.at(-1);
-      const followed = line && keyOf(identity) && follow(line, identity!, known.ts);
-      return followed ? { ...old!, secrets: [...old!.secrets.slice(0, -1), followed] } : old;
-    });
   }
 
   /**
@@ -180,7 +167,13 @@ export class NewsReader {
     const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
     const page = await api.get<{ messages: WireMessage[] }>(path);
     const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
-    const all = await new Reader(session, groups, new Opener(session)).read(chat.id, wanted);
+    const keys = new KeyStore(session);
+    const reader = new Reader(session, groups, new Opener(session, keys));
+    let all = await reader.read(chat, wanted);
+    if (all.some(({ closed }) => closed === 'waiting')) {
+      await new GrantReader(session, keys).readPage(chat).catch(tolerate(session.env));
+      all = await reader.read(chat, wanted);
+    }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     require(fetched !== undefined, 'the message');
     // The page may know of a delete that the node leaves out.

@@ -3,6 +3,7 @@ import type { Address } from '../../model';
 import { groupTimer } from '../conversation/chat-timer';
 import type { Grant, GroupState, Membership, Op } from '../group';
 import { isLimited, type OpRole } from '../records';
+import { historyIn, readTerms, Term } from '../terms';
 import { countAdminOps, isAdd, type Powers } from './admins';
 import { append, Graph, later, TooComplex } from './graph';
 import { countLimitedOps, type Limited } from './limited';
@@ -40,6 +41,8 @@ function stateOf(graph: Graph, all: readonly Op[]): GroupState {
     title: titled.title ?? '',
     titled,
     timer: groupTimer(byAdmins.map(i => ops[i]!)),
+    history: byAdmins.map(i => historyIn(ops[i]!)).findLast(isOn => isOn !== undefined) ?? false,
+    takesResponses: ops[0]!.kind === 'group' || readTerms(ops[0]!.terms).get(Term.responses)?.length === 0,
     heads: byAdmins
       .filter(i => !covered.has(i))
       .map(i => ops[i]!.op_id)
@@ -90,7 +93,9 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
       graph.countCheck();
       return takes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
     });
-    const times = [...ends.map(i => graph.times[i]!), ...left.map(({ time }) => time)];
+    const [first] = [...ends.map(i => ({ op: graph.ops[i]!, time: graph.times[i]! })), ...left].sort(
+      (a, b) => Number(a.time - b.time) || (a.op.op_id < b.op.op_id ? -1 : 1),
+    );
     const link = limited.ops.get(add);
     return {
       add: op_id,
@@ -100,7 +105,8 @@ function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: 
       signer: author,
       byLink: link !== undefined,
       from: graph.times[add]!,
-      until: times.length > 0 ? times.reduce((a, b) => (a < b ? a : b)) : undefined,
+      until: first?.time,
+      endedBy: first?.op,
     };
   });
 }

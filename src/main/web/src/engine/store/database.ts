@@ -128,6 +128,16 @@ export class Database {
     });
   }
 
+  /** The numbers of the chats that have undecrypted messages. */
+  chatsWithUndecrypted(): Promise<Set<number>> {
+    return this.transactions.read(async () => {
+      const chats = new Set<number>();
+      let cursor = await this.db.transaction('messages').store.index('closed').openKeyCursor(null, 'nextunique');
+      for (; cursor; cursor = await cursor.continue()) chats.add(cursor.key);
+      return chats;
+    });
+  }
+
   /** The sort positions of a chat's decrypted messages between two positions, both included. It reads no rows. */
   openedPositions(chat: number, from: string, to: string): Promise<Set<string>> {
     return this.transactions.read(async () => {

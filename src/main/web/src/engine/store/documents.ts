@@ -6,6 +6,7 @@ import type {
   Attachment,
   ChatId,
   MessageId,
+  Period,
   Problem,
   RefusedChange,
   Settings,
@@ -18,7 +19,7 @@ import type { NodeAddress, SignedWrite } from '../node/api';
 import type { Content, Markup, Previous } from '../content';
 import type { Erased, Posted } from '../conversation/posted';
 import type { Entry } from '../devices/entries';
-import type { Period } from '../e2ee/key-messages';
+import type { KeyRequest } from '../e2ee/key-request';
 import type { FileItem, OldFile } from '../files/item';
 import type { Op } from '../group';
 import type { Kind } from '../records';
@@ -43,8 +44,12 @@ export interface Documents {
   chat: Chat;
   /** `current` */
   coverage: Coverage;
-  /** A chat id. The message keys that outlive the user's secrets, so that they can be given to others. */
-  keys: readonly KeptKey[];
+  /** A chat id. */
+  keys: readonly StoredKey[];
+  /** A chat id and a key id. Who read the chat while the key did fit. It is stored apart, since it can be long. */
+  keyReaders: readonly Address[];
+  /** A chat id. */
+  keyRequests: KeyRequests;
   /** An address. */
   person: Person;
   /** A chat id. */
@@ -77,12 +82,8 @@ export interface Account {
   readonly wallet: boolean;
   /** Whether the signing key was made here, so no other device can have announced an encryption key. */
   readonly madeHere: boolean;
-  /** The secrets for encryption, the current one last. */
-  readonly secrets: readonly SecretLine[];
-  /** The message keys of the time before this were kept when their secrets were forgotten. */
-  readonly keysKeptUntil?: Time | undefined;
-  /** The `Opener.ownKeys` with which all stored undecrypted messages were tried. */
-  readonly triedKeys?: string | undefined;
+  /** The secret for encryption; absent if only a signing key was imported. */
+  readonly secret?: string | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
@@ -108,18 +109,6 @@ export interface LockOutPlan {
   readonly byLink?: boolean | undefined;
   /** The groups that the old key is leaving, and whether the new key is an admin there or has to wait for one. */
   readonly groups: { readonly [chat: ChatId]: 'admin' | 'waiting' };
-}
-
-/** A chain of secrets: the oldest one that is kept, from which the later ones are derived. */
-export interface SecretLine {
-  readonly epoch: number;
-  readonly secret: string;
-  /** The newest epoch that was announced. */
-  readonly latest: number;
-  /** When each epoch after `epoch` was announced, so that the secrets before can be forgotten. */
-  readonly announced: readonly Time[];
-  /** When a key reset replaced the line. */
-  readonly replaced?: Time | undefined;
 }
 
 export interface NodeState {
@@ -220,6 +209,8 @@ export interface Chat {
   readonly mentions?: readonly Pick<Message, 'author' | 'hlc'>[] | undefined;
   /** The timer of a group, in seconds. */
   readonly timer?: number | undefined;
+  /** Whether the new members of a group see earlier messages. */
+  readonly history?: boolean | undefined;
   /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
   /** Messages have disappeared here. The node still counts them as unread. */
@@ -248,24 +239,41 @@ export interface Chat {
   readonly unlisted?: boolean | undefined;
   readonly draft: string;
   readonly draftMentions?: readonly DraftMention[] | undefined;
-  /** The user agreed to write here without encryption. */
-  readonly plain: boolean;
-  /** Message keys that others shared with this device, for this chat only, with their expiry times. */
-  readonly given?: readonly KeptKey[] | undefined;
-  /** The unanswered requests for the keys of earlier messages. */
-  readonly asking?: readonly KeyRequest[] | undefined;
-  /** The people whom the user has asked for keys, and when. */
-  readonly asked?: { readonly [address: Address]: Time } | undefined;
   readonly refused?: RefusedChange;
   /** The messages whose pictures or voice messages the device has yet to fetch. */
   readonly unfetched?: readonly MessageId[] | undefined;
 }
 
-/** A message key with its id, and when it is of no more use. */
-export interface KeptKey {
+/** A chat key. */
+export interface StoredKey {
   readonly id: string;
   readonly key: string;
-  readonly until: Time;
+  /** About when its newest message was written, or when it arrived. */
+  readonly used: Time;
+  /** The grant that has brought it, or the last one that the user posted for it. Without one it is not written with. */
+  readonly grant?: MessageId | undefined;
+  /** The authors of the messages that it has opened, and the user who has made it or written with it. Never empty. */
+  readonly writers?: readonly Address[] | undefined;
+  /** The ops that its grant names and this device did not know. Absent if they were many. */
+  readonly awaits?: readonly string[] | undefined;
+}
+
+export interface StandingRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
+  /** This device has answered it, or has seen that enough others have. */
+  readonly isAnswered?: boolean | undefined;
+}
+
+export interface SentRequest extends KeyRequest, Pick<Message, 'id' | 'ts' | 'hlc'> {
+  /** When this device last asked. A withdrawal does not count. */
+  readonly asked: Time;
+}
+
+/** The key requests in a chat. */
+export interface KeyRequests {
+  /** The newest one of each user. */
+  readonly standing: readonly StandingRequest[];
+  /** The last one of this device. */
+  readonly sent?: SentRequest | undefined;
 }
 
 /** What this device has yet to fetch of a chat. */
@@ -324,10 +332,6 @@ export interface Deleting {
   readonly outgoing: readonly string[];
 }
 
-export interface KeyRequest extends Period {
-  readonly by: Address;
-}
-
 export interface Reading {
   readonly position: string;
   /** When the reader reported it. */
@@ -355,12 +359,12 @@ export interface Preview {
   /** Somebody has sent a delete for it, which counts or not depending on who is an admin. */
   readonly hasDeletes?: boolean | undefined;
   readonly encrypted?: boolean | undefined;
-  /** See `Message.sealedFor`. */
-  readonly sealedFor?: readonly Address[] | undefined;
+  readonly shared?: boolean | undefined;
   readonly closed?: Closed | undefined;
 }
 
-export type Closed = 'waiting' | 'no_key' | 'newer_version' | 'damaged';
+/** Why a message is undecrypted. `waiting`: its key may still come. `unavailable`: an earlier version encrypted it. */
+export type Closed = 'waiting' | 'unavailable' | 'newer_version' | 'damaged';
 
 export interface Message {
   readonly id: MessageId;
@@ -373,19 +377,20 @@ export interface Message {
   readonly control: string;
   readonly encrypted: boolean;
   readonly closed?: Closed | undefined;
-  /** The readers named in the message's slots, if it has slots. */
-  readonly readers?: readonly Address[] | undefined;
-  /**
-   * Of the user's own encrypted message in a group: who can decrypt it, also if the slots are in an earlier message.
-   */
-  readonly sealedFor?: readonly Address[] | undefined;
-  readonly oldKey?: boolean | undefined;
+  /** Whether its key is one that later members may get. */
+  readonly shared?: boolean | undefined;
+  /** The time at which its author has asked nodes and devices to erase it. */
+  readonly until?: Time | undefined;
+  /** See `Posted.isErasure`. */
+  readonly isErasure?: boolean | undefined;
   /** Of a message of the type `SHARED`, which is never stored: whether it counts. */
   readonly fromOwnDevice?: boolean | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
   /** Its reactions, edits and deletes, without those that later ones have replaced. */
   readonly changes?: readonly Change[] | undefined;
+  /** Of the user's own text: the ids of the edits that later ones have replaced. A delete erases them on the nodes. */
+  readonly replacedEdits?: readonly MessageId[] | undefined;
   /** Set once its text, its items and its changes are gone. */
   readonly erased?: Erased | undefined;
 }
@@ -404,7 +409,8 @@ export interface Person {
   readonly ts: Time;
   /** When the node was asked last. */
   readonly asked: Time;
-  readonly hadKey: boolean;
+  /** When this device saw that the person has replaced their public key. */
+  readonly keyChanged?: Time | undefined;
   readonly formerName?: { readonly name: string; readonly until: Time } | undefined;
   /** The user's own name for the person. */
   readonly nickname?: string | undefined;
@@ -439,8 +445,8 @@ export interface ThisDevice {
   readonly added: Time;
   /** The ids of the later devices whose notice the user has dismissed. */
   readonly noticed: readonly string[];
-  /** When the user's own dialog was last searched for entries, in which era, and when the secret was last replaced. */
-  readonly read?: { readonly time: Time; readonly era: string; readonly line: Time } | undefined;
+  /** When the user's own dialog was last searched for entries, in which era, and with the secret of which key. */
+  readonly read?: { readonly time: Time; readonly era: string; readonly key: string } | undefined;
 }
 
 /** The history on its way from this device to a new one, or to this one. */
@@ -523,9 +529,6 @@ export interface Outgoing {
   readonly forwarded?: boolean | undefined;
   /** In seconds: the timer of a text, or what a message of the type `TIMER` sets. */
   readonly timer?: number | undefined;
-  /** The only reader besides the user. */
-  readonly to?: Address | undefined;
-  readonly plain: boolean;
   readonly files?: readonly FileItem[] | undefined;
   /** Set before the records of its files are sent. */
   readonly announced?: boolean | undefined;
@@ -541,13 +544,27 @@ export interface Outgoing {
   readonly problem?: Problem | undefined;
 }
 
-/** A signed message, ready to send. */
-export interface Signed {
+/** What a node must agree with before it takes a message. They are the `if` of the request. */
+export interface Conditions {
+  /** The cursors after the ops that the author knows, of the group and of the roster. */
+  readonly ops?: string | undefined;
+  readonly roster?: string | undefined;
+  readonly identities?: readonly { readonly address: Address; readonly ts: Time; readonly digest: string }[];
+  /** The grant of the message's key. */
+  readonly record?: MessageId | undefined;
+}
+
+export interface SignedMessage {
   readonly write: SignedWrite;
   readonly id: MessageId;
-  readonly encrypted: boolean;
-  /** In a group, who can decrypt it. */
-  readonly sealedFor?: readonly Address[] | undefined;
+}
+
+/** A message of the outbox, ready to send. */
+export interface Signed extends SignedMessage, Pick<Message, 'shared' | 'until' | 'isErasure'> {
   /** The `control` before encryption, in base64. */
   readonly control: string;
+  /** The rest is absent from an erasure, which needs no key. */
+  readonly keyId?: string | undefined;
+  readonly timer?: number | undefined;
+  readonly conditions?: Conditions | undefined;
 }

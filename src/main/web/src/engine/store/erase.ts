@@ -25,9 +25,5 @@ export async function erase(store: Store, chat: Chat): Promise<void> {
       rows.shred(target);
     }
   });
-  await tables.keys.change(chat.id, () => undefined);
-  await tables.chat.change(
-    chat.id,
-    old => old && { ...old, deleting: undefined, ...(old.unlisted && { asking: undefined, asked: undefined }) },
-  );
+  await tables.chat.change(chat.id, old => old && { ...old, deleting: undefined });
 }

@@ -170,6 +170,8 @@ export class Store {
       chat: table('chat'),
       coverage: table('coverage'),
       keys: table('keys'),
+      keyReaders: table('keyReaders'),
+      keyRequests: table('keyRequests'),
       person: table('person'),
       group: table('group'),
       members: table('members'),

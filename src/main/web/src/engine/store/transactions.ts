@@ -253,6 +253,6 @@ async function renewSomeSlots({ tx, cipher }: Write): Promise<{ cipher: RowCiphe
 async function dropUnreadableRows(tx: WriteTransaction): Promise<void> {
   for (const name of ['messages', 'changes', 'files', 'held', 'pieces'] as const) await tx.objectStore(name).clear();
   const documents = tx.objectStore('documents');
-  for (const type of ['chat', 'keys', 'coverage', 'outgoing', 'node', 'transfer'])
+  for (const type of ['chat', 'keys', 'keyReaders', 'keyRequests', 'coverage', 'outgoing', 'node', 'transfer'])
     for (const number of await documents.index('type').getAllKeys(type)) await documents.delete(number);
 }

@@ -3,7 +3,7 @@ import type { Address, ChatId } from '../../model';
 import { base64, hex, unhex } from '../bytes';
 import { TEXT } from '../content';
 import { Kind } from '../devices/entries';
-import { firstLine, signingKey } from '../keys/words';
+import { secretOf, signingKey } from '../keys/words';
 import { nameOf, pictureOf } from '../identity';
 import { identityOf, newPerson } from '../people';
 import { dialogId } from '../records';
@@ -13,7 +13,7 @@ import type { Account, Chat, DocumentType, Documents, LockOutPlan } from '../sto
 import type { Store } from '../store/store';
 
 /** Stores the new key, once the node has let it in. The device then starts its user again. */
-export async function useNewKey({ env, tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
+export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
   const key = await signingKey(unhex(entropy));
   await tables.account.change('me', (old): Account | undefined => {
     if (old?.lockOut?.entropy !== entropy) return old;
@@ -25,8 +25,7 @@ export async function useNewKey({ env, tables }: Store, { entropy }: Pick<LockOu
       entropy,
       wallet: false,
       madeHere: true,
-      // The old secrets still open what the groups have written so far.
-      secrets: [...old.secrets.map(line => ({ replaced: env.now(), ...line })), firstLine(unhex(entropy))],
+      secret: hex(secretOf(unhex(entropy))),
       identityTs: 0,
       name: old.name ?? nameOf(identity),
       picture: old.picture ?? (picture && base64(picture)),
@@ -67,6 +66,7 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
   await editAll('outgoing', one =>
     one.type === TEXT ? { ...one, chat: continued(one.chat), signed: undefined, uploaded: undefined } : undefined,
   );
+  await editAll('keyRequests', () => undefined);
   await editAll('withdrawal', () => undefined);
   await editAll('transfer', () => undefined);
   await editAll('entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));

@@ -1,6 +1,6 @@
-/** Verifies the roster's ops. A member fetches them only after the node has said that somebody they know is gone. */
-import { type Address, Refusal } from '../../model';
-import type { Op } from '../group';
+/** Fetches and verifies the roster's ops. */
+import { type Address, type ChatId, Refusal } from '../../model';
+import type { GroupState, Op } from '../group';
 import type { Edit } from '../store/database';
 import type { Person } from '../store/documents';
 import type { User } from '../user';
@@ -11,6 +11,11 @@ const PAGE = 100;
 const MAX_PAGES = 100;
 
 const resolved = new WeakMap<readonly Op[], KeyChanges>();
+
+export function changesOf(id: ChatId, state: GroupState, ops: readonly Op[]): KeyChanges {
+  if (!resolved.has(ops)) resolved.set(ops, new KeyChanges(id, state, ops));
+  return resolved.get(ops)!;
+}
 
 /** Fetches what is new in the roster, and stores what follows from it for the people whom the user knows. */
 export async function verifyRoster(user: User): Promise<KeyChanges> {
@@ -26,9 +31,9 @@ export async function verifyRoster(user: User): Promise<KeyChanges> {
   }
   await groups.fetchRoster(id);
   const { ops } = await groups.add(id, leaves);
-  if (!resolved.has(ops)) resolved.set(ops, new KeyChanges(id, groups.require(id, ops), ops));
-  await store(user, resolved.get(ops)!);
-  return resolved.get(ops)!;
+  const changes = changesOf(id, groups.require(id, ops), ops);
+  await store(user, changes);
+  return changes;
 }
 
 async function store({ session, people, chats }: User, changes: KeyChanges): Promise<void> {

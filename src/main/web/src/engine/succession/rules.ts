@@ -58,6 +58,23 @@ export class KeyChanges {
     return [...new Set([...this.leaves.keys(), ...this.invitations.keys()])];
   }
 
+  /** The ops that have first taken back a person's add, or retired a key. */
+  get removals(): Op[] {
+    const retirementOf = (key: Address): Op =>
+      this.leaves
+        .get(key)
+        ?.slice()
+        .sort((a, b) => a.ts - b.ts || (a.op_id < b.op_id ? -1 : 1))[0] ??
+      this.ops.find(({ op_id }) => op_id === this.byAdmins(key)[0]!.add)!;
+    const ends = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
+    return [...ends, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
+  }
+
+  /** Whether an op is here with all that came before it. */
+  has(op: string): boolean {
+    return this.state.complete.has(op);
+  }
+
   private byAdmins(key: Address): Grant[] {
     return this.invitations.get(key)?.filter(({ byLink }) => !byLink) ?? [];
   }

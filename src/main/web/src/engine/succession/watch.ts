@@ -1,16 +1,14 @@
 /** Notices who is out of the private network. The node's word is only the reason to look at the signed ops. */
 import { computed, effect } from '@preact/signals';
-import type { Address } from '../../model';
-import { type Cancel, within } from '../environment';
-import { tolerate } from '../errors';
+import { type Address, Refusal } from '../../model';
+import type { Cancel } from '../environment';
 import type { User } from '../user';
+import { changesOf, verifyRoster } from './roster';
 import type { KeyChanges } from './rules';
 
 /** No event tells of changes in the roster. */
 const CHECK_ALL_MS = 5 * 60_000;
 const FRESH_MS = 10_000;
-/** The first look at a large roster takes longer than a message should wait. */
-const PATIENCE_MS = 10_000;
 
 export class RosterWatch {
   private running: Promise<unknown> = Promise.resolve();
@@ -27,7 +25,7 @@ export class RosterWatch {
   verify(): Promise<KeyChanges> {
     this.queued ??= this.running.then(async () => {
       this.queued = undefined;
-      const changes = await (await import('./roster')).verifyRoster(this.user);
+      const changes = await verifyRoster(this.user);
       this.verified = this.user.session.env.now();
       return changes;
     });
@@ -45,13 +43,26 @@ export class RosterWatch {
       await this.verify();
   }
 
-  /** The people who may get a key. If the ops cannot be checked, whoever the node calls gone gets none. */
-  async withoutOut(people: readonly Address[]): Promise<Address[]> {
-    if (!this.user.network.roster) return [...people];
+  /**
+   * What the roster's ops on this device say, and the cursor after them. They are fetched if the device has none. There
+   * is no cursor without a roster, or if the device cannot follow it: then `goneAmong` must make up for that.
+   */
+  async stored(): Promise<{ readonly changes?: KeyChanges; readonly cursor?: string }> {
+    const { network, groups, session } = this.user;
+    const id = network.roster?.id;
+    if (!id) return {};
+    if (!(await session.store.tables.group.read(id)))
+      await this.verify().catch(e => (e instanceof Refusal ? undefined : Promise.reject(e)));
+    const { ops = [], cursor } = (await session.store.tables.group.read(id)) ?? {};
+    const state = groups.resolve(ops);
+    return state ? { changes: changesOf(id, state, ops), cursor: cursor || undefined } : {};
+  }
+
+  /** Those of these people whom the node calls gone, or whom earlier ops have shown to be out. */
+  async goneAmong(people: readonly Address[]): Promise<Address[]> {
+    if (!this.user.network.roster) return [];
     await this.user.network.departures.check(people);
-    const checking = this.check(people).then(() => true, tolerate(this.user.session.env, false));
-    const isChecked = await within(this.user.session.env, PATIENCE_MS, checking);
-    return people.filter(one => !this.known(one)?.out && (isChecked || !this.known(one)?.outside));
+    return people.filter(one => this.known(one)?.out || this.known(one)?.outside);
   }
 
   /** Checks everybody the user knows: on each connection, with each new chat or person, and regularly. */

@@ -1,5 +1,5 @@
 /** The records that a new device gets: those of an archive, and what only a device may keep. */
-import { accountOf, batches, chatOf, historyOf, messagesOf, piecesOf, settingsOf } from '../archive/contents';
+import { accountOf, chatOf, historyOf, messagesOf, piecesOf, settingsOf } from '../archive/contents';
 import type { ArchiveRecord } from '../archive/records';
 import { orderOf } from '../store/database';
 import type { Transfer, TransferCursor } from '../store/documents';
@@ -33,8 +33,6 @@ export async function* recordsFrom(
   for (const { id, chat } of isAtFiles ? [] : rest) {
     cursor = { chat };
     for await (const record of historyOf(user, id, 'all')) yield { record, cursor };
-    for (const kept of batches((await db.get('keys', id))?.value ?? []))
-      yield { record: { ...chatOf(user, id), kept }, cursor };
   }
 
   const holding = new Set((await db.read(raw => raw.getAll('held'))).map(({ chat }) => chat));

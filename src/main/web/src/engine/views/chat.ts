@@ -8,11 +8,9 @@ import type {
   Copies,
   Delivery,
   Draft,
-  KeyOffer,
   Member,
   Message,
   MessageId,
-  Person,
   Quote,
   QuoteOutcome,
   SearchFilter,
@@ -23,12 +21,12 @@ import type { MessageActions, Target } from '../actions/messages';
 import { missingPeriods } from '../backfill/coverage';
 import { utf8 } from '../bytes';
 import { Cache } from '../cache';
-import { backInList, isClosedToNewcomer, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
+import { backInList, isDeleted, isHeld, isShown, unreadAfter } from '../chat-state';
 import type { Chats } from '../chats';
 import { DELETE, MAX_TEXT, TEXT } from '../content';
 import { actionsOn } from '../conversation/actions';
+import { isForOthers } from '../conversation/chat-facts';
 import { NO_REACTIONS } from '../conversation/reactions';
-import type { EarlierKeys } from '../e2ee/earlier-keys';
 import { tolerate } from '../errors';
 import type { Files } from '../files/files';
 import { attachmentOf } from '../files/item';
@@ -40,8 +38,9 @@ import { idOf } from '../messages/stored';
 import { changesOf, discard } from '../outbox';
 import { expiryMs } from '../network/state';
 import type { People } from '../people';
-import { compareHlc, timeOf } from '../records';
+import { compareHlc, laterHlc, timeOf } from '../records';
 import { isOwn, type Session } from '../session';
+import { computedList } from '../signals';
 import type { Status } from '../node/status';
 import { orderAfter, orderOf } from '../store/database';
 import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
@@ -54,8 +53,8 @@ import { Gaps } from './gaps';
 import type { GroupView } from './group';
 import { STEP, Window } from './window';
 
-/** After this time an answer to a key request is unlikely, and the user can ask again. */
-const ASKED_FOR_MS = 86_400_000;
+/** After this time a missing key is unlikely to come. */
+const WAIT_FOR_KEY_MS = 7 * 86_400_000;
 /** How many messages with files are remembered outside the window. */
 const LISTED = 5_000;
 
@@ -68,7 +67,6 @@ export interface Parts {
   readonly contents: Contents;
   readonly files: Files;
   readonly actions: () => Promise<MessageActions>;
-  readonly earlierKeys: () => Promise<EarlierKeys>;
   readonly status: ReadonlySignal<Status>;
   readonly typing: Typing;
   readonly conversation: ReadonlySignal<Conversation>;
@@ -113,6 +111,14 @@ export class ChatView implements Chat {
   /** A signal of its own, so that the messages do not depend on every change of the chat. */
   private readonly deletedAt = computed(() => this.chats.get(this.id)!.deleted?.time ?? 0);
 
+  /** The other readers who have replaced their public key. */
+  private readonly resetBy = computedList(() => {
+    const { store, self } = this.parts.session;
+    const { peer } = this.chats.at(this.id).peek()!;
+    const readers = peer ? [peer] : this.members.value.map(({ person }) => person.address);
+    return readers.filter(one => one !== self && store.tables.person.get(one)?.keyChanged);
+  });
+
   readonly messages = computed<readonly Message[]>(() => {
     const { outgoing } = this.parts.session.store.tables;
     const deletedAt = this.deletedAt.value;
@@ -133,7 +139,10 @@ export class ChatView implements Chat {
     const waiting = outgoing.ids.value
       .map(id => outgoing.get(id)!)
       .filter(one => one.chat === this.id && isShown(one) && !sent.has(one.id) && !isHeld(chat, one));
-    const lines = [...events, ...this.expired(stored).filter(({ time }) => time > deletedAt)];
+    const lines = [
+      ...events,
+      ...[...this.expired(stored), ...this.resets(stored)].filter(({ time }) => time > deletedAt),
+    ];
     const all = lines.length > 0 ? [...past, ...lines].sort((a, b) => a.time - b.time) : past;
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
@@ -149,15 +158,6 @@ export class ChatView implements Chat {
   readonly typing = computed(() =>
     this.parts.typing.in(this.id).value.map(address => this.parts.people.at(address).value),
   );
-
-  readonly asking = computed<readonly Person[]>(() => {
-    const { asking = [], peer } = this.chats.get(this.id)!;
-    const people = peer ? [peer] : this.members.value.map(({ person }) => person.address);
-    return asking
-      .filter(({ by }) => people.includes(by))
-      .map(({ by }) => this.parts.people.at(by).value)
-      .filter(({ blocked }) => !blocked);
-  });
 
   constructor(
     readonly id: string,
@@ -263,6 +263,7 @@ export class ChatView implements Chat {
   }
 
   private isVisible(message: Stored): boolean {
+    if (message.closed && isForOthers(this.parts.messages.facts(this.id), message)) return false;
     return isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message);
   }
 
@@ -288,33 +289,18 @@ export class ChatView implements Chat {
     const change = type === DELETE ? 'delete' : 'edit';
     return {
       ...shown,
-      ...(message.closed && this.missingKeyOf(message)),
+      ...(this.hasWaitedLong(message) && { content: { type: 'closed', reason: 'unavailable' } }),
       ...(shown.own && { delivery: problem ? { state: 'failed', problem, change } : this.deliveryOf(message) }),
-      ...this.warningOf(message),
     };
   }
 
-  /** Says why this device has no key for a message, and who may have it. */
-  private missingKeyOf(message: Stored): Pick<Message, 'content'> | undefined {
-    const chat = this.chats.get(this.id)!;
-    const isEarlier = isClosedToNewcomer(chat, message);
-    if (!isEarlier && message.closed !== 'no_key') return undefined;
-    const ask = this.whomToAsk(isEarlier ? this.parts.group?.inviter.value : message.author);
-    return { content: { type: 'closed', reason: isEarlier ? 'before_joining' : 'no_key', ...(ask && { ask }) } };
-  }
-
-  /** Chooses whom to ask for a key: the preferred person if possible, or else the most senior member. */
-  private whomToAsk(preferred: Address | undefined): { person: Person; asked: boolean } | undefined {
-    const { peer, role } = this.conversation.value;
-    const people = peer ? [peer] : role ? this.members.value.map(({ person }) => person) : [];
-    const others = people.filter(({ address, blocked }) => address !== this.parts.session.self && !blocked);
-    const person = others.find(({ address }) => address === preferred) ?? others[0];
-    const asked = person && this.chats.get(this.id)!.asked?.[person.address];
-    return person && { person, asked: asked !== undefined && this.parts.session.env.now() - asked < ASKED_FOR_MS };
+  private hasWaitedLong({ closed, hlc }: Stored): boolean {
+    const since = laterHlc(hlc, this.chats.at(this.id).peek()!.joined ?? '0');
+    return closed === 'waiting' && this.parts.session.env.now() - timeOf(since) > WAIT_FOR_KEY_MS;
   }
 
   private showOutgoing(outgoing: Outgoing): Message {
-    const { id, time, plain } = outgoing;
+    const { id, time } = outgoing;
     const { contents } = this.parts;
     return {
       id,
@@ -322,23 +308,16 @@ export class ChatView implements Chat {
       own: true,
       time,
       ...contents.shown(outgoing, contents.viewOfOutgoing(outgoing), quoted => this.quote(quoted)),
-      encrypted: !plain && this.conversation.value.encryption.state === 'encrypted',
+      encrypted: true,
       delivery: progressOf(outgoing, this.parts.status.value.state !== 'live', this.parts.files.uploaded(outgoing)),
     };
-  }
-
-  private warningOf({ readers, oldKey, hlc }: Stored): Pick<Message, 'warning'> {
-    if (oldKey) return { warning: { type: 'old_key' } };
-    const { more, fewer } = (readers && this.parts.group?.unexpected(readers, hlc)) ?? { more: [], fewer: [] };
-    if (more.length + fewer.length === 0) return {};
-    const show = (addresses: string[]) => addresses.map(address => this.parts.people.at(address).value);
-    return { warning: { type: 'readers', more: show(more), fewer: show(fewer) } };
   }
 
   private deliveryOf(message: Stored): Delivery {
     const { people, status } = this.parts;
     const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
-    const read = readingOf(this.chats.get(this.id)!, message, people, expiryMs(this.parts.session));
+    const { group } = this.parts.messages.facts(this.id);
+    const read = readingOf(this.chats.get(this.id)!, message, group, people, expiryMs(this.parts.session));
     return read ? { ...read, nodes } : storedOn(nodes);
   }
 
@@ -417,6 +396,18 @@ export class ChatView implements Chat {
       }));
   }
 
+  /** A line for each reader who has replaced their public key, if the window includes the time at which that was seen. */
+  private resets(stored: readonly Stored[]): Message[] {
+    if (!stored[0]) return [];
+    const [first, last] = [timeOf(stored[0].hlc), this.later.value ? timeOf(stored.at(-1)!.hlc) : Infinity];
+    return this.resetBy.value.flatMap((address): Message | [] => {
+      const time = this.parts.session.store.tables.person.get(address)!.keyChanged!;
+      const author = this.parts.people.at(address).value;
+      const line = { id: `reset-${address}`, author, own: false, time, encrypted: false };
+      return first < time && time <= last ? { ...line, content: { type: 'reset' } } : [];
+    });
+  }
+
   private renaming(stored: readonly Stored[]): Message[] {
     const { peer } = this.conversation.value;
     const former = peer && this.parts.session.store.tables.person.get(peer.address)?.formerName;
@@ -425,30 +416,29 @@ export class ChatView implements Chat {
     return [{ id: `renamed-${former.until}`, author: peer, own: false, time: former.until, content, encrypted: false }];
   }
 
-  async send({ text, replyTo, files, plain = false, ...markup }: Draft): Promise<MessageId> {
+  async send({ text, replyTo, files, ...markup }: Draft): Promise<MessageId> {
     const replied = replyTo && this.window.messages.peek().find(message => message.local === replyTo);
     const outgoing = newOutgoing(this.parts.session.env, this.id, {
       text,
       markup: markupOf(markup),
       replyTo: replied ? replied.id : replyTo,
-      plain,
       timer: this.conversation.peek().timer,
     });
     await this.parts.files.send(outgoing, files);
     await this.chats.change(
       this.id,
-      old => old && { ...backInList(old, this.parts.session.env.now()), accepted: true, plain: old.plain || plain },
+      old => old && { ...backInList(old, this.parts.session.env.now()), accepted: true },
     );
     return outgoing.id;
   }
 
   can({ id, author, content, encrypted, delivery }: Message): ReturnType<Chat['can']> {
-    const { peer, role, encryption } = this.conversation.value;
+    const { peer, role } = this.conversation.value;
     const isText = content.type === 'text' || content.type === 'closed';
     const posted = { id, author: author.address, ts: 0, hlc: '0', type: isText ? TEXT : -1, encrypted };
     const readable = content.type === 'text' ? ({ type: TEXT, text: content.text } as const) : undefined;
     const view = { state: 'shown', content: readable, reactions: NO_REACTIONS, mentionsUser: false } as const;
-    const actions = actionsOn(posted, view, this.parts.messages.facts(this.id), encryption.state !== 'plain');
+    const actions = actionsOn(posted, view, this.parts.messages.facts(this.id));
     // The ops on this device may not say yet that the user was removed. A failed message is retried or discarded.
     const changes = (peer || role) && delivery?.state !== 'failed';
     return changes ? actions : { ...actions, react: false, edit: false, delete: false };
@@ -511,10 +501,9 @@ export class ChatView implements Chat {
     return changesOf(session, target).filter(one => session.store.tables.outgoing.at(one).peek()!.problem);
   }
 
-  async retry(message: MessageId, plain = false): Promise<void> {
+  async retry(message: MessageId): Promise<void> {
     if (await this.parts.files.retry(message)) return;
-    const again = (old?: Outgoing) =>
-      old && { ...old, problem: undefined, uploaded: undefined, plain: plain || old.plain };
+    const again = (old?: Outgoing) => old && { ...old, problem: undefined, uploaded: undefined };
     const ids = [message, ...this.failedChanges(message)];
     await this.parts.session.store.tables.outgoing.changeAll(new Map(ids.map(id => [id, again])));
   }
@@ -570,17 +559,5 @@ export class ChatView implements Chat {
     const copies = await copiesOf(session, chat, message.id, message.hlc).catch(tolerate(session.env, 'unknown'));
     if (copies === 'replicated') this.replicated.value = new Set(this.replicated.peek()).add(message.id);
     return copies;
-  }
-
-  async askForKeys(of: Address): Promise<void> {
-    return (await this.parts.earlierKeys()).ask(this.id, of);
-  }
-
-  async offerKeys(askedBy?: Address): Promise<KeyOffer> {
-    return (await this.parts.earlierKeys()).offer(this.id, askedBy);
-  }
-
-  async refuseKeys(to: Address): Promise<void> {
-    return (await this.parts.earlierKeys()).refuse(this.id, to);
   }
 }

@@ -7,7 +7,6 @@ import { ALL, type Text, TEXT, TIMER } from '../content';
 import { plain } from '../conversation/markdown';
 import { type MessageView, messageView } from '../conversation/message-view';
 import type { Posted } from '../conversation/posted';
-import { ASKS_FOR_KEYS, GIVES_KEYS } from '../e2ee/key-messages';
 import { attachmentOf, oldItem } from '../files/item';
 import type { Messages } from '../messages/messages';
 import { isUnsigned, postedToBe } from '../messages/outgoing';
@@ -19,7 +18,7 @@ import { isOwn, type Session } from '../session';
 import { computedList } from '../signals';
 import type { Outgoing, Preview, Message as Stored } from '../store/documents';
 
-type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control' | 'sealedFor'>>;
+type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control'>>;
 type QuoteOf = (id: MessageId) => Quote;
 
 /** How the user sees the people that a message names. */
@@ -147,7 +146,7 @@ function deletedBy(admin: Address | undefined, reader: Reader): Content {
 }
 
 export function contentOf(
-  { type, text, control, closed, sealedFor }: Fields,
+  { type, text, control, closed }: Fields,
   view: MessageView,
   reader: Reader,
   quoteOf?: QuoteOf,
@@ -157,11 +156,6 @@ export function contentOf(
   if (closed) return { type: 'closed', reason: closed };
   if (type === MOVED && control && unbase64(control).length === 32)
     return { type: 'moved', to: hex(unbase64(control)) };
-  if (type === ASKS_FOR_KEYS) return { type: 'keys', change: 'asked' };
-  if (type === GIVES_KEYS) {
-    const to = sealedFor?.find(address => !reader.isSelf(address));
-    return { type: 'keys', change: 'gave', ...(to && { to }) };
-  }
   if (content?.type === TIMER) return { type: 'timer', seconds: content.seconds };
   if (content?.type === TEXT && (content.text || content.files)) return textOf(content, reader, quoteOf);
   // The content has a format that this version does not know.

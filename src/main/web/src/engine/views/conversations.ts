@@ -5,9 +5,8 @@ import { isBeforeJoining, isClosedToNewcomer, isHeld, isShown, mutedUntil, unrea
 import { TIMER } from '../content';
 import { computedFor } from '../signals';
 import type { Deletions } from '../deletions';
-import { MAX_READERS } from '../e2ee/sealed';
 import type { Files } from '../files/files';
-import { membersOf } from '../group';
+import { type GroupState, membersOf } from '../group';
 import type { Groups } from '../groups';
 import { keyOf } from '../identity';
 import { timerOf } from '../messages/outgoing';
@@ -146,6 +145,7 @@ export class Conversations {
       unreadCapped,
       mentioned: this.isMentioned(chat),
       timer: this.timerToSend(id).value ?? timerOf(chat, this.session.env.now()),
+      history: chat.history === true,
       encryption: this.encryptionOf(chat),
       pinned: chat.pinned !== undefined,
       archived: chat.archived === true,
@@ -219,7 +219,8 @@ export class Conversations {
       ...(own &&
         !last.deleted && {
           delivery:
-            readingOf(chat, last, this.people, expiryMs(this.session)) ?? storedOn(this.nodesWithLast(id).value),
+            readingOf(chat, last, this.stateOf(id), this.people, expiryMs(this.session)) ??
+            storedOn(this.nodesWithLast(id).value),
         }),
     };
   }
@@ -247,14 +248,16 @@ export class Conversations {
     };
   }
 
-  private encryptionOf({ id, kind, peer }: Chat): Encryption {
-    if (kind === 'channel') return { state: 'plain', reason: 'channel' };
-    if (peer) return this.encryptionWith(peer);
+  private stateOf(id: ChatId): GroupState | undefined {
     const ops = this.session.store.tables.group.get(id)?.ops;
-    const state = ops && this.groups.resolve(ops);
+    return ops && this.groups.resolve(ops);
+  }
+
+  private encryptionOf({ id, peer }: Chat): Encryption {
+    if (peer) return this.encryptionWith(peer);
+    const state = this.stateOf(id);
     if (!state) return UNKNOWN;
     const members = [...membersOf(state).keys()];
-    if (members.length > MAX_READERS) return { state: 'plain', reason: 'too_many' };
     const without = members.filter(member => {
       const person = this.session.store.tables.person.get(member);
       return person !== undefined && person.asked > 0 && !keyOf(identityOf(person));
@@ -266,6 +269,6 @@ export class Conversations {
     const person = this.session.store.tables.person.get(peer);
     if (!person?.asked) return UNKNOWN;
     if (keyOf(identityOf(person))) return { state: 'encrypted', without: [] };
-    return { state: 'plain', reason: person.hadKey ? 'key_withdrawn' : 'no_key' };
+    return { state: 'no_key' };
   }
 }

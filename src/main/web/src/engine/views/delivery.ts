@@ -1,5 +1,6 @@
 /** How far a message of the user has come. */
 import type { Address, Delivery } from '../../model';
+import { type GroupState, roleOf } from '../group';
 import { bytesToSend } from '../messages/outgoing';
 import type { Status } from '../node/status';
 import type { People } from '../people';
@@ -11,6 +12,7 @@ import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
  * @param done how many bytes of its files the node has
  */
 export function progressOf(outgoing: Outgoing, offline: boolean, done: number): Delivery {
+  if (outgoing.problem?.code === 'no_key') return { state: 'waiting', offline, reader: outgoing.problem.person };
   if (outgoing.problem) return { state: 'failed', problem: outgoing.problem };
   const of = bytesToSend(outgoing);
   if (of > 0 && !offline) return { state: 'sending', done, of };
@@ -19,17 +21,19 @@ export function progressOf(outgoing: Outgoing, offline: boolean, done: number): 
 
 /**
  * Who has read a sent message; undefined if nobody is known to have.
+ * @param group absent in a dialog, and while the ops are not loaded
  * @param keptMs how long nodes keep messages
  */
 export function readingOf(
   chat: Chat,
-  { hlc, encrypted = chat.kind === 'group', sealedFor }: Pick<Preview, 'hlc' | 'encrypted' | 'sealedFor'>,
+  { hlc, encrypted, shared }: Pick<Preview, 'hlc' | 'encrypted' | 'shared'>,
+  group: GroupState | undefined,
   people: People,
   keptMs: number,
 ): Extract<Delivery, { state: 'read' }> | undefined {
   // A read position also passes the messages that its reader cannot decrypt.
   const canRead = (reader: Address): boolean =>
-    !encrypted || chat.kind === 'dm' || sealedFor?.includes(reader) === true;
+    !encrypted || !group || shared === true || roleOf(group, reader, BigInt(hlc)) !== undefined;
   // It also passes those that expired before the reader came.
   const includes = ({ position, time }: Reading): boolean =>
     position === hlc || (compareHlc(position, hlc) > 0 && time <= timeOf(hlc) + keptMs);

@@ -2,19 +2,19 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message, Replacement } from '../../model';
 import { timerIn } from '../conversation/chat-timer';
-import { MAX_READERS } from '../e2ee/sealed';
-import { entryOf, type GroupState, memberSince, membershipsOf, membersOf, type Op, roleOf } from '../group';
+import { type GroupState, memberSince, membershipsOf, membersOf, type Op } from '../group';
 import type { Groups } from '../groups';
-import { keyOf } from '../identity';
 import { clean } from '../names';
-import { identityOf, type People } from '../people';
+import type { People } from '../people';
 import { pictureChanges } from '../profile-picture';
 import { compareHlc, isLimited, timeOf } from '../records';
 import { isOwn, type Session } from '../session';
 import { lastLeave, vacanciesIn } from '../succession/groups';
 import type { Successors } from '../succession/successors';
+import { historyIn } from '../terms';
 
-const DAY = 86_400_000;
+/** For how many members, and of how many of the latest events, the names are fetched. */
+const MAX_NAMED = 256;
 const NO_RANK = Number.MAX_SAFE_INTEGER;
 
 export class GroupView {
@@ -57,8 +57,8 @@ export class GroupView {
   readonly named: ReadonlySignal<readonly Address[]> = computed(() => {
     const state = this.state.value;
     if (!state) return [];
-    const members = [...membersOf(state).keys()].slice(0, MAX_READERS);
-    const latest = state.memberships.slice(-MAX_READERS).flatMap(({ user, addedBy }) => [user, addedBy]);
+    const members = [...membersOf(state).keys()].slice(0, MAX_NAMED);
+    const latest = state.memberships.slice(-MAX_NAMED).flatMap(({ user, addedBy }) => [user, addedBy]);
     return [...new Set([...members, ...latest])];
   });
 
@@ -77,12 +77,6 @@ export class GroupView {
 
   private readonly pictureLines = computed(() => pictureChanges(this.titles.value));
 
-  /** Who let the user in, whoever has changed the user's role since. */
-  readonly inviter: ReadonlySignal<Address | undefined> = computed(() => {
-    const [state, { self }] = [this.state.value, this.session];
-    return state && roleOf(state, self) && entryOf(state, self).addedBy;
-  });
-
   constructor(
     private readonly session: Session,
     private readonly people: People,
@@ -90,22 +84,6 @@ export class GroupView {
     private readonly successors: Successors,
     private readonly chat: ChatId,
   ) {}
-
-  /** Finds the readers of a message who were not members (`more`), and the members who were not readers (`fewer`). */
-  unexpected(readers: readonly Address[], hlc: string): { more: Address[]; fewer: Address[] } {
-    const state = this.state.value;
-    if (!state) return { more: [], fewer: [] };
-    const { person } = this.session.store.tables;
-    const had = (user: Address): boolean => {
-      const known = person.get(user);
-      return keyOf(identityOf(known)) !== undefined && !known!.out && known!.ts < timeOf(hlc) - DAY;
-    };
-    const members = new Set([...state.byUser.keys()].filter(user => roleOf(state, user, BigInt(hlc))));
-    return {
-      more: readers.filter(reader => !members.has(reader) && !roleOf(state, reader)),
-      fewer: [...members].filter(member => !readers.includes(member) && had(member)),
-    };
-  }
 
   /** The group's events from a message on; all events if the window includes the beginning. */
   events(from: string | undefined, isBeginning: boolean, cutOff: boolean): Message[] {
@@ -120,10 +98,14 @@ export class GroupView {
   private show(op: Op, state: GroupState): Message[] {
     if (isLimited(op.role) || op.op === 'configure' || op.op === 'purge') return [];
     if (op.op === 'remove' && this.mayBeReplaced(op.target) && this.isHandedOver(op, state)) return [];
-    const seconds = timerIn(op);
-    const lines: Message[] = this.keepsTitle(op, seconds) ? [] : [this.lineOf(op, state)];
-    if (seconds === undefined || (op.op === 'create' && seconds === 0)) return lines;
-    return [...lines, { ...this.lineOf(op, state), id: `timer-${op.op_id}`, content: { type: 'timer', seconds } }];
+    const [seconds, isOn] = [timerIn(op), historyIn(op)];
+    const settings: Content[] = [];
+    // A new group says only what is on.
+    if (op.op === 'create' ? seconds : seconds !== undefined) settings.push({ type: 'timer', seconds: seconds! });
+    if (op.op === 'create' ? isOn : isOn !== undefined) settings.push({ type: 'history', isOn: isOn! });
+    const line = this.lineOf(op, state);
+    const lines = settings.map(content => ({ ...line, id: `${content.type}-${op.op_id}`, content }));
+    return settings.length > 0 && this.keepsTitle(op) ? lines : [line, ...lines];
   }
 
   private mayBeReplaced(key: Address): boolean {
@@ -148,9 +130,9 @@ export class GroupView {
     return replaced.value.findLast(old => state.byUser.has(old) && this.successors.chain(old).indexOf(target) > 0);
   }
 
-  /** An op that sets the timer repeats the title. */
-  private keepsTitle({ op, title, hlc }: Op, seconds: number | undefined): boolean {
-    if (op !== 'set_title' || seconds === undefined) return false;
+  /** An op that changes a setting repeats the title. */
+  private keepsTitle({ op, title, hlc }: Op): boolean {
+    if (op !== 'set_title') return false;
     return this.titles.value.findLast(one => compareHlc(one.hlc, hlc) < 0)?.title === title;
   }
 

@@ -12,7 +12,6 @@ import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
 import { exactDuration } from '../shared/units';
-import { describeServerCopy } from './server-copy';
 
 const HOUR = 3_600;
 const DAY = 24 * HOUR;
@@ -28,16 +27,11 @@ export function TimerRow({ chat }: { chat: Chat }): JSX.Element {
 
 function TimerSheet({ chat, onClose }: { chat: Chat; onClose: () => void }): JSX.Element {
   const parley = useParley();
-  const { timer, kind, role, encryption } = chat.conversation.value;
+  const { timer, kind, role } = chat.conversation.value;
   const [chosen, setChosen] = useState(timer);
   const { busy, problem, run } = useAction();
   const needsAdmin = kind !== 'dialog' && role !== 'admin';
-  const isEncrypted = encryption.state === 'encrypted';
-  const note = (
-    <small class="inset">
-      {describeServerCopy(parley, isEncrypted)} {isEncrypted && t('serverCopy.readable')}
-    </small>
-  );
+  const note = <small class="inset">{t('timer.note')}</small>;
   if (needsAdmin || !canReply({ parley, chat })) {
     const state = timer > 0 ? t('timer.after', { time: exactDuration(timer) }) : t('timer.isOff');
     return (

@@ -19,7 +19,6 @@ import { Log, showNewest } from './log';
 import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
 
-const KeyRequestPrompt = lazy(async () => (await import('../details/earlier-keys')).KeyRequestPrompt);
 const NewAccountPrompt = lazy(async () => (await import('../lost/new-account')).NewAccountPrompt);
 const ChatSearch = lazy(async () => (await import('../search/chat-search')).ChatSearch);
 
@@ -27,7 +26,6 @@ const ChatSearch = lazy(async () => (await import('../search/chat-search')).Chat
 export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
   const parley = useParley();
   const scroller = useRef<HTMLDivElement>(null);
-  const [asking] = chat.asking.value;
   const isUnderDetails = route.value.at === 'details' && columns.value < 3;
   const isSearching = searchedChat.value === chat.id && !isUnderDetails;
   useEffect(() => closeSearch, []);
@@ -42,7 +40,6 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
           {(chat.conversation.value.newAccount || chat.replacements.value.length > 0) && (
             <NewAccountPrompt chat={chat} />
           )}
-          {asking && <KeyRequestPrompt key={asking.address} chat={chat} person={asking} />}
           {isRequest(parley, chat.id) ? (
             <RequestBar chat={chat} />
           ) : (

@@ -16,7 +16,7 @@ interface Row {
 }
 
 /** Messages in a row that this device cannot read. */
-export interface Stretch extends Row, Pick<Closed, 'reason' | 'ask'> {
+export interface Stretch extends Row, Pick<Closed, 'reason'> {
   readonly type: 'stretch';
   readonly count: number;
 }
@@ -38,12 +38,10 @@ export function entriesOf(messages: readonly Message[], firstUnread: MessageId |
       const day = content.type === 'expired' ? lastDay : midnight(time);
       if (day !== lastDay) entries.push({ ...row, type: 'day', key: `day ${id}` });
       lastDay = day;
-      // What was written before the user joined is one line, however often the group changed in that time.
-      if (isBubble(content) || stretch?.reason !== 'before_joining') stretch = undefined;
+      stretch = undefined;
     }
     if (id === firstUnread) entries.push({ ...row, type: 'unread', key: 'unread' });
     if (content.type === 'closed') {
-      if (stretch && isBeforeJoining(stretch) !== isBeforeJoining(content)) stretch = undefined;
       if (stretch) entries.splice(entries.lastIndexOf(stretch), 1);
       entries.push((stretch = extend(stretch, row, content)));
     } else if (isBubble(content)) {
@@ -60,16 +58,13 @@ export const isWritten = ({ content }: Message): boolean => isBubble(content) ||
 
 const isBubble = ({ type }: Content): boolean => type === 'text' || type === 'deleted';
 
-const isBeforeJoining = ({ reason }: Pick<Closed, 'reason'>): boolean => reason === 'before_joining';
-
 /** A stretch with different reasons gets the most general one. */
-const extend = (before: Stretch | undefined, row: Row, { reason, ask }: Closed): Stretch => ({
+const extend = (before: Stretch | undefined, row: Row, { reason }: Closed): Stretch => ({
   ...row,
   type: 'stretch',
   first: before?.first ?? row.first,
   count: (before?.count ?? 0) + 1,
-  reason: !before || before.reason === reason ? reason : 'no_key',
-  ask: ask ?? before?.ask,
+  reason: !before || before.reason === reason ? reason : 'unavailable',
 });
 
 const continuesRun = (before: Entry | undefined, { author, time }: Message): boolean =>

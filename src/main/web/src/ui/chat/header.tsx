@@ -89,22 +89,15 @@ export function Header({ chat, isSearching }: { chat: Chat; isSearching: boolean
   );
 }
 
-/** It wraps where there is no room, so that nothing can cut off "Not encrypted". */
 function SecondLine({ conversation, members }: { conversation: Conversation; members: number }): JSX.Element {
-  const { kind, encryption, peer, timer } = conversation;
+  const { encryption, peer, timer } = conversation;
   const isUpdating = useConnectionTrouble() === 'updating' && columns.value === 1;
-  const isPlain = kind === 'channel' || encryption.state === 'plain';
   const leftOut = encryption.state === 'encrypted' ? encryption.without.length : 0;
   const isBrief = columns.value === 1 || !peer;
-  const counts = !isPlain && !isUpdating && members > 0;
+  const counts = !isUpdating && members > 0;
   return (
     <p class="second-line quiet">
       {peer?.outside && !peer.replaced && <span>{describeOutside(peer)}</span>}
-      {isPlain && (
-        <span class={kind === 'channel' ? undefined : 'warn'}>
-          <Icon name="unlock" inline /> {t('message.plain')}
-        </span>
-      )}
       {counts && leftOut > 0 && <span class="warn">{t('header.leftOut', { count: leftOut })}</span>}
       {counts && leftOut === 0 && <span>{t('header.members', { count: members })}</span>}
       {timer > 0 && !isUpdating && (

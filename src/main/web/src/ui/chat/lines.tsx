@@ -5,7 +5,6 @@ import { Button } from '../components/button';
 import { Icon } from '../components/icon';
 import { present } from '../components/modal';
 import { Sheet } from '../components/sheet';
-import { ErrorMessage, useAction } from '../shared/action';
 import { event } from '../shared/descriptions';
 import { nameOf } from '../shared/person';
 import { go } from '../shared/route';
@@ -14,7 +13,6 @@ import { date } from '../shared/time';
 import { isWritten, type Stretch } from './entries';
 import type { MessageContext } from './message-actions';
 import { SendFailure } from './send-failure';
-import { ShareOffer } from './share-offer';
 
 /** The top of a chat, and all of an empty one, says who can read it. */
 export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
@@ -23,8 +21,7 @@ export function Beginning({ chat }: { chat: Chat }): JSX.Element | null {
   const readers = peer?.isMe ? t('self.hint') : peer ? t('log.onlyYou', { name: nameOf(peer) }) : t('log.onlyMembers');
   return (
     <p class="log-end">
-      <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}
-      {encryption.state === 'plain' ? t(`details.plain.${encryption.reason}`) : readers}
+      <Icon name="lock" inline /> {readers}
     </p>
   );
 }
@@ -66,9 +63,9 @@ export function EventLine({ context, message }: { context: MessageContext; messa
   return (
     <li id={message.id} class="event-line">
       <p>
-        {content.type === 'timer' && (
+        {(content.type === 'timer' || content.type === 'history') && (
           <>
-            <Icon name="timer" inline />{' '}
+            <Icon name={content.type} inline />{' '}
           </>
         )}
         {withNamesSetApart(event(content, nameOf(message.author), message.own, reader))}
@@ -77,9 +74,6 @@ export function EventLine({ context, message }: { context: MessageContext; messa
         <Button look="link" onClick={() => go({ at: 'chat', chat: content.to })}>
           {t('log.openGroup')}
         </Button>
-      )}
-      {content.type === 'member' && content.change === 'joined' && (
-        <ShareOffer chat={chat} joined={message} me={reader.me} />
       )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
@@ -102,7 +96,7 @@ function ExplainedLine({ id, line, text }: { id: string; line: string; text: str
   const explain = (): void =>
     present(close => (
       <Sheet title={line} text={text} onClose={close}>
-        <Button onClick={close}>{t('history.ok')}</Button>
+        <Button onClick={close}>{t('ok')}</Button>
       </Sheet>
     ));
   return (
@@ -118,35 +112,16 @@ function ExplainedLine({ id, line, text }: { id: string; line: string; text: str
 }
 
 interface StretchProps {
-  chat: Chat;
   stretch: Stretch;
   /** It may go on beyond the messages that are loaded. */
   isCutOff: boolean;
 }
 
-/** One dashed line for messages that this device cannot read, with a button to ask somebody to share them. */
-export function StretchLine({ chat, stretch, isCutOff }: StretchProps): JSX.Element {
-  const { problem, run } = useAction();
-  const { reason, count, ask } = stretch;
-  const name = ask ? nameOf(ask.person) : '';
-  const request = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {
-    // The button is about to disappear.
-    currentTarget.closest('li')!.focus();
-    void run(() => chat.askForKeys(ask!.person.address));
-  };
+/** One dashed line for messages that this device cannot read. */
+export function StretchLine({ stretch: { key, reason, count }, isCutOff }: StretchProps): JSX.Element {
   return (
-    <li id={stretch.key} class="stretch-line" tabIndex={-1}>
-      <div>
-        {reason === 'before_joining' && <Icon name="history" inline />}{' '}
-        {t(`stretch.${reason}`, { count, number: isCutOff && count > 1 ? `${count}+` : count })}{' '}
-        {ask && !ask.asked && (
-          <Button look="link" title={t('stretch.askWhom', { name })} onClick={request}>
-            {t('stretch.ask')}
-          </Button>
-        )}
-        <p role="status">{ask?.asked && t('stretch.asked', { name })}</p>
-        {problem && <ErrorMessage of={problem} />}
-      </div>
+    <li id={key} class="stretch-line" tabIndex={-1}>
+      <div>{t(`stretch.${reason}`, { count, number: isCutOff && count > 1 ? `${count}+` : count })}</div>
     </li>
   );
 }

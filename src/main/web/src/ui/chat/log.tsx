@@ -1,4 +1,4 @@
-import { type Signal, useComputed, useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { JSX, RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Chat } from '../../model';
@@ -46,8 +46,6 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
   const isOpening = chat.earlier.value === 'loading' && !messages.some(isWritten);
   const hasLater = chat.later.value;
   const { kind, unread, unreadCapped } = useMemo(() => chat.conversation.peek(), []);
-  // A signal of its own: otherwise each keystroke in a draft would render the log again.
-  const isEncrypted = useComputed(() => chat.conversation.value.encryption.state === 'encrypted').value;
   const entries = useMemo(() => entriesOf(messages, unread > 0 ? chat.firstUnread : undefined), [messages]);
   const { context, handlers } = useMessageInput(parley, chat, scroller, swipeHint);
 
@@ -85,7 +83,6 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
             message={message}
             startsRun={entry.startsRun}
             inGroup={kind !== 'dialog'}
-            isExposed={isEncrypted && !message.encrypted}
             searched={hit?.message === message.id ? hit.words : undefined}
           />
         );
@@ -97,7 +94,7 @@ export function Log({ chat, scroller, isCovered }: Props): JSX.Element {
         const isCutOff =
           (hasEarlier && messages.findIndex(isWritten) === entry.first) ||
           (hasLater && entry.last === messages.length - 1);
-        return <StretchLine key={key} chat={chat} stretch={entry} isCutOff={isCutOff} />;
+        return <StretchLine key={key} stretch={entry} isCutOff={isCutOff} />;
       }
       case 'day':
         return (

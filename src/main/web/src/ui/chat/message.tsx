@@ -1,13 +1,13 @@
 import { useComputed } from '@preact/signals';
 import type { JSX } from 'preact';
-import type { Message, Quote as Quoted, Warning } from '../../model';
+import type { Message, Quote as Quoted } from '../../model';
 import { Reactions } from '../changes/reactions';
 import { IconButton } from '../components/button';
 import { PersonFlag } from '../components/flag';
 import { Icon } from '../components/icon';
 import { describeFiles, isVisual } from '../files/describe-files';
 import { MessageFiles } from '../files/message-files';
-import { describeDeleted, names } from '../shared/descriptions';
+import { describeDeleted } from '../shared/descriptions';
 import { colourOf, Name, nameOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { Ticks } from '../shared/ticks';
@@ -28,16 +28,14 @@ interface Props {
   message: Message;
   startsRun: boolean;
   inGroup: boolean;
-  /** The chat is encrypted, but this message was not. */
-  isExposed: boolean;
   /** The words of the search that led to this message. */
   searched: string | undefined;
 }
 
 /** A bubble with what stands around it. It has no state, so it is rendered again only when its props change. */
-export function MessageRow({ context, message, startsRun, inGroup, isExposed, searched }: Props): JSX.Element | null {
+export function MessageRow({ context, message, startsRun, inGroup, searched }: Props): JSX.Element | null {
   const { chat, hovered, focused } = context;
-  const { id, own, author, content, delivery, warning } = message;
+  const { id, own, author, content, delivery } = message;
   const hasTools = useComputed(() => hovered.value === id || focused.value === id).value;
   const written = content.type === 'text' ? content : undefined;
   const { text = '', files, replyTo, forwarded } = written ?? {};
@@ -106,27 +104,19 @@ export function MessageRow({ context, message, startsRun, inGroup, isExposed, se
         )}
       </div>
       {hasTools && <Tools context={context} message={message} />}
-      {isExposed && (
+      {written && !message.encrypted && (
         <p class="message-note warn">
           <Icon name="unlock" inline /> {t('message.plain')}
         </p>
       )}
-      {warning && (
-        <p class="message-note warn">
-          <Icon name="alert" inline /> {describeWarning(warning)}
+      {delivery?.state === 'waiting' && delivery.reader && (
+        <p class="message-note quiet" role="status">
+          {t('message.waitsFor', { name: nameOf(delivery.reader) })}
         </p>
       )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
   );
-}
-
-function describeWarning(warning: Warning): string {
-  if (warning.type === 'old_key') return t('warning.old_key');
-  const { more, fewer } = warning;
-  const tooMany = more.length > 0 ? t('warning.more', { names: names(more) }) : '';
-  const tooFew = fewer.length > 0 ? t('warning.fewer', { names: names(fewer), count: fewer.length }) : '';
-  return `${tooMany} ${tooFew}`.trim();
 }
 
 function RepliedTo({

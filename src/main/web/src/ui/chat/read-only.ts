@@ -17,5 +17,10 @@ export function whyReadOnly({
 export const canReply = ({ parley, chat }: { parley: Parley; chat: Chat }): boolean =>
   !whyReadOnly(chat.conversation.value) && !isRequest(parley, chat.id) && !isOutside(parley);
 
-export const canReact = (context: { parley: Parley; chat: Chat }, message: Message): boolean =>
-  canReply(context) && context.chat.can(message).react;
+/** The readers of a channel can react, although they cannot write. */
+export function canReact({ parley, chat }: { parley: Parley; chat: Chat }, message: Message): boolean {
+  const reason = whyReadOnly(chat.conversation.value);
+  return (
+    (!reason || reason === 'adminsOnly') && !isRequest(parley, chat.id) && !isOutside(parley) && chat.can(message).react
+  );
+}

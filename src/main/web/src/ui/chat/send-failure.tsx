@@ -22,22 +22,18 @@ interface Props {
 /** Shows why the user's message was not sent, with buttons to retry or delete it. */
 export function SendFailure({ chat, message, problem }: Props): JSX.Element {
   const change = message.delivery?.state === 'failed' && message.delivery.change;
-  const plain =
-    (problem.code === 'no_key' || problem.code === 'too_many') &&
-    chat.conversation.value.encryption.state !== 'encrypted';
   const retry = (): void => {
     focusLog();
-    void chat.retry(message.id, plain);
+    void chat.retry(message.id);
   };
   return (
     <div class="message-note">
       <p class="alarm" role="alert">
         <Icon name="alert" inline /> {t(change ? `notSent.${change}` : 'delivery.failed')} {describeProblem(problem)}
-        {problem.code === 'no_key' && ` ${t('message.sendLater')}`}
       </p>
       {problem.code !== 'file_lost' && (
         <Button look="link" onClick={retry}>
-          {t(plain ? 'message.sendPlain' : 'retry')}
+          {t('retry')}
         </Button>
       )}{' '}
       <Button look="link" onClick={() => void discard(chat, message)}>

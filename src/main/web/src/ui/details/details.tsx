@@ -14,6 +14,7 @@ import { back } from '../shared/route';
 import { t } from '../shared/texts';
 import { columns } from '../shared/viewport';
 import { ActionRows, Tiles } from './actions';
+import { HistoryRow } from './history-switch';
 import { Members } from './members';
 import { AboutPerson } from './person';
 import { Profile } from './profile';
@@ -76,6 +77,7 @@ function Overview({ chat, hidden, onGallery }: Props): JSX.Element {
           <Card>
             {role === 'admin' && <GroupLinkRow conversation={conversation} />}
             <TimerRow chat={chat} />
+            <HistoryRow conversation={conversation} />
           </Card>
         )}
         <GalleryCard key={chat.id} chat={chat} onOpen={onGallery} />

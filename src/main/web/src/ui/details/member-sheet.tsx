@@ -17,8 +17,6 @@ import { Flags } from './profile';
 import { RecreateGroup } from './recreate-group';
 import { RemoveMember } from './remove-member';
 import { RevertAdmin } from './revert-admin';
-import { canShareHistory, hasMissedMessages } from './missed-messages';
-import { ShareHistory } from './share-history';
 
 interface Props {
   chat: Chat;
@@ -30,12 +28,11 @@ interface Props {
 /** Who a member is, and what the user may do. An action that needs a confirmation replaces this sheet. */
 export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
   const { groups, me, people } = useParley();
-  const [next, setNext] = useState<'share' | 'block' | 'remove' | 'revert' | 'recreate' | null>(null);
+  const [next, setNext] = useState<'block' | 'remove' | 'revert' | 'recreate' | null>(null);
   const { problem, run } = useAction();
   const current = chat.members.value.find(({ person }) => person.address === opened.person.address);
   const member = current ?? opened;
   const { person, role, can } = member;
-  if (next === 'share') return <ShareHistory chat={chat} people={[person]} onClose={onClose} />;
   if (next === 'block') return <ConfirmBlock person={person} onClose={onClose} />;
   if (next === 'remove') return <RemoveMember chat={chat} person={person} onClose={onClose} />;
   if (next === 'revert') return <RevertAdmin chat={chat} person={person} onClose={onClose} />;
@@ -67,9 +64,6 @@ export function MemberSheet({ chat, opened, onClose }: Props): JSX.Element {
               label={t(isAdmin ? 'member.removeAdmin' : 'member.makeAdmin')}
               onClick={() => void run(toggleAdmin)}
             />
-          )}
-          {current && canShareHistory(conversation) && hasMissedMessages(chat, current, me.value?.address) && (
-            <Row icon="history" label={t('history.share')} onClick={() => setNext('share')} />
           )}
           <Row
             icon="ban"

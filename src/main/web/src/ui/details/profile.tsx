@@ -7,14 +7,14 @@ import { PhotoButton } from '../profile/photo-button';
 import { describeMute } from '../shared/chat-actions';
 import { useParley } from '../shared/context';
 import { names } from '../shared/descriptions';
-import { ChatFlag, titleOf } from '../shared/person';
+import { ChatFlag, nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';
 import { columns } from '../shared/viewport';
 
 /** The top of the details: who or what the chat is, and who can read it. */
 export function Profile({ conversation }: { conversation: Conversation }): JSX.Element {
   const { groups } = useParley();
-  const { id, kind, role, picture, peer, encryption, mutedUntil } = conversation;
+  const { id, kind, role, picture, peer, mutedUntil } = conversation;
   const size = columns.value === 3 ? 72 : 84;
   const warning = encryptionWarning(conversation);
   return (
@@ -35,12 +35,9 @@ export function Profile({ conversation }: { conversation: Conversation }): JSX.E
           <bdi>{titleOf(conversation)}</bdi>
         </h1>
         {peer && !peer.isMe && <Flags person={peer} />}
-        {encryption.state !== 'unknown' && (
-          <p class={encryption.state === 'plain' ? 'warn' : 'quiet'}>
-            <Icon name={encryption.state === 'plain' ? 'unlock' : 'lock'} inline />{' '}
-            {t(encryption.state === 'plain' ? 'details.notEncrypted' : 'details.encrypted')}
-          </p>
-        )}
+        <p class="quiet">
+          <Icon name="lock" inline /> {t('details.encrypted')}
+        </p>
         {mutedUntil !== undefined && (
           <p class="quiet">
             <Icon name="mute" inline /> {describeMute(mutedUntil)}
@@ -65,8 +62,8 @@ export function Flags({ person }: { person: Person }): JSX.Element {
 /** So many members are named in a warning; more are only counted. */
 const MAX_NAMES = 3;
 
-function encryptionWarning({ encryption }: Conversation): string | undefined {
-  if (encryption.state === 'plain') return t(`details.plain.${encryption.reason}`);
+function encryptionWarning({ encryption, peer }: Conversation): string | undefined {
+  if (encryption.state === 'no_key') return t('problem.no_key', { name: nameOf(peer!) });
   if (encryption.state === 'unknown' || encryption.without.length === 0) return undefined;
   const count = encryption.without.length;
   if (count > MAX_NAMES) return t('details.manyCannotRead', { count });

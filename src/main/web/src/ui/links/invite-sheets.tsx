@@ -4,6 +4,7 @@ import type { Conversation } from '../../model';
 import type { Network } from '../../network';
 import { QrCode } from '../components/qr-code';
 import { Sheet } from '../components/sheet';
+import { HistoryRow } from '../details/history-switch';
 import { Admins } from '../network/admins';
 import { useParley } from '../shared/context';
 import { t } from '../shared/texts';
@@ -18,11 +19,10 @@ interface Props {
 const DAYS = [1, 7, 30];
 const USES = [1, 25, 100];
 
-export function GroupInviteSheet({
-  conversation: { id, title },
-  onClose,
-}: Props & { conversation: Conversation }): JSX.Element {
+export function GroupInviteSheet({ conversation, onClose }: Props & { conversation: Conversation }): JSX.Element {
   const parley = useParley();
+  const { id, title } = conversation;
+  const opened = parley.opened.value;
   const network = parley.network.value;
   const isForMembers = network?.role === 'member';
   return (
@@ -31,6 +31,7 @@ export function GroupInviteSheet({
       text={isForMembers ? t('link.membersOnly', { network: network.name }) : t('link.anyone')}
       source={{ chat: id, create: options => parley.links.forGroup(id, options) }}
       days={DAYS}
+      settings={<HistoryRow conversation={opened?.id === id ? opened.conversation.value : conversation} />}
       onClose={onClose}
     >
       {isForMembers && <Admins onOpened={onClose} />}

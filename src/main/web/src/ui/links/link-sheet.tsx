@@ -26,13 +26,15 @@ interface Props {
   /** The terms that the user can choose from. */
   days?: readonly number[];
   uses?: readonly number[];
+  /** More rows for the card with the terms. */
+  settings?: ComponentChildren;
   /** What stands below the link. */
   children?: ComponentChildren;
   onClose: () => void;
 }
 
 /** One of the user's invite links to share, and below it the other links of its kind. */
-export function LinkSheet({ title, text, source, days, uses, children, onClose }: Props): JSX.Element {
+export function LinkSheet({ title, text, source, days, uses, settings, children, onClose }: Props): JSX.Element {
   const { link, spent, others, busy, problem, create, change, markShared, drop } = useLink(source);
   const chat = useStartChat(onClose);
   const friend = spent?.uses === 1 ? spent.joined[0] : undefined;
@@ -110,6 +112,7 @@ export function LinkSheet({ title, text, source, days, uses, children, onClose }
               />
             </Row>
           )}
+          {settings}
           {link.used > 0 && <Row label={t('link.who')} detail={someNames(link.joined, link.used)} />}
           {(link.uses === 1 || link.used > 0) && (
             // Somebody who was removed from a group can come back only by a newer link.

@@ -42,7 +42,7 @@ export function MissingStrip(): JSX.Element | null {
   };
   const actions = (
     <Button look="link" onClick={dismiss}>
-      {t('history.ok')}
+      {t('ok')}
     </Button>
   );
   return (

@@ -100,7 +100,7 @@ function Outcome({ id, outcome }: HistoryTransfer): JSX.Element | null {
   if (outcome === 'done') return null;
   const actions = (
     <Button look="link" onClick={dismiss}>
-      {t('history.ok')}
+      {t('ok')}
     </Button>
   );
   return (

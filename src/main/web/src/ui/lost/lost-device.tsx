@@ -45,7 +45,7 @@ function LockOut({ me }: { me: Me }): JSX.Element {
         {isRunning && t('lost.running')}
       </p>
       <Button look="danger" disabled={busy || !clickable} onClick={() => void run(() => lostDevice.lockOut())}>
-        {t(me.lockOut && !busy ? 'history.retry' : 'lost.action')}
+        {t(me.lockOut && !busy ? 'retry' : 'lost.action')}
       </Button>
     </>
   );

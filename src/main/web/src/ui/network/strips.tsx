@@ -19,7 +19,7 @@ export function NetworkStrips(): JSX.Element | null {
   };
   const ok = (
     <Button look="link" onClick={dismiss}>
-      {t('history.ok')}
+      {t('ok')}
     </Button>
   );
   return (

@@ -4,6 +4,8 @@ import type { Address } from '../../model';
 import { Button } from '../components/button';
 import { Field } from '../components/field';
 import { Page } from '../components/page';
+import { Card } from '../components/row';
+import { HistorySwitch } from '../details/history-switch';
 import { ErrorMessage, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { PeoplePicker } from '../shared/people-picker';
@@ -15,12 +17,15 @@ export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Elemen
   const parley = useParley();
   const [title, setTitle] = useState('');
   const [people, setPeople] = useState<readonly Address[]>([]);
+  const [history, setHistory] = useState(false);
   const [lacksTitle, setLacksTitle] = useState(false);
   const { busy, problem, run } = useAction();
   const create = (): void => {
     setLacksTitle(!title.trim());
     if (!title.trim()) return document.getElementById('group-name')!.focus();
-    void run(async () => startOver({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people) }));
+    void run(async () =>
+      startOver({ at: 'chat', chat: await parley.groups.create(kind, title.trim(), people, history) }),
+    );
   };
   const footer = (
     <>
@@ -46,6 +51,9 @@ export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Elemen
         </p>
         <small class="card-hint">{t(`create.${kind}.text`)}</small>
       </div>
+      <Card>
+        <HistorySwitch isOn={history} onChange={setHistory} />
+      </Card>
       <PeoplePicker chosen={people} onChange={setPeople} />
     </Page>
   );

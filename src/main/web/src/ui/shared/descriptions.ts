@@ -49,8 +49,10 @@ export function event(content: Content, author: string, own: boolean, { me, kind
     case 'timer':
       if (content.seconds === 0) return t(`${who}.timerOff`, { author });
       return t(`${who}.timer`, { author, time: exactDuration(content.seconds) });
-    case 'keys':
-      return t(`${who}.${content.change}Keys`, { author });
+    case 'history':
+      return t(`${who}.${content.isOn ? 'historyOn' : 'historyOff'}`, { author });
+    case 'reset':
+      return t('they.reset', { author });
     case 'moved':
       return t(`${who}.moved`, { author });
     case 'new_account':
@@ -93,6 +95,7 @@ export function describeDeleted(admin: Person | undefined, me: Address | undefin
 export function describeDelivery(delivery: Delivery, inGroup: boolean): string {
   switch (delivery.state) {
     case 'waiting':
+      if (delivery.reader) return t('delivery.waiting');
       return t(delivery.offline ? 'delivery.offline' : 'delivery.sending');
     case 'on_nodes':
       return t('delivery.sent');
@@ -122,7 +125,10 @@ export function describeProblem(problem: Problem): string {
     case 'too_long':
       return t('problem.too_long', { count: problem.bytes - problem.limit });
     case 'no_key':
-      return t(problem.withdrawn ? 'problem.key_withdrawn' : 'problem.no_key', { names: names(problem.people) });
+      return t('problem.no_key', { name: nameOf(problem.person) });
+    case 'group_full':
+    case 'too_many':
+      return t(`problem.${problem.code}`, { limit: problem.limit.toLocaleString(language.value) });
     case 'file_too_large': {
       // Rounded down, so that a file of the size that is named fits.
       const size = bytes(problem.limit - (problem.limit % (problem.limit < 1e6 ? 1e3 : 1e6)));

@@ -25,7 +25,6 @@ export const chatOf = async ({ people }: Parley, one: Recipient): Promise<ChatId
 export const rowOf = (one: Recipient): RowText => ({
   picture: isChat(one) ? <ChatFlag chat={one} size={36} /> : <PersonFlag person={one} size={36} />,
   label: isChat(one) ? <TitleOf chat={one} /> : <Name person={one} marks />,
-  detail: isChat(one) && one.encryption.state === 'plain' && <span class="warn">{t('message.plain')}</span>,
 });
 
 /** The chats and people that the user can write to, below a search field. */

@@ -1,0 +1,27 @@
+/** The setting "New members see earlier messages". */
+import type { JSX } from 'preact';
+import type { Conversation } from '../../model';
+import { Row } from '../components/row';
+import { SwitchRow } from '../components/switch';
+import { showToast } from '../components/toast';
+import { useParley } from '../shared/context';
+import { describeProblem } from '../shared/descriptions';
+import { problemOf } from '../shared/errors';
+import { t } from '../shared/texts';
+
+/** It says what newcomers get: only messages that are written while the setting is on. */
+const textsOf = (isOn: boolean) =>
+  ({ icon: 'history', label: t('history'), detail: t(isOn ? 'history.on' : 'history.off') }) as const;
+
+export function HistorySwitch({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boolean) => void }): JSX.Element {
+  return <SwitchRow {...textsOf(isOn)} checked={isOn} onChange={onChange} />;
+}
+
+/** All members see the setting of their group, and admins can change it. */
+export function HistoryRow({ conversation: { id, role, history } }: { conversation: Conversation }): JSX.Element {
+  const { groups } = useParley();
+  if (role !== 'admin') return <Row {...textsOf(history)}>{t(history ? 'history.isOn' : 'timer.off')}</Row>;
+  const change = (isOn: boolean): void =>
+    void groups.setHistory(id, isOn).catch(error => showToast(describeProblem(problemOf(error))));
+  return <HistorySwitch isOn={history} onChange={change} />;
+}
