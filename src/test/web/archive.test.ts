@@ -9,7 +9,7 @@ import { until } from './wait.mjs';
 
 after(closeAll);
 
-const { archive, passphrase, damaged, records } = vectors('archive');
+const { archive, passphrase, damaged, outdated, records } = vectors('archive');
 const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.problem.code === code;
 const open = (one: Parley, text: string, words = passphrase) =>
   one.account.readCopy(new Blob([unbase64(text) as BlobPart]), words);
@@ -24,10 +24,11 @@ test('an archive restores its chats without a node', async () => {
   assert.equal((await device.files.usage()).chats.length, 1);
 });
 
-test('a wrong passphrase and damaged archives are refused', async () => {
+test('a wrong passphrase and damaged or outdated archives are refused', async () => {
   const device = await offline();
   await assert.rejects(open(device, archive, 'other'), refuses('wrong_passphrase'));
   for (const one of damaged) await assert.rejects(open(device, one.archive), refuses('archive_damaged'), one.about);
+  await assert.rejects(open(device, outdated), refuses('archive_outdated'));
   assert.equal(device.phase.value, 'welcome');
 });
 

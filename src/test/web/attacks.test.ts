@@ -2,15 +2,13 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { after, test, type TestContext } from 'node:test';
-import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
-import { x25519 } from '@noble/curves/ed25519.js';
 import { signal } from '@preact/signals';
 import { AccountActions } from 'engine/actions/account';
 import { Api, Unreachable } from 'engine/node/api';
 import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/bytes';
 import { Device } from 'engine/device';
-import { agree, derive } from 'engine/e2ee/keys';
-import { parse } from 'engine/e2ee/sealed';
+import { sealBox } from 'engine/e2ee/hpke';
+import { derive, PUBLIC_KEY_BYTES } from 'engine/e2ee/keys';
 import { readEvents } from 'engine/node/events';
 import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
 import { parseCode } from 'engine/keys/device-code';
@@ -28,6 +26,7 @@ import {
   type WireOp,
 } from 'engine/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
+import { recordsOf } from './dialogs';
 import { env, random } from './environment';
 import { startProxy } from './proxy';
 import {
@@ -198,9 +197,8 @@ test('a removed member gets no key from somebody who missed the removal', async 
 
   assert.equal(await send(chat, 'not for Cem'), 'sent');
 
-  const [newest] = (await api.get<{ messages: WireMessage[] }>(`/groups/${id}/messages?limit=1`)).messages;
-  const { source } = parse(unbase64(newest!.control!), { chat: id, author: newest!.author, dialog: false });
-  assert.deepEqual(source.way === 2 && source.slots.map(({ reader }) => reader), remaining);
+  const [grant] = await recordsOf(api, { id, kind: 'group' }, api.signer.address);
+  assert.deepEqual(grant!.to, remaining);
 });
 
 test('a removed member stays out when somebody who missed the removal recreates the group', async context => {
@@ -260,7 +258,7 @@ test('a lying node cannot show a group message of a stranger in a dialog', async
   assert.deepEqual(texts(chat), ['by Ben']);
 });
 
-test('plain text is not offered if the node answers with the identity of somebody else', async context => {
+test('nothing is sent if the node answers with the identity of somebody else', async context => {
   const [{ ada, answers, api }, ben, eve] = await Promise.all([victim(context), person('Ben'), person('Eve')]);
   const ofEve = await api.get(`/identity/${addressOf(eve)}`);
   answers.set(`/identity/${addressOf(ben)}`, ofEve);
@@ -269,18 +267,7 @@ test('plain text is not offered if the node answers with the identity of somebod
   assert.equal(await send(await dialog(ada, ben), 'secret'), 'refused');
 });
 
-test('plain text is offered for a missing key only when the node has caught up', async context => {
-  const { ada, answers, api } = await victim(context);
-  const chat = await openGroup(ada, await ada.people.dialog(stranger().signer.address));
-
-  answers.set('/node', { ...(await api.node()), network: { catching_up: true } });
-  assert.equal(await send(chat, 'secret'), 'catching_up');
-
-  answers.clear();
-  assert.equal(await send(chat, 'secret'), 'no_key');
-});
-
-test('a key that the node refused is published again, so that nobody is offered plain text', async context => {
+test('a key that the node refused is published again, so that others can write', async context => {
   let refuses = true;
   const link = await startProxy(localNode, ({ method }, response) => {
     if (method !== 'PUT' || !refuses) return false;
@@ -336,12 +323,9 @@ test('somebody who saw the code for a new device cannot give it other keys', asy
   const { peer, chat_id } = (await thief.get<{ conversations: WireConversation[] }>('/conversations'))
     .conversations[0]!;
   const [request] = (await thief.get<{ messages: WireMessage[] }>(`/dialogs/${peer}/messages`)).messages;
-  const [own, to] = [x25519.keygen(), unbase64(request!.control!).subarray(0, 32)];
-  const key = derive(code, agree(own.secretKey, to)!, 'device keys', [own.publicKey, to], 44);
-  const box = chacha20poly1305(key.subarray(0, 32), key.subarray(32)).encrypt(
-    utf8(JSON.stringify({ key: hex(newPrivateKey(random)) })),
-  );
-  const answer = { msg_type: 9, text: '', control: concat(own.publicKey, box) };
+  const publicKey = unbase64(request!.control!).subarray(0, PUBLIC_KEY_BYTES);
+  const keys = concat(random(32), utf8(JSON.stringify({ key: hex(newPrivateKey(random)) })));
+  const answer = { msg_type: 9, text: '', control: await sealBox({ publicKey, info: code, content: keys }) };
   const content = messageContent({ ...answer, chat_id, kind: 'dm', peer: peer! });
   await thief.write(
     await thief.prepare(
@@ -503,7 +487,7 @@ test('a lying node cannot forge the newest message in the list of conversations'
   );
 });
 
-test('nothing is encrypted for a group while the node forges the identity of a member', async context => {
+test('a member whose identity the node forges gets no grant, and the others get the message', async context => {
   const { ada, answers, api } = await victim(context);
   const ben = stranger().signer.address;
   const ofEve = await api.get<WireIdentity>(`/identity/${addressOf(await person('Eve'))}`);
@@ -511,7 +495,8 @@ test('nothing is encrypted for a group while the node forges the identity of a m
 
   const chat = await openGroup(ada, await ada.groups.create('group', 'Harbour crew', [ben]));
 
-  assert.notEqual(await send(chat, 'secret'), 'sent');
+  assert.equal(await send(chat, 'secret'), 'sent');
+  assert.deepEqual(await recordsOf(api, { id: chat.id, kind: 'group' }, ben), []);
   assert.equal(chat.members.value.find(({ person }) => person.address === ben)!.person.name, '');
 });
 
@@ -567,7 +552,7 @@ test('a field of the wrong form makes a record malformed, and causes no other er
   ];
 
   for (const [record, check] of checks)
-    for (const field of [...Object.keys(record), 'control', 'terms', 'title'])
+    for (const field of [...Object.keys(record), 'control', 'terms', 'title', 'to', 'erases', 'until'])
       for (const value of [undefined, null, true, -1, 1.5, 1e30, '', 'x', [], [null], {}]) {
         try {
           check({ ...record, [field]: value } as never);
@@ -655,14 +640,14 @@ test('an event that keeps failing does not hold up the events of other chats', a
 });
 
 for (const kind of ['dialog', 'group']) {
-  test(`a message in a ${kind} is encrypted to the new key a minute after a reset`, async context => {
+  test(`a message in a ${kind} is readable with the new secret after a reset`, async context => {
     const [ben, device] = [
       await person('Ben'),
       await Device.open(env, randomUUID(), new URL(localNode), () => undefined),
     ];
     context.after(() => device.remove());
     await new AccountActions(device).start('Ada');
-    const [ada, { person: people, chat: chats }] = [device.user.value!, device.store.tables];
+    const [ada, { chat: chats }] = [device.user.value!, device.store.tables];
     await deviceConnected(device);
     const id = await (kind === 'group'
       ? ben.groups.create('group', 'Harbour crew', [ada.session.self])
@@ -670,7 +655,6 @@ for (const kind of ['dialog', 'group']) {
     await send(await openGroup(ben, id), 'before');
     await until(() => chats.get(id)?.last, 'the chat');
     await ben.account.resetEncryptionKey();
-    await people.change(addressOf(ben), old => ({ ...old!, asked: Date.now() - 61_000 }));
     const phone = await restored(ben);
     await ada.open(id);
 

@@ -24,6 +24,8 @@ import {
 } from './people';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
+import { recordsOf } from './dialogs';
+import { apiOf } from './private-network';
 
 after(closeAll);
 
@@ -278,34 +280,24 @@ describe('changing messages', () => {
     });
   });
 
-  test('a newcomer gets the keys of changes, and none that opens a deleted or disappearing text', async () => {
-    const [{ ada, ben, atAda, atBen, id }, cy] = await Promise.all([club(), person('Cy')]);
-    await say(atAda, 'welcome');
-    await atBen.react(await idOf(atBen, 'welcome'), '👍');
-    await until(() => reactionsOn(atAda, 'welcome'), 'the reaction');
-    // Each op of an admin ends the keys that were in use.
-    await ada.groups.rename(id, 'Rowers');
-    await say(atBen, 'mistake', 'same key');
+  test('the nodes erase a deleted text with its edits, and know when a disappearing one ends', async () => {
+    const { ada, atAda, atBen, id } = await club();
+    const atNode = async () => recordsOf(await apiOf(ada, localNode), { id, kind: 'group' });
+    await say(atBen, 'mistake');
     const mistake = await idOf(atBen, 'mistake');
-    await ada.groups.rename(id, 'Club');
-    await atBen.edit(mistake, { text: 'worse mistake' });
-    await idOf(atAda, 'worse mistake');
-    await atAda.setTimer(3_600);
+    for (const text of ['worse', 'worst']) await atBen.edit(mistake, { text }).then(() => idOf(atAda, text));
+
     await atBen.delete([mistake]);
-    await say(atAda, 'for an hour');
+
     await until(() => texts(atAda).includes('deleted'), 'the delete');
-    await ada.groups.add(id, [addressOf(cy)]);
-    const atCy = await openGroup(cy, id);
+    await until(async () => (await atNode()).length === 1, 'that the node has only the delete');
+    assert.equal((await atNode())[0]!.erases!.length, 3);
 
-    const offer = await atAda.offerKeys();
-    await offer.give(addressOf(cy));
-
-    assert.equal(offer.messages, 1);
-    await until(() => reactionsOn(atCy, 'welcome') === '👍1', 'the text and its reaction');
-    assert.doesNotMatch(await storedIn(cy), /mistake|same key|for an hour/);
-
-    // The deleted message has the slots for the next one.
-    const device = await openGroup(await restored(ben), id);
-    await idOf(device, 'same key');
+    await atAda.setTimer(3_600);
+    await say(atAda, 'for an hour');
+    await atBen.react(await idOf(atBen, 'for an hour'), '👍');
+    await until(() => reactionsOn(atAda, 'for an hour'), 'the reaction');
+    const [reaction, text] = await atNode();
+    assert.deepEqual([reaction!.until, text!.until], Array(2).fill(find(atBen, 'for an hour')!.disappears));
   });
 });

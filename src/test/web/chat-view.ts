@@ -25,8 +25,8 @@ export function changesByTarget(messages: readonly Posted[]): (id: MessageId) =>
   return id => changes.get(id) ?? [];
 }
 
-const hasRow = ({ type, content, author, hlc }: Posted, facts: ChatFacts): boolean =>
-  (type === TEXT || (facts.peer !== undefined && content?.type === TIMER)) &&
+const hasRow = ({ type, content, author, hlc, encrypted }: Posted, facts: ChatFacts): boolean =>
+  (type === TEXT || (facts.peer !== undefined && content?.type === TIMER && encrypted)) &&
   mayWrite(facts, author, hlc) &&
   !isHidden(facts, author);
 

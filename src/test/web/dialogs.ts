@@ -1,53 +1,108 @@
-/** Fills a node with the encrypted dialogs of one user, without a browser. */
-import { Api } from 'engine/node/api';
+/** People without a browser, who follow only the rules that a test wants them to. */
 import { base64 } from 'engine/bytes';
-import { inboxKey, type InboxKey, type UserSecret } from 'engine/e2ee/keys';
-import { pairKey, pairSource, seal } from 'engine/e2ee/sealed';
-import { encodeIdentity, withName } from 'engine/identity';
-import { firstSecret, newEntropy, signingKey, wordsOf } from 'engine/keys/words';
-import { dialogId, identityContent, messageContent } from 'engine/records';
+import { dialogAudience } from 'engine/e2ee/audience';
+import { type ChatKey, keyId, newKey } from 'engine/e2ee/chat-key';
+import { encodeGrant, GRANT, grantInfo, openGrant, parseGrant } from 'engine/e2ee/grant';
+import { publicKeyOf, sealBox } from 'engine/e2ee/hpke';
+import { privateKeyOf } from 'engine/e2ee/keys';
+import { seal } from 'engine/e2ee/sealed';
+import { encodeIdentity, keyOf, parseIdentity, withName } from 'engine/identity';
+import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/keys/words';
+import { contentOfRecord, type Fields } from 'engine/messages/post';
+import { Api } from 'engine/node/api';
+import { dialogId, identityContent, pathOf } from 'engine/records';
 import { keySigner, newPrivateKey } from 'engine/signing';
+import type { ChatAddress } from 'engine/store/documents';
+import { controlOf, type WireMessage } from 'engine/wire';
+import type { Address } from 'model';
 import { env, random } from './environment';
 
-export interface Writer {
-  readonly api: Api;
-  readonly inbox: InboxKey;
+export interface Reader {
+  readonly address: Address;
+  readonly publicKey: Uint8Array;
 }
 
-const publish = (node: string, key: Uint8Array, secret: Uint8Array, name: string) =>
-  announce(new Api(env, node, keySigner(key)), { epoch: 1, secret }, name);
+export interface Writer extends Reader {
+  readonly api: Api;
+  readonly secret: Uint8Array;
+}
+
+export const publishBlob = async (api: Api, blob: Uint8Array): Promise<unknown> =>
+  api.write(await api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob)));
+
+export function writerOf(api: Api, secret: Uint8Array): Writer {
+  return { api, secret, address: api.signer.address, publicKey: publicKeyOf(privateKeyOf(secret)) };
+}
 
 /** Publishes an identity with the key of this secret. */
-export async function announce(api: Api, secret: UserSecret, name: string): Promise<Writer> {
-  const inbox = inboxKey(secret);
-  const blob = encodeIdentity(withName({ epoch: secret.epoch, key: inbox.public, items: [] }, name));
-  await api.write(await api.prepare('PUT', '/identity', { blob: base64(blob) }, 'identity', identityContent(blob)));
-  return { api, inbox };
+export async function announce(api: Api, secret: Uint8Array, name: string): Promise<Writer> {
+  const writer = writerOf(api, secret);
+  await publishBlob(api, encodeIdentity(withName({ key: writer.publicKey, items: [] }, name)));
+  return writer;
 }
 
-/** Returns a function that sends an encrypted text, or any other content. */
-export function sender(from: Writer, to: Writer) {
-  const [author, peer] = [from.api.signer.address, to.api.signer.address];
-  const context = { chat: dialogId(author, peer), author, dialog: true };
-  const key = pairKey(from.inbox, from.inbox.public, to.inbox.public, context);
-  return async (text: string, type = 0, bytes: Uint8Array = new Uint8Array()): Promise<unknown> => {
-    const control = seal(
-      key,
-      pairSource(from.inbox.public, to.inbox.public),
-      context,
-      { type, text, control: bytes },
-      random,
-    );
-    const content = messageContent({ chat_id: context.chat, kind: 'dm', peer, msg_type: 0, text: '', control });
-    return from.api.write(
-      await from.api.prepare(
-        'POST',
-        `/dialogs/${peer}/messages`,
-        { text: '', control: base64(control) },
-        'message',
-        content,
-      ),
-    );
+export const newWriter = (node: string, name: string): Promise<Writer> =>
+  announce(new Api(env, node, keySigner(newPrivateKey(random))), random(32), name);
+
+/** A user with the key that the node has. */
+export async function readerAt(api: Api, address: Address): Promise<Reader> {
+  const { blob } = await api.get<{ blob: string }>(`/identity/${address}`);
+  return { address, publicKey: keyOf(parseIdentity(controlOf({ control: blob })))! };
+}
+
+export async function postRecord(api: Api, chat: ChatAddress, fields: Fields): Promise<{ msg_id: string }> {
+  const body = { ...fields, control: fields.control.length > 0 ? base64(fields.control) : undefined };
+  return api.write(await api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', contentOfRecord(chat, fields)));
+}
+
+export async function postGrant(from: Writer, chat: ChatAddress, content: Uint8Array, readers: readonly Reader[]) {
+  const sorted = [...readers].sort((a, b) => (a.address < b.address ? -1 : 1));
+  const context = { chat: chat.id, author: from.address };
+  const boxes = await Promise.all(
+    sorted.map(({ address, publicKey }) => sealBox({ publicKey, info: grantInfo(context, address, []), content })),
+  );
+  const [to, control] = [sorted.map(({ address }) => address), encodeGrant({ seen: [], boxes })];
+  await postRecord(from.api, chat, { msg_type: GRANT, text: '', control, to });
+}
+
+export function postSealed(
+  from: Writer,
+  chat: ChatAddress,
+  key: ChatKey,
+  text: string,
+  type = 0,
+  bytes: Uint8Array = new Uint8Array(),
+) {
+  const control = seal(key, { chat: chat.id, author: from.address }, { type, text, control: bytes }, random);
+  return postRecord(from.api, chat, { msg_type: 0, text: '', control });
+}
+
+/** The newest messages of a chat; with `to`, those for that user. */
+export async function recordsOf(api: Api, chat: ChatAddress, to?: Address): Promise<WireMessage[]> {
+  const path = `${pathOf(chat)}/messages?limit=500${to ? `&to=${to}` : ''}`;
+  return (await api.get<{ messages: WireMessage[] }>(path)).messages;
+}
+
+/** The keys that a secret opens in these grants, by id. */
+export async function keysIn(grants: readonly WireMessage[], { address, secret }: Pick<Writer, 'address' | 'secret'>) {
+  const keys = new Map<string, ChatKey>();
+  for (const { chat_id: chat, author, to = [], ...wire } of grants) {
+    const grant = parseGrant(controlOf(wire), to.length);
+    for (const key of await openGrant(grant, { chat, author }, to, address, privateKeyOf(secret)))
+      keys.set(keyId(key, chat), key);
+  }
+  return keys;
+}
+
+/** Returns a function that sends an encrypted text, or any other content. Its first call grants a new key. */
+export function sender(from: Writer, to: Reader) {
+  const chat = { id: dialogId(from.address, to.address), kind: 'dm', peer: to.address } as const;
+  const { states } = dialogAudience(new Map([from, to].map(({ address, publicKey }) => [address, publicKey])));
+  const key = newKey(states.unshared!, env.now(), false, random(32));
+  let granted: Promise<void> | undefined;
+  return async (text: string, type?: number, bytes?: Uint8Array): Promise<unknown> => {
+    await (granted ??= postGrant(from, chat, key.bytes, [from, to]));
+    return postSealed(from, chat, key, text, type, bytes);
   };
 }
 
@@ -56,10 +111,10 @@ export function sender(from: Writer, to: Writer) {
  */
 export async function fill(node: string, dialogs: number, messages: number) {
   const entropy = newEntropy(random);
-  const user = await publish(node, await signingKey(entropy), firstSecret(entropy), 'Ada');
+  const user = await announce(new Api(env, node, keySigner(await signingKey(entropy))), secretOf(entropy), 'Ada');
   const friends: Writer[] = [];
   for (let dialog = 1; dialog <= dialogs; dialog++) {
-    const friend = await publish(node, newPrivateKey(random), random(32), `Friend ${dialog}`);
+    const friend = await newWriter(node, `Friend ${dialog}`);
     await sender(user, friend)(`Message 1 of dialog ${dialog}`);
     const send = sender(friend, user);
     await Promise.all(Array.from({ length: messages - 2 }, (_, i) => send(`Message ${i + 2} of dialog ${dialog}`)));

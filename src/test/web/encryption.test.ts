@@ -1,159 +1,168 @@
+/** The vectors that the Java client runs too, and the published ones of X-Wing and HPKE. */
 import assert from 'node:assert/strict';
-import { describe, test } from 'node:test';
-import { hex, Malformed, unhex } from 'engine/bytes';
-import { encodePeriod, parsePeriod } from 'engine/e2ee/key-messages';
-import { agree, type InboxKey, inboxKey, isUsable, next, type UserSecret } from 'engine/e2ee/keys';
+import { test } from 'node:test';
+import { ml_kem768_x25519 } from '@noble/post-quantum/hybrid.js';
+import { concat, hex, Malformed, unhex } from 'engine/bytes';
+import { dialogAudience, groupAudience } from 'engine/e2ee/audience';
+import { keyId, newKey, parseKey, selfKey } from 'engine/e2ee/chat-key';
+import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/e2ee/grant';
+import { publicKeyOf, sealBox, suite } from 'engine/e2ee/hpke';
+import { encodeKeyRequest, parseKeyRequest } from 'engine/e2ee/key-request';
+import { isUsable, privateKeyOf } from 'engine/e2ee/keys';
 import { safetyNumber } from 'engine/e2ee/safety';
-import {
-  type Content,
-  type Context,
-  earlierSource,
-  findKey,
-  isSealed,
-  keyId,
-  type MessageKey,
-  open,
-  padded,
-  pairKey,
-  pairSource,
-  parse,
-  seal,
-  slotSource,
-} from 'engine/e2ee/sealed';
-import { encodeIdentity, keyOf, parseIdentity } from 'engine/identity';
+import { isSealed, open, padded, parse, seal } from 'engine/e2ee/sealed';
+import type { Op } from 'engine/group';
+import { encodeIdentity, keyOf, nameOf, parseIdentity } from 'engine/identity';
+import { messageContent, messageId } from 'engine/records';
+import { resolve } from 'engine/rules/resolve';
+import { KeyChanges } from 'engine/succession/rules';
 import { vectors } from './vectors';
 
 const examples = vectors('e2ee');
-const users = new Map<string, any>(examples.users.map((user: any) => [user.name, user]));
-const keys = (name: string): InboxKey => inboxKey({ epoch: 1, secret: unhex(users.get(name).secret) });
-const address = (name: string): string => `0x${users.get(name).address}`;
-const context = ({ chat, author, dialog }: any): Context => ({ chat, author: `0x${author}`, dialog });
-const content = ({ inner }: any): Content => ({ ...inner, control: unhex(inner.control) });
+const userNamed = (name: string) => examples.users.find((user: any) => user.name === name);
+const address = (digits: string): string => `0x${digits}`;
+const contextOf = ({ chat, author }: any) => ({ chat, author: address(author) });
+const keyIn = ({ key }: any) => parseKey(unhex(key))!;
 
-function openFor(reader: string, vector: any, known: MessageKey[] = []): Content {
-  const place = context(vector);
-  const sealed = parse(unhex(vector.control), place);
-  const key = known.find(one => keyId(one) === sealed.keyId) ?? findKey(sealed, place, address(reader), [keys(reader)]);
-  if (!key) throw new Malformed('no key');
-  return open(sealed, key, place);
-}
+test('X-Wing and HPKE agree with their published vectors', async () => {
+  const { x_wing: wing, hpke } = vectors('hpke');
+  assert.equal(hex(publicKeyOf(unhex(wing.sk))), wing.pk);
+  assert.equal(hex(ml_kem768_x25519.decapsulate(unhex(wing.ct), unhex(wing.sk))), wing.ss);
 
-describe('the published examples of encryption', () => {
-  test('keys derive from the secret of a user', () => {
-    for (const user of examples.users) {
-      assert.equal(hex(keys(user.name).private), user.private_key);
-      assert.equal(hex(keys(user.name).public), user.public_key);
-    }
-    let secret: UserSecret = { epoch: 1, secret: unhex(examples.users[0].secret) };
-    for (const expected of examples.next) {
-      secret = next(secret);
-      assert.deepEqual(
-        { epoch: secret.epoch, secret: hex(secret.secret), public_key: hex(inboxKey(secret).public) },
-        expected,
-      );
-    }
-  });
-
-  test('identities are read and written', () => {
-    for (const { epoch, public_key, blob } of examples.identities) {
-      const identity = parseIdentity(unhex(blob))!;
-      assert.equal(identity.epoch, epoch);
-      assert.equal(hex(keyOf(identity)!), public_key);
-      assert.equal(hex(encodeIdentity(identity)), blob);
-    }
-    for (const blob of examples.not_identities) assert.equal(keyOf(parseIdentity(unhex(blob))), undefined);
-  });
-
-  test('plaintexts are padded to the published lengths', () => {
-    for (const [length, expected] of examples.pad) assert.equal(padded(length), expected);
-  });
-
-  test('both users of a dialog compute the same key', () => {
-    for (const { from, to, secret, ...place } of examples.pairs) {
-      for (const end of [from, to]) {
-        const own = examples.users.find((user: any) => user.public_key === end).name;
-        assert.equal(hex(pairKey(keys(own), unhex(from), unhex(to), context({ ...place, dialog: true }))), secret);
-      }
-    }
-  });
-
-  for (const vector of examples.messages) {
-    test(`"${vector.name}" is encrypted byte for byte, and its readers decrypt it`, () => {
-      const place = context(vector);
-      const own = keys(vector.from);
-      let key: MessageKey = unhex(vector.secret ?? '');
-      let source = earlierSource(vector.ts ?? 0);
-      if (vector.how === 'pair') {
-        const to = keys(vector.to).public;
-        key = pairKey(own, own.public, to, place);
-        source = pairSource(own.public, to);
-      } else if (vector.how === 'keys') {
-        source = slotSource(
-          key,
-          own,
-          new Map(vector.to.map((name: string) => [address(name), keys(name).public])),
-          place,
-        );
-      }
-      assert.equal(hex(seal(key, source, place, content(vector), () => unhex(vector.salt))), vector.control);
-      assert.ok(isSealed(vector.text, unhex(vector.control)));
-      for (const reader of vector.readers) assert.deepEqual(openFor(reader, vector, [key]), content(vector));
-    });
-  }
-
-  test('shared keys decrypt an earlier message', () => {
-    for (const { reader, secrets, opens } of examples.given) {
-      const earlier = examples.messages.find((message: any) => message.name === opens);
-      assert.throws(() => openFor(reader, earlier), Malformed);
-      assert.deepEqual(openFor(reader, earlier, secrets.map(unhex)), content(earlier));
-    }
-  });
-
-  test('a request for keys names a time range', () => {
-    for (const { from, to, control } of examples.requests) {
-      assert.equal(hex(encodePeriod({ from, to })), control);
-      assert.deepEqual(parsePeriod(unhex(control)), { from, to });
-    }
-    for (const control of examples.not_requests) assert.throws(() => parsePeriod(unhex(control)), Malformed);
-  });
-
-  for (const vector of examples.refused) {
-    test(`an invalid message is rejected: ${vector.name}`, () => {
-      assert.throws(() => openFor(vector.reader, vector), Malformed);
-    });
-  }
-
-  test('safety numbers match the published ones', () => {
-    for (const { addresses, digits } of examples.safety)
-      assert.equal(safetyNumber(...addresses.map((one: string) => `0x${one}`)), digits);
-  });
+  const [own, options] = [await suite.DeserializePrivateKey(unhex(hpke.skRm), true), { info: unhex(hpke.info) }];
+  assert.equal(hex(publicKeyOf(unhex(hpke.skRm))), hpke.pkRm);
+  assert.equal(hex(await suite.Open(own, unhex(hpke.enc), unhex(hpke.ct), { ...options, aad: unhex(hpke.aad) })), hpke.pt);
 });
 
-test('nothing is encrypted to a low-order key', () => {
-  assert.ok(!isUsable(new Uint8Array(32)));
-  assert.ok(!isUsable(Uint8Array.of(1, ...new Uint8Array(31))));
-  assert.throws(
-    () => pairKey(keys('alice'), keys('alice').public, new Uint8Array(32), context(examples.messages[0])),
-    Malformed,
-  );
+test('keys derive from the secret of a user', () => {
+  for (const { secret, private_key, public_key, self_key } of examples.users) {
+    const own = privateKeyOf(unhex(secret));
+    const derived = [own, publicKeyOf(own), selfKey(unhex(secret)).bytes];
+    assert.deepEqual(
+      derived.map(bytes => hex(bytes)),
+      [private_key, public_key, self_key],
+    );
+  }
 });
 
-test('a key is usable exactly if the key agreement with it succeeds', () => {
+test('identities are read, and those with a key are written byte for byte', () => {
+  for (const { name, blob, user_name = '', key_of } of examples.identities) {
+    const identity = parseIdentity(unhex(blob))!;
+    const key = keyOf(identity);
+    assert.deepEqual([nameOf(identity), key && hex(key)], [user_name, key_of && userNamed(key_of).public_key], name);
+    if (key) assert.equal(hex(encodeIdentity(identity)), blob, name);
+  }
+  for (const blob of examples.not_identities) assert.equal(parseIdentity(unhex(blob)), undefined, blob);
+});
+
+test('a public key is usable exactly if HPKE accepts it', async () => {
   const [zeros, ones] = ['00'.repeat(31), 'ff'.repeat(30)];
   const lowOrder = [
-    `00${zeros}`,
-    `01${zeros}`,
-    `ec${ones}7f`,
-    `ed${ones}7f`,
-    `ee${ones}7f`,
+    ...[`00${zeros}`, `01${zeros}`, `ec${ones}7f`, `ed${ones}7f`, `ee${ones}7f`],
     'e0eb7a7c3b41b8ae1656e3faf19fc46ada098deb9c32b1fd866205165f49b800',
     '5f9c95bca3508c24b1d0b1559c83ef5b04445cc4581c8e86d8224eddd09f1157',
   ].map(unhex);
-  const withTopBit = lowOrder.map(key => key.map((byte, i) => (i === 31 ? byte | 0x80 : byte)));
-  const others: Uint8Array[] = lowOrder.map(key => key.map((byte, i) => (i === 1 ? byte ^ 1 : byte)));
+  const good = unhex(examples.users[0].public_key);
+  const withPoint = (point: Uint8Array) => concat(good.subarray(0, -32), point);
+  const withCoefficients = (...bytes: number[]) => concat(Uint8Array.from(bytes), good.subarray(3));
+  const usable = [
+    withCoefficients(0x00, 0x0d, 0xd0),
+    ...lowOrder.map(point => withPoint(point.map((byte, i) => (i === 1 ? byte ^ 1 : byte)))),
+  ];
+  const refused: Uint8Array[] = [
+    ...[withCoefficients(0x01, 0x0d, 0x00), withCoefficients(0x00, 0x10, 0xd0), good.subarray(1)],
+    ...examples.refused_public_keys.map(({ public_key }: any) => unhex(public_key)),
+    ...lowOrder.flatMap(point => [point, point.map((byte, i) => (i === 31 ? byte | 0x80 : byte))]).map(withPoint),
+  ];
 
-  for (const key of [...lowOrder, ...withTopBit, ...others]) {
-    assert.equal(isUsable(key), others.includes(key));
-    assert.equal(agree(new Uint8Array(32), key) !== undefined, others.includes(key));
+  for (const publicKey of [...usable, ...refused]) {
+    const isSealable = await sealBox({ publicKey, info: good, content: good }).then(Boolean, () => false);
+    assert.deepEqual([isUsable(publicKey), isSealable], Array(2).fill(!refused.includes(publicKey)));
   }
+});
+
+test('directives are signed with their message', () => {
+  for (const vector of examples.directives) {
+    const content = messageContent({ ...vector, control: unhex(vector.control) });
+    assert.deepEqual([hex(content), messageId(vector.author, vector.ts, content)], [vector.content, vector.msg_id]);
+  }
+});
+
+test('the removals, readers and states of groups follow from their ops, in either order', () => {
+  for (const vector of examples.groups)
+    for (const order of [(ops: Op[]) => ops, (ops: Op[]) => ops.reverse()]) {
+      const [ops, roster] = [vector.ops, vector.roster].map(names => order(names.map((name: string) => examples.ops[name])));
+      const changes = roster!.length > 0 ? new KeyChanges(examples.roster_id, resolve(roster!)!, roster!) : undefined;
+      const { removals, readers, states } = groupAudience(resolve(ops!)!, changes);
+      assert.deepEqual(
+        [removals, [...readers], states.unshared, states.shared],
+        [vector.marks, vector.readers.map(address), vector.state, vector.shared_state],
+        vector.name,
+      );
+    }
+});
+
+test('the state of a dialog follows from both public keys', () => {
+  for (const { users, state } of examples.dialogs) {
+    const keys = users.map(userNamed).map((user: any) => [address(user.address), unhex(user.public_key)]);
+    assert.deepEqual(dialogAudience(new Map(keys)).states, { unshared: state });
+  }
+});
+
+test('chat keys have their fields and ids', () => {
+  for (const { key, state, made, shared, chat, id } of examples.keys) {
+    assert.deepEqual(parseKey(unhex(key)), newKey(state, made, shared, unhex(key).slice(-32)));
+    assert.equal(keyId(keyIn({ key }), chat), id);
+  }
+});
+
+test('messages are padded, encrypted byte for byte, and decrypted', () => {
+  for (const [length, expected] of examples.pad) assert.equal(padded(length), expected);
+  for (const vector of examples.messages) {
+    const content = { ...vector.inner, control: unhex(vector.inner.control) };
+    assert.equal(hex(seal(keyIn(vector), contextOf(vector), content, () => unhex(vector.salt))), vector.control);
+    assert.ok(isSealed('', unhex(vector.control)));
+    assert.deepEqual(open(parse(unhex(vector.control)), keyIn(vector), contextOf(vector)), content);
+  }
+});
+
+test('invalid messages are refused', () => {
+  for (const vector of examples.refused)
+    assert.throws(() => open(parse(unhex(vector.control)), keyIn(vector), contextOf(vector)), Malformed, vector.name);
+});
+
+async function keysFor(user: any, vector: any): Promise<string[]> {
+  const [grant, to] = [parseGrant(unhex(vector.control), vector.to.length), vector.to.map(address)];
+  const keys = await openGrant(grant, contextOf(vector), to, address(user.address), unhex(user.private_key));
+  return keys.map(({ bytes }) => hex(bytes));
+}
+
+test('each addressee opens a grant', async () => {
+  for (const vector of examples.grants) {
+    const grant = parseGrant(unhex(vector.control), vector.to.length);
+    assert.deepEqual([grant.seen, hex(encodeGrant(grant))], [vector.seen, vector.control]);
+    for (const [i, reader] of vector.to.entries()) {
+      assert.equal(hex(grantInfo(contextOf(vector), address(reader), grant.seen)), vector.infos[i]);
+      assert.deepEqual(await keysFor(examples.users.find((user: any) => user.address === reader), vector), vector.keys);
+    }
+  }
+});
+
+test('an invalid grant gives no key', async () => {
+  for (const vector of examples.refused_grants) {
+    const keys = await keysFor(userNamed(vector.reader), vector).catch(e => (e instanceof Malformed ? [] : e));
+    assert.deepEqual(keys, [], vector.name);
+  }
+});
+
+test('key requests are read and written', () => {
+  for (const { answers, ids: keyIds, control } of examples.requests) {
+    assert.equal(hex(encodeKeyRequest({ answers, keyIds })), control);
+    assert.deepEqual(parseKeyRequest(unhex(control)), { answers, keyIds });
+  }
+  for (const control of examples.not_requests) assert.equal(parseKeyRequest(unhex(control)), undefined);
+});
+
+test('safety numbers match the published ones', () => {
+  for (const { addresses, digits } of examples.safety) assert.equal(safetyNumber(...addresses.map(address)), digits);
 });

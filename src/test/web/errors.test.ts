@@ -83,7 +83,7 @@ test('a defect in sending is reported, and fails that message', async context =>
   const [ada, ben] = [await person('Ada'), await person('Ben')];
   const chat = await dialog(ada, ben);
   const reports = environmentOf(ada).expectReports(defect);
-  failOnce(context, Sealer.prototype, 'seal');
+  failOnce(context, Sealer.prototype, 'choose');
 
   await chat.send({ text: 'Hello' });
 

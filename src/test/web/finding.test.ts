@@ -31,7 +31,7 @@ test('a message that expired before its reader came is not read', () => {
   const people = { at: (address: string) => ({ value: { address } }) } as People;
   const isRead = (position: number, time: number): boolean => {
     const chat = { ...newChat('', { kind: 'dm' }, env.now()), reads: { ben: { position: hlcAt(position), time } } };
-    return readingOf(chat, { hlc: hlcAt(1_000) }, people, 500) !== undefined;
+    return readingOf(chat, { hlc: hlcAt(1_000) }, undefined, people, 500) !== undefined;
   };
   assert.deepEqual([isRead(1_200, 1_500), isRead(1_200, 1_501), isRead(1_000, 9_000)], [true, false, true]);
 });

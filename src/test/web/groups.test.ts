@@ -40,7 +40,7 @@ test('messages in a group are encrypted for its members', async () => {
   await atAda.send({ text: 'two' });
   await until(() => texts(atBen).includes('two'), 'both messages');
   assert.deepEqual(texts(atBen), ['member', 'member', 'one', 'two']);
-  assert.ok(atBen.messages.value.slice(2).every(({ encrypted, warning }) => encrypted && !warning));
+  assert.ok(atBen.messages.value.slice(2).every(({ encrypted }) => encrypted));
 
   await ada.groups.add(id, [addressOf(cem)]);
   const atCem = await openGroup(cem, id);
@@ -49,7 +49,7 @@ test('messages in a group are encrypted for its members', async () => {
   await until(() => texts(atCem).includes('welcome'), 'the message to Cem');
   assert.deepEqual(
     texts(atCem).filter(text => text !== 'member'),
-    ['closed: before_joining', 'closed: before_joining', 'welcome'],
+    ['welcome'],
   );
 
   await ada.groups.remove(id, addressOf(ben));
@@ -85,9 +85,9 @@ test('a message counts as read only by those for whom it was encrypted, on all d
   const [ada, ben, cem] = await Promise.all([person('Ada'), person('Ben'), person('Cem')]);
   const id = await ada.groups.create('group', 'Harbour crew', [addressOf(ben)]);
   const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
-  await atAda.send({ text: 'with slots' });
-  await atAda.send({ text: 'without slots' });
-  await until(() => texts(atBen).includes('without slots'), 'both messages');
+  await atAda.send({ text: 'first' });
+  await atAda.send({ text: 'second' });
+  await until(() => texts(atBen).includes('second'), 'both messages');
   await ada.groups.add(id, [addressOf(cem)]);
   await atAda.send({ text: 'welcome' });
   const atCem = await openGroup(cem, id);
@@ -106,21 +106,21 @@ test('a message counts as read only by those for whom it was encrypted, on all d
   }
 });
 
-test('a new device shows the last message of a group in the list, also if its key is in an earlier one or comes later', async () => {
+test('a new device shows the last message of a group in the list, also if its key comes later', async () => {
   const ada = await person('Ada');
   const chat = await openGroup(ada, await ada.groups.create('group', 'Harbour crew', []));
   await chat.send({ text: 'with slots' });
-  await chat.send({ text: 'without slots' });
+  await chat.send({ text: 'second' });
   await until(() => chat.messages.value.at(-1)!.delivery?.state === 'sent', 'that both are sent');
   const row = (device: Parley) => device.conversations.value[0]?.last?.content;
-  const isReadable = (device: Parley) => isDeepStrictEqual(row(device), { type: 'text', text: 'without slots' });
+  const isReadable = (device: Parley) => isDeepStrictEqual(row(device), { type: 'text', text: 'second' });
 
   const second = await restored(ada);
   await until(() => isReadable(second), 'the text in the list');
 
   const third = await withImportedKey(await signingKeyOf(ada));
   await openGroup(third, chat.id);
-  await until(() => isDeepStrictEqual(row(third), { type: 'closed', reason: 'no_key' }), 'that the key is missing');
+  await until(() => isDeepStrictEqual(row(third), { type: 'closed', reason: 'waiting' }), 'that the key is missing');
   await third.account.useWords((await ada.account.words()).first!);
   await until(() => isReadable(third), 'the text after the key has come');
 });
@@ -173,15 +173,26 @@ test('the changes of an admin can be reverted', async () => {
   );
 });
 
-test('a channel is read by all and written by its admins', async () => {
+test('a channel is encrypted, written by its admins, and its readers react', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   const id = await ada.groups.create('channel', 'Node news', [addressOf(ben)]);
   const [atAda, atBen] = [await openGroup(ada, id), await openGroup(ben, id)];
-  assert.deepEqual(atAda.conversation.value.encryption, { state: 'plain', reason: 'channel' });
   await atAda.send({ text: '0.4 is out' });
   await until(() => texts(atBen).includes('0.4 is out'), 'the news');
+  assert.ok(atBen.messages.value.at(-1)!.encrypted && atBen.can(atBen.messages.value.at(-1)!).react);
+  await atBen.react(atBen.messages.value.at(-1)!.id, '👍');
+  await until(() => atAda.messages.value.at(-1)!.reactions, 'the reaction');
   await atBen.send({ text: 'no' });
   await until(() => atBen.messages.value.at(-1)!.delivery?.state === 'failed', 'that Ben cannot write');
+});
+
+test('nobody is added to a full group', async () => {
+  const ada = await person('Ada');
+  const crowd = Array.from({ length: 1_000 }, (_, i) => `0x${(i + 1).toString(16).padStart(40, '0')}`);
+  const full = { problem: { code: 'group_full', limit: 1_000 } };
+
+  await assert.rejects(ada.groups.create('group', 'Crowd', crowd), full);
+  await assert.rejects(ada.groups.add(await ada.groups.create('group', 'Crowd', []), crowd), full);
 });
 
 test('a group can be recreated without its creator', async () => {

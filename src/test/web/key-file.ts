@@ -18,8 +18,8 @@ export function keyFile({ key, secret }: Keys, passphrase: string): string {
     mac: hex(macOf(derived, ciphertext)),
   };
   const parley = secret && {
-    epoch: secret.epoch,
-    secret: hex(concat(salt, secretCipher(key, salt, secret.epoch).encrypt(secret.secret))),
+    epoch: 1,
+    secret: hex(concat(salt, secretCipher(key, salt, 1).encrypt(secret))),
   };
   return JSON.stringify({ version: 3, crypto, parley });
 }

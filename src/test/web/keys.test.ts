@@ -21,7 +21,7 @@ const refuses = (code: string) => (e: unknown) => e instanceof Refusal && e.prob
 
 describe('a key backup', () => {
   const key = unhex('9b131221d8d9f8d0e7cac6b08d1cf043fb407d5733eb703756de46fcfc38be98');
-  const secret = { epoch: 3, secret: unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348') };
+  const secret = unhex('f70e0dcf575cc357e697d10e97e38a2f0e73030132da0fdbc832c58105f75348');
 
   test('gets a passphrase of six words', () => assert.match(newPassphrase(random), /^([a-z]+ ){5}[a-z]+$/));
 

@@ -1,13 +1,12 @@
 /** Lost devices, in a private network of their own at the link in PARLEY_SECOND_LINK. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { hex, unbase64 } from 'engine/bytes';
-import { parse } from 'engine/e2ee/sealed';
+import { hex } from 'engine/bytes';
 import { sendOps } from 'engine/op-sender';
 import { groupId } from 'engine/records';
-import type { WireMessage } from 'engine/wire';
 import type { Chat, Content, Parley, Replacement } from 'model';
 import type { Admin } from 'network';
+import { recordsOf } from './dialogs';
 import { env, random } from './environment';
 import { Node, privateNetwork } from './nodes.mjs';
 import {
@@ -235,10 +234,8 @@ test('a key that is out gets no slot although a group lists it, and a node’s w
   await until(() => chat.replacements.value.length === 1, 'the offer');
   await say(chat, 'Secret');
 
-  const [wire] = (await (await apiOf(gus, node)).get<{ messages: WireMessage[] }>(`/groups/${group}/messages`))
-    .messages;
-  const { source } = parse(unbase64(wire!.control!), { chat: group, author: addressOf(hal), dialog: false });
-  assert.deepEqual(source.way === 2 && source.slots.map(({ reader }) => reader), [hal, gus].map(addressOf).sort());
+  const [grant] = await recordsOf(await apiOf(gus, node), { id: group, kind: 'group' }, addressOf(gus));
+  assert.deepEqual(grant!.to, [hal, gus].map(addressOf).sort());
   assert.equal(chat.members.value.length, 3);
   await dialog(ben, again);
   await until(() => ben.blocked.value.some(({ address }) => address === addressOf(again)), 'that the block follows');

@@ -36,8 +36,11 @@ export async function apiOf(one: Parley, node: string): Promise<Api> {
   return new Api(env, node, keySigner(await signingKeyOf(one)));
 }
 
+export const joinQuietly = async (...args: Parameters<typeof joinedApi>): Promise<Address> =>
+  (await joinedApi(...args)).signer.address;
+
 /** Joins with a new key that has no page. */
-export async function joinQuietly(link: Pick<Link, 'url'>, role: 'member' | 'node' = 'member'): Promise<Address> {
+export async function joinedApi(link: Pick<Link, 'url'>, role: 'member' | 'node' = 'member'): Promise<Api> {
   const { signer, form, lead } = JoinLink.parse(codeOf(link));
   const node = link.url!.split('#')[0]!;
   const [asLink, api] = [new Api(env, node, signer), new Api(env, node, keySigner(newPrivateKey(random)))];
@@ -49,5 +52,5 @@ export async function joinQuietly(link: Pick<Link, 'url'>, role: 'member' | 'nod
     ops.push({ chat_id, kind, role, prev, ts, sig });
   }
   await api.post('/join', { invitation: signer.address, ops });
-  return api.signer.address;
+  return api;
 }

@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
 import { hex } from 'engine/bytes';
-import { next } from 'engine/e2ee/keys';
-import { recoverLine } from 'engine/keys/recover';
-import { entropyOf, firstLine, firstSecret, newEntropy, signingKey, wordsOf } from 'engine/keys/words';
+import { entropyOf, newEntropy, secretOf, signingKey, wordsOf } from 'engine/keys/words';
 import { addressOf, newPrivateKey } from 'engine/signing';
 import type { Parley } from 'model';
 import { announce, fill, sender } from './dialogs';
-import { env, random } from './environment';
+import { random } from './environment';
 import { browser, closeAll, dialog, localNode, person, say, storedIn, texts, withImportedKey } from './people';
 import { startProxy } from './proxy';
 import { vectors } from './vectors';
@@ -21,14 +19,13 @@ const has = (one: Parley, problem: string) =>
 test('twelve words give the same keys as in the terminal', async () => {
   for (const { words, typed, ...expected } of vectors('words').phrases) {
     const entropy = entropyOf(typed);
-    const secret = firstSecret(entropy);
+    const secret = secretOf(entropy);
     assert.equal(wordsOf(entropy), words);
     assert.deepEqual(
       {
         entropy: hex(entropy),
         address: addressOf(await signingKey(entropy)),
         secret: hex(secret),
-        second_epoch: hex(next({ epoch: 1, secret }).secret),
       },
       expected,
     );
@@ -72,34 +69,20 @@ describe('recovery words', () => {
     await phone.account.confirmWords(words);
   });
 
-  test('open all epochs before a new beginning, and the second words open the rest', async () => {
+  test('open what came before a new secret, and the second words open the rest', async () => {
     const { user, friends, words } = await fill(localNode, 1, 2);
     const second = newEntropy(random);
-    for (const secret of [
-      next({ epoch: 1, secret: firstSecret(entropyOf(words)) }),
-      next({ epoch: 3, secret: firstSecret(second) }),
-    ])
-      await sender(friends[0]!, await announce(user.api, secret, 'Ada'))(`Epoch ${secret.epoch}`);
+    await sender(friends[0]!, await announce(user.api, secretOf(second), 'Ada'))('For the second words');
 
     const phone = await browser();
     await phone.account.startWithWords(words);
     await has(phone, 'keys_replaced');
     await phone.open(await phone.people.dialog(friends[0]!.api.signer.address));
-    const latest = () => texts(phone.opened.value!).slice(2).join();
-    await until(() => latest() === 'Epoch 2,closed: no_key', 'the older message');
+    const latest = () => texts(phone.opened.value!).slice(1).join();
+    await until(() => latest() === 'Message 2 of dialog 1,closed: waiting', 'the older message');
 
     await phone.account.useWords(wordsOf(second));
-    await until(() => latest() === 'Epoch 2,Epoch 4', 'both messages');
-  });
-
-  test('derive a limited number of keys if a thief has announced a huge epoch', async () => {
-    const { user, words } = await fill(localNode, 0, 0);
-    await announce(user.api, { epoch: 2 ** 31 - 1, secret: firstSecret(newEntropy(random)) }, 'Ada');
-    const entropy = entropyOf(words);
-
-    const line = await recoverLine(env, new URL(localNode), await signingKey(entropy), firstLine(entropy));
-
-    assert.equal(line.latest, 1001);
+    await until(() => latest() === 'Message 2 of dialog 1,For the second words', 'both messages');
   });
 
   test('of an imported key are a second set, which opens its messages on another device', async () => {

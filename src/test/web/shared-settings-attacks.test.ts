@@ -7,7 +7,6 @@ import { SHARED } from 'engine/content';
 import { Device } from 'engine/device';
 import { encodeEntries, Kind } from 'engine/devices/entries';
 import { u64 } from 'engine/devices/fields';
-import { inboxKey } from 'engine/e2ee/keys';
 import { hlcAt } from 'engine/records';
 import type { Parley } from 'model';
 import { env, random } from './environment';
@@ -33,14 +32,12 @@ test('entries from somebody else, in another chat, in plain text or from a forei
   const [ada, eve] = await Promise.all([person('Ada'), person('Eve')]);
   const [own, eves] = await Promise.all([keysOf(ada), keysOf(eve)]);
   const entries = [blocking(somebody())];
-  const foreign = inboxKey({ epoch: 1, secret: random(32) });
-  await post(eves, entries, { peer: addressOf(ada), to: own.inbox.public });
+  await post(eves, entries, { peer: addressOf(ada) });
   await post(eves, entries, { peer: addressOf(ada), plain: true });
   // Eve has the secret but not the signing key, and then the signing key but not the secret.
-  await post({ ...eves, inbox: own.inbox }, entries, { peer: addressOf(ada) });
+  await post({ ...eves, secret: own.secret }, entries, { peer: addressOf(ada) });
   await post(own, entries, { plain: true });
-  await post({ ...own, inbox: foreign }, entries, { to: own.inbox.public });
-  await post(own, entries, { to: foreign.public });
+  await post({ ...own, secret: random(32) }, entries);
   await post(own, entries, { peer: addressOf(eve) });
   await assertNobodyElseIsBlocked(ada);
   assert.deepEqual([ada.requests.value, ada.conversations.value], [[], []]);
@@ -57,8 +54,6 @@ test('a secret that was replaced no longer counts, and the map is sent again wit
   await until(() => stale.problems.value.some(({ code }) => code === 'keys_replaced'), 'the new beginning');
   const renewed = await keysOf(ada);
   await post(stolen, [blocking(somebody())]);
-  await post(stolen, [blocking(somebody())], { to: renewed.inbox.public });
-  await post(renewed, [blocking(somebody())], { to: stolen.inbox.public });
   await assertNobodyElseIsBlocked(ada);
   const again = await until(
     async () => (await atNode(renewed)).flat().find(({ kind }) => kind === Kind.setting),

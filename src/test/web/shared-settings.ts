@@ -2,9 +2,8 @@
 import { base64, unhex } from 'engine/bytes';
 import { SHARED } from 'engine/content';
 import { decodeEntries, encodeEntries, type Entry, Kind } from 'engine/devices/entries';
-import { presentKey } from 'engine/e2ee/keyring';
-import type { InboxKey } from 'engine/e2ee/keys';
-import { open, pairKey, pairSource, parse, seal } from 'engine/e2ee/sealed';
+import { selfKey } from 'engine/e2ee/chat-key';
+import { open, parse, seal } from 'engine/e2ee/sealed';
 import { Api } from 'engine/node/api';
 import { dialogId, messageContent } from 'engine/records';
 import { keySigner } from 'engine/signing';
@@ -26,12 +25,12 @@ export async function documentsOf<T extends DocumentType>(one: Parley, type: T) 
 /** What somebody has who takes a device now. */
 export interface Keys {
   readonly api: Api;
-  readonly inbox: InboxKey;
+  readonly secret: Uint8Array;
 }
 
 export async function keysOf(one: Parley): Promise<Keys> {
   const [account] = await documentsOf(one, 'account');
-  return { api: new Api(env, localNode, keySigner(unhex(account!.key))), inbox: presentKey(account!.secrets.at(-1)!) };
+  return { api: new Api(env, localNode, keySigner(unhex(account!.key))), secret: unhex(account!.secret!) };
 }
 
 export const blocking = (address: Address, time = Date.now()): Entry => ({
@@ -43,19 +42,17 @@ export const blocking = (address: Address, time = Date.now()): Entry => ({
 
 interface Forgery {
   readonly peer?: Address;
-  /** The reader's public key. */
-  readonly to?: Uint8Array;
   readonly plain?: boolean;
 }
 
-export async function post({ api, inbox }: Keys, entries: readonly Entry[] | Uint8Array, how: Forgery = {}) {
-  const { peer = api.signer.address, to = inbox.public, plain } = how;
-  const context = { chat: dialogId(api.signer.address, peer), author: api.signer.address, dialog: true };
+export async function post({ api, secret }: Keys, entries: readonly Entry[] | Uint8Array, how: Forgery = {}) {
+  const { peer = api.signer.address, plain } = how;
+  const context = { chat: dialogId(api.signer.address, peer), author: api.signer.address };
   const inner = entries instanceof Uint8Array ? entries : encodeEntries(entries);
-  const key = pairKey(inbox, inbox.public, to, context);
+  const key = selfKey(secret);
   const control = plain
     ? inner
-    : seal(key, pairSource(inbox.public, to), context, { type: SHARED, text: '', control: inner }, random);
+    : seal(key, context, { type: SHARED, text: '', control: inner }, random);
   const message = { msg_type: plain ? SHARED : 3, text: '' };
   const content = messageContent({ ...message, control, chat_id: context.chat, kind: 'dm', peer });
   const body = { ...message, control: base64(control) };
@@ -63,14 +60,14 @@ export async function post({ api, inbox }: Keys, entries: readonly Entry[] | Uin
 }
 
 /** The entries of each message at the node that is sealed to this key, the newest message first. */
-export async function atNode({ api, inbox }: Keys): Promise<Entry[][]> {
+export async function atNode({ api, secret }: Keys): Promise<Entry[][]> {
   const self = api.signer.address;
-  const context = { chat: dialogId(self, self), author: self, dialog: true };
-  const key = pairKey(inbox, inbox.public, inbox.public, context);
+  const context = { chat: dialogId(self, self), author: self };
+  const key = selfKey(secret);
   const { messages } = await api.get<{ messages: WireMessage[] }>(`/dialogs/${self}/messages?limit=500`);
   return messages.flatMap(wire => {
     try {
-      const { type, control } = open(parse(controlOf(wire), context), key, context);
+      const { type, control } = open(parse(controlOf(wire)), key, context);
       return type === SHARED ? [decodeEntries(control)] : [];
     } catch {
       return [];

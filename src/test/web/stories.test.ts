@@ -162,7 +162,7 @@ for (const story of file.stories) {
         assert.deepEqual(outcome(story, order, pause), { view, timer, erased });
     }
     for (const row of chatView(messages, facts, now).filter(({ message }) => numberOf(message.id)! in can)) {
-      const allowed = Object.entries(actionsOn(row.message, row.view, facts, true)).filter(([, may]) => may);
+      const allowed = Object.entries(actionsOn(row.message, row.view, facts)).filter(([, may]) => may);
       assert.equal(allowed.map(([action]) => action).join(' '), can[numberOf(row.message.id)!]);
     }
   });

@@ -1,18 +1,13 @@
 /** These tests put the clocks of a node and of all devices forward. The node keeps messages for a year. */
 import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test } from 'node:test';
-import { signal } from '@preact/signals';
 import { addCovered } from 'engine/backfill/coverage';
 import { Tabs } from 'engine/browser/tabs';
-import { identityOf } from 'engine/people';
-import { Api } from 'engine/node/api';
-import { keySigner, newPrivateKey } from 'engine/signing';
 import { Database } from 'engine/store/database';
 import { Store, type WriteNotice } from 'engine/store/store';
 import type { Parley } from 'model';
 import { Node } from './nodes.mjs';
-import { announce, sender, type Writer } from './dialogs';
-import { env, random } from './environment';
+import { env } from './environment';
 import {
   addressOf,
   arrivalsAt,
@@ -56,8 +51,6 @@ async function withStore<T>(one: Parley, work: (store: Store) => Promise<T>): Pr
 const whenStored = (one: Parley, condition: (tables: Store['tables']) => unknown, what: string) =>
   withStore(one, ({ tables }) => until(() => condition(tables), what));
 
-const oldestEpoch = ({ account }: Store['tables']): number => account.get('me')!.secrets[0]!.epoch;
-
 const hasEverything = (one: Parley, since: number) =>
   whenStored(one, ({ coverage }) => (coverage.get('current')?.periods.at(-1)!.to ?? 0) >= since, 'all messages');
 
@@ -77,15 +70,6 @@ async function on(one: Parley): Promise<Parley> {
   return again;
 }
 
-/** The user, as somebody without a browser writes to them. */
-async function asReader(one: Parley): Promise<Writer> {
-  const known = await withStore(one, async ({ tables }) => tables.person.get(addressOf(one)));
-  return { api: { signer: { address: addressOf(one) } }, inbox: { public: identityOf(known)!.key } } as Writer;
-}
-
-const stranger = (name: string) =>
-  announce(new Api(env, node!, keySigner(newPrivateKey(random))), { epoch: 1, secret: random(32) }, name);
-
 async function found(one: Parley, text: string): Promise<number> {
   one.search(text);
   await until(() => one.found.value?.searching === false, 'the end of the search');
@@ -97,7 +81,7 @@ describe('over the years', () => {
   afterEach(closeAll);
   after(() => void (env.aheadMs = 0));
 
-  test('a device that was off for 100 days catches up with keys, names, groups and all messages', async () => {
+  test('a device that was off for 100 days catches up with names, groups and all messages', async () => {
     let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
     const address = addressOf(ada);
     const { id } = await dialog(ada, ben);
@@ -114,7 +98,6 @@ describe('over the years', () => {
     let crew = '';
     for (const day of [25, 50, 75, 100]) {
       await pass(25);
-      // Each start announces a new key.
       ada = await on(ada);
       ben = await on(ben);
       await ben.open(id);
@@ -182,68 +165,4 @@ describe('over the years', () => {
     await until(() => !texts(ada.opened.value!).includes('expired'), 'that the line is gone');
   });
 
-  test('a secret is forgotten after 38 days, but not before its messages are fetched; their keys can be given', async context => {
-    let [ada, ben] = [await person('Ada', node), await person('Ben', node)];
-    const club = await ada.groups.create('group', 'Club', [addressOf(ben)]);
-    await say(await openGroup(ada, club), 'Kept');
-    const atBen = await openGroup(ben, club);
-    await say(atBen, 'Regretted');
-    await atBen.delete([atBen.messages.value.at(-1)!.id]);
-    await say(atBen);
-    await until(() => texts(ada.opened.value!).includes('deleted'), 'the delete');
-    const friend = await stranger('Cleo');
-    await ada.open(await ada.people.dialog(friend.api.signer.address));
-    await say(ada.opened.value!, 'Hello');
-    const send = sender(friend, await asReader(ada));
-    await off(ada, ben);
-    await pass(10);
-    await off((ada = await on(ada)));
-    for (let i = 0; i < 22; i++) await send(`For the old key ${i}`);
-    await pass(39);
-    const failures = signal(0);
-    const { fetch } = globalThis;
-    const failing = context.mock.method(globalThis, 'fetch', async (url: string, init: RequestInit) =>
-      url.includes('limit=250') && ++failures.value
-        ? Response.json({ code: 'internal' }, { status: 500 })
-        : fetch(url, init),
-    );
-
-    ada = await browser(node, databaseOf(ada));
-    await until(() => failures.value > 1, 'that fetching fails');
-    assert.equal(await withStore(ada, async ({ tables }) => oldestEpoch(tables)), 1);
-    failing.mock.restore();
-
-    await whenStored(ada, tables => oldestEpoch(tables) === 2, 'that the secret is forgotten');
-    assert.equal(await found(ada, 'For the old key'), 22);
-    assert.equal(
-      (await withStore(ada, ({ tables }) => tables.keys.read(club)))!.length,
-      1,
-      'none for the deleted text',
-    );
-    await off(ada);
-    ada = await on(ada);
-    const dora = await person('Dora', node);
-    await ada.groups.add(club, [addressOf(dora)]);
-    await (await (await openGroup(ada, club)).offerKeys()).give(addressOf(dora));
-    const atDora = await openGroup(dora, club);
-    await until(() => texts(atDora).includes('Kept'), 'the earlier message');
-  });
-
-  test('a stranger’s flood neither holds a secret nor makes another request unreadable', async () => {
-    let ada = await person('Ada', node);
-    const reader = await asReader(ada);
-    await off(ada);
-    const [honest, flooder] = [sender(await stranger('Cleo'), reader), sender(await stranger('Eve'), reader)];
-    for (let i = 0; i < 24; i++) await honest(`May I ask ${i}`);
-    for (let i = 0; i < 60; i++) await flooder(`Flood ${'x'.repeat(40_000)}`);
-    await pass(10);
-    await off((ada = await on(ada)));
-    await pass(39);
-
-    ada = await on(ada);
-
-    await whenStored(ada, tables => oldestEpoch(tables) === 2, 'that the secret is forgotten');
-    assert.equal(await found(ada, 'May I ask'), 24);
-    assert.ok((await found(ada, 'Flood')) < 60);
-  });
 });

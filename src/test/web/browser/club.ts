@@ -33,9 +33,8 @@ function reply(author: Person, time: number, to: Message, text: string, more: Pa
 
 /** A large group that Mara joined yesterday, and two archived dialogs with its members. */
 export function club(now: number): Scene[] {
-  const ask = { person: jonas, asked: false };
   const earlier = Array.from({ length: 28 }, (_, i) =>
-    message(ROWERS[i % 7]!, now - 4 * DAY + i * 2 * HOUR, { type: 'closed', reason: 'before_joining', ask }),
+    message(ROWERS[i % 7]!, now - 4 * DAY + i * 2 * HOUR, { type: 'closed', reason: 'waiting' }),
   );
   const yesterday = (minutes: number): number => now - DAY - 3 * HOUR + minutes * MINUTE;
   const today = (minutes: number): number => now - 3 * HOUR + minutes * MINUTE;

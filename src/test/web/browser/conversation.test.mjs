@@ -42,7 +42,7 @@ test('two people connect by an invitation, write to each other, and create a gro
   await sees(ada, 'I do.');
 });
 
-test('a newcomer gets the earlier messages when they are shared, and is no stranger to the other members', async () => {
+test('a newcomer gets the earlier messages if the group allows it, and is no stranger to the other members', async () => {
   const [ada, ken, gus] = await Promise.all([0, 1, 2].map(() => openPage(browser, node)));
   await Promise.all([start(ada, 'Ada'), start(ken, 'Ken'), start(gus, 'Gus')]);
   const links = { ken: await copyInviteLink(ken), gus: await copyInviteLink(gus) };
@@ -50,6 +50,10 @@ test('a newcomer gets the earlier messages when they are shared, and is no stran
   await press(ada, 'Start chat');
   await ada.getByRole('heading', { name: 'Ken' }).waitFor();
   await createGroup(ada, 'Rowing club', 'Ken');
+  await ada.getByRole('button', { name: 'Chat details' }).last().click();
+  await ada.getByRole('switch', { name: /^New members see earlier/ }).click();
+  await ada.getByRole('switch', { name: /^New members see earlier/, checked: true }).waitFor();
+  await ada.keyboard.press('Escape');
   for (const text of ['We launch at 7.', 'Bring a towel.']) await write(ada, text);
   await openRequest(ken, 'Rowing club');
   await press(ken, 'Accept');
@@ -64,8 +68,6 @@ test('a newcomer gets the earlier messages when they are shared, and is no stran
   await press(ada, /^Add 1/);
   await openRequest(gus, 'Rowing club');
   await press(gus, 'Accept');
-  await gus.getByText('2 messages from before you joined').waitFor();
-  await press(ada, 'Share messages');
   await sees(gus, 'We launch at 7.');
 
   await gus.getByRole('searchbox', { name: 'Search' }).fill('ken');

@@ -1,31 +1,24 @@
 /** What the benchmark of a new device needs: a user with many chats, and the least that reading them can cost. */
-import { base64, hex } from 'engine/bytes';
-import { inboxKey } from 'engine/e2ee/keys';
-import { earlierSource, findKey, type MessageKey, open, parse, seal, slotSource } from 'engine/e2ee/sealed';
+import { hex } from 'engine/bytes';
+import { type ChatKey, newKey } from 'engine/e2ee/chat-key';
+import { open, parse } from 'engine/e2ee/sealed';
 import { type Change, sendOps } from 'engine/op-sender';
-import { entropyOf, firstSecret } from 'engine/keys/words';
-import { groupId, messageContent } from 'engine/records';
+import { groupId } from 'engine/records';
 import { checkMessage, controlOf, type WireMessage } from 'engine/wire';
-import { fill, sender, type Writer } from '../dialogs';
-import { random } from '../environment';
+import { fill, keysIn, postGrant, postSealed, sender, type Writer } from '../dialogs';
+import { env, random } from '../environment';
 
 const AUTHORS = 3;
 const AT_ONCE = 20;
 
-/** Returns a function that sends a text to a group. The first has the slots. */
+/** Returns a function that sends a text to a group. Its first call grants a new key. */
 function groupSender(from: Writer, chat: string, members: readonly Writer[]): (text: string) => Promise<unknown> {
-  const context = { chat, author: from.api.signer.address, dialog: false };
-  const key = random(32);
-  const readers = new Map(members.map(({ api, inbox }) => [api.signer.address, inbox.public]));
-  let first: number | undefined;
+  const group = { id: chat, kind: 'group' } as const;
+  const key = newKey(hex(random(32)), env.now(), false, random(32));
+  let granted: Promise<void> | undefined;
   return async text => {
-    const source = first ? earlierSource(first) : slotSource(key, from.inbox, readers, context);
-    const control = seal(key, source, context, { type: 0, text, control: new Uint8Array() }, random);
-    const content = messageContent({ chat_id: chat, kind: 'group', msg_type: 0, text: '', control });
-    const body = { text: '', control: base64(control) };
-    const write = await from.api.prepare('POST', `/groups/${chat}/messages`, body, 'message', content);
-    first ??= write.ts;
-    return from.api.write(write);
+    await (granted ??= postGrant(from, group, key.bytes, members));
+    return postSealed(from, group, key, text);
   };
 }
 
@@ -34,14 +27,17 @@ export async function fillChats(node: string, chats: number, each: number, progr
   const groups = Math.floor(chats / 4);
   const { user, friends, words } = await fill(node, chats - groups, 2);
   const sample: WireMessage[] = [];
+  const keys = new Map<string, ChatKey>();
+  const list = async (path: string) => (await user.api.get<{ messages: WireMessage[] }>(path)).messages;
   const write = async (path: string, senders: ((text: string) => Promise<unknown>)[], done: number) => {
     const send = (i: number) => senders[i % senders.length]!(`Message ${i + 1}: shall we meet at the harbour at ten?`);
     for (let i = done; i < each;) {
       const count = i < senders.length ? 1 : Math.min(AT_ONCE, each - i);
       await Promise.all(Array.from({ length: count }, () => send(i++)));
     }
-    if (sample.length < 2_000)
-      sample.push(...(await user.api.get<{ messages: WireMessage[] }>(`${path}?limit=500&order=asc`)).messages);
+    if (sample.length >= 2_000) return;
+    sample.push(...(await list(`${path}?limit=500&order=asc`)));
+    for (const [id, key] of await keysIn(await list(`${path}?to=${user.address}`), user)) keys.set(id, key);
   };
   for (let chat = 0; chat < chats; chat++) {
     if (chat % 4 < 3 || chat >= 4 * groups) {
@@ -64,18 +60,15 @@ export async function fillChats(node: string, chats: number, each: number, progr
     }
     progress(chat + 1);
   }
-  return { self: user.api.signer.address, words, sample };
+  return { self: user.api.signer.address, words, sample, keys };
 }
 
-/** Checks and opens messages, and does nothing else. Each message key is derived once. */
-export function checkAndOpen({ self, words, sample }: Awaited<ReturnType<typeof fillChats>>): void {
-  const own = [inboxKey({ epoch: 1, secret: firstSecret(entropyOf(words)) })];
-  const keys = new Map<string, MessageKey>();
+/** Checks and opens messages, and does nothing else. */
+export function checkAndOpen({ self, sample, keys }: Awaited<ReturnType<typeof fillChats>>): void {
   for (const wire of sample) {
     checkMessage(wire, self);
-    const context = { chat: wire.chat_id, author: wire.author, dialog: wire.kind === 'dm' };
-    const sealed = parse(controlOf(wire), context);
-    if (!keys.has(sealed.keyId)) keys.set(sealed.keyId, findKey(sealed, context, self, own)!);
+    const context = { chat: wire.chat_id, author: wire.author };
+    const sealed = parse(controlOf(wire));
     open(sealed, keys.get(sealed.keyId)!, context);
   }
 }

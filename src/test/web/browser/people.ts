@@ -74,6 +74,7 @@ export function scene(
       unreadCapped: false,
       mentioned: false,
       timer: 0,
+      history: false,
       encryption: { state: 'encrypted', without: [] },
       pinned: false,
       archived: false,
@@ -137,8 +138,8 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
     message(ken, now - 20 * MINUTE, 'I moved it to Thursday.'),
   ];
   const news = [
-    message(long, now - 5 * HOUR, '0.4 is out: live events', { encrypted: false }),
-    message(long, now - 4 * HOUR, 'Nodes with an older version go on working.', { encrypted: false }),
+    message(long, now - 5 * HOUR, '0.4 is out: live events'),
+    message(long, now - 4 * HOUR, 'Nodes with an older version go on working.'),
   ];
   const members = [
     member(ken, ken, 1),
@@ -151,7 +152,6 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
     '9d88eab3623fa0989e62e5f62b734983c977f69f12eb321867babfcbcbaba7e9',
     'c78bb3ed5752aadf0d1ad1d9daf1eb0c8bb48caec2c60556f7ab962d4d46e7c3',
   ];
-  const plain = { state: 'plain', reason: 'channel' } as const;
   return {
     known: [
       scene({ id: chatWith(ada), peer: ada, pinned: true }, dialog),
@@ -165,7 +165,6 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
           unread: 1,
           muted: true,
           mutedUntil: Infinity,
-          encryption: plain,
         },
         news,
         members.slice(2),
@@ -174,13 +173,13 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
         {
           id: chatWith(long),
           peer: long,
-          encryption: { state: 'plain', reason: 'no_key' },
+          encryption: { state: 'no_key' },
           draft: 'When you are back',
         },
         [
-          message(long, now - 2 * DAY, { type: 'closed', reason: 'no_key', ask: { person: long, asked: false } }),
+          message(long, now - 2 * DAY, { type: 'closed', reason: 'unavailable' }),
           message(mara, now - 2 * DAY, 'Can you send that again?', {
-            delivery: { state: 'failed', problem: { code: 'no_key', withdrawn: false, people: [long] } },
+            delivery: { state: 'waiting', offline: false, reader: long },
           }),
         ],
       ),
@@ -208,7 +207,7 @@ export function harbour(now: number): { known: Scene[]; strangers: Scene[] } {
           },
           { delivery: { state: 'sending', done: 3, of: 7 } },
         ),
-        message(noor, now - DAY, { type: 'keys', change: 'asked' }),
+        message(noor, now - DAY, { type: 'reset' }),
       ]),
     ],
     strangers: [

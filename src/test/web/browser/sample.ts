@@ -136,7 +136,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     remindAfter: 0,
     recentEmoji: [],
     skinTone: 0,
-    serverCopyExplained: false,
     fileBudget: 500_000_000,
   });
   const listeners = new Set<(arrival: Arrival) => void>();
@@ -265,7 +264,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       later.value = to < all.length;
     };
     const foundHere = signal<Found | undefined>(undefined);
-    const asking = signal<readonly Person[]>(conversation.peer === noor ? [noor] : []);
     const start = (): number => scenes.get(id)!.messages.indexOf(shown.messages.value[0]!);
     const chat: Chat = {
       id,
@@ -330,7 +328,7 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
         append(id, next, 0);
         return next.id;
       },
-      retry: async (which, plain) => called('retry', which, plain),
+      retry: async which => called('retry', which),
       discard: async which => {
         change(
           id,
@@ -353,16 +351,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       checkCopies: async message => (called('checkCopies', message), 'unknown'),
-      asking,
       found: foundHere,
       search: (words, filter = {}) => void (foundHere.value = findMessages([scenes.get(id)!], words, filter)),
-      askForKeys: async of => called('askForKeys', of),
-      offerKeys: async () => ({
-        messages: messages.some(({ content }) => content.type === 'text') ? 12 : 0,
-        since: Date.now() - 20 * DAY,
-        give: async to => (called('giveKeys', to), void (asking.value = [])),
-      }),
-      refuseKeys: async () => void (asking.value = []),
     };
     opened.value = chat;
     await new Promise(resolve => setTimeout(resolve, DISK_MS));
@@ -520,14 +510,14 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     put({ ...scenes.get(id)!, members: edit(scenes.get(id)!.members) });
 
   const groups: Groups = {
-    create: async (kind, title, members) => {
+    create: async (kind, title, members, history = false) => {
       called('create', kind, title, ...members);
       const id = 'abcdef0123456789'.repeat(4);
       accepted.add(id);
       const others = (await Promise.all(members.map(people.lookUp))).map(person => member(person, mara));
       put(
         scene(
-          { id, kind, title, role: 'admin' },
+          { id, kind, title, role: 'admin', history },
           [message(mara, Date.now(), { type: 'member', change: 'created' })],
           [member(mara, mara, 1), ...others],
         ),
@@ -552,6 +542,10 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
     },
     undo: async (_, who) => ({ back: [unnamed], gone: [long], apply: async () => called('undo', who) }),
     setPicture: async (id, bytes) => change(id, { picture: pictureUrl(bytes) }),
+    setHistory: async (id, isOn) => {
+      change(id, { history: isOn });
+      append(id, message(mara, Date.now(), { type: 'history', isOn }), 0);
+    },
     rename: async (id, title) => change(id, { title }),
     leave: async id => change(id, { role: undefined }),
     recreate: async id => id,

@@ -54,7 +54,7 @@ function itemsIn(bytes: Uint8Array, lengthBytes: number): Item[] {
 }
 
 export function encodeIdentity({ key, items }: Identity): Uint8Array {
-  const all = key ? [{ type: PUBLIC_KEY, value: key }, ...items] : items;
+  const all = key ? [...items, { type: PUBLIC_KEY, value: key }] : items;
   return concat(
     PREFIX,
     uint(FORM, 1),

@@ -163,18 +163,14 @@ test('the viewer reacts to a photo, and closes when the photo is deleted', () =>
     await page.locator('.viewer').waitFor({ state: 'detached' });
   }));
 
-test('deleting asks first, says once who can open the copy, and leaves a line in the chat and the list', () =>
+test('deleting asks first, says what the server keeps, and leaves a line in the chat and the list', () =>
   visit('', {}, async page => {
-    await page.evaluate(
-      () => (window.parley.connection.value = { ...window.parley.connection.value, messageDays: 30 }),
-    );
     await steps(chat('Harbour crew'), messageMenu('I bring the rope'), choose('Delete…'))(page);
-    await see('Apps remove it. An encrypted copy stays on the server for up to 30 days.')(page);
-    await steps(see('can open that copy'), press('Delete for everyone'))(page);
+    await steps(see('The server deletes its copy too.'), press('Delete for everyone'))(page);
     await page.locator('.message:focus', { hasText: 'Message deleted' }).waitFor();
 
     await steps(messageMenu('moved it to Thursday'), choose('Delete…'), see('Everyone will see'))(page);
-    assert.equal(await page.getByText('can open that copy').count(), 0);
+    await see('A copy stays on the server')(page);
     await press('Delete for everyone')(page);
     await page.locator('.chat-row', { hasText: 'Deleted by you' }).waitFor();
   }));
@@ -184,7 +180,6 @@ test('a message is forwarded to the chosen chats, and only those where the user 
     await steps(chat('Harbour crew'), messageMenu('Wind from'), choose('Forward'))(page);
     await page.getByRole('checkbox', { name: 'Rowing club' }).check();
     assert.equal(await page.getByRole('checkbox', { name: 'Node news' }).count(), 0);
-    await page.getByRole('checkbox', { name: /Wilhelmina.*Not encrypted/ }).waitFor();
     await page.getByRole('searchbox', { name: 'Search chats' }).fill('ada');
     await page.getByRole('checkbox', { name: 'Ada' }).check();
     await steps(press('Forward to 2 chats'), see('Forwarded to 2 chats'), chat('Ada'))(page);

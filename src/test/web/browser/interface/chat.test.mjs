@@ -160,25 +160,20 @@ test('the tools stand beside a bubble and inside the pane, however wide the bubb
   });
 });
 
-test('unreadable messages are one line, across days and changes of the group', async () => {
+test('unreadable messages are one line, also across days', async () => {
   await visit('', {}, async page => {
     await chat('Rowing club')(page);
     const line = page.locator('.stretch-line');
-    assert.match(await line.textContent(), /28 messages from before you joined/);
+    assert.match(await line.textContent(), /28.? messages: waiting for another member/);
     assert.equal(await page.locator('.date-line:has(~ .stretch-line)').count(), 0);
     await page.getByText(/Jonas Weber.? added you\./).waitFor();
-    await line.getByRole('button', { name: 'Ask to see' }).click();
-    assert.match((await calls(page)).at(-1), /^askForKeys /);
 
     await chat('Harbour crew')(page);
-    const [early, added] = [
-      { type: 'closed', reason: 'before_joining' },
-      { type: 'title', title: 'Crew' },
-    ];
-    const others = ['no_key', 'damaged', 'waiting'].map(reason => ({ type: 'closed', reason }));
-    for (const content of [early, added, early, 'Readable', ...others]) await write(page, content);
-    await line.getByText('3 messages can’t be shown on this device').waitFor();
-    await line.getByText('2 messages from before you joined').waitFor();
+    const early = { type: 'closed', reason: 'waiting' };
+    const others = ['unavailable', 'damaged', 'waiting'].map(reason => ({ type: 'closed', reason }));
+    for (const content of [early, early, 'Readable', ...others]) await write(page, content);
+    await line.getByText(/3.? messages are not available/).waitFor();
+    await line.getByText(/2.? messages: waiting/).waitFor();
     await page.waitForFunction(() => window.parley.opened.value.conversation.value.unread === 0);
   });
 });
@@ -188,11 +183,11 @@ test('more unreadable messages than the window holds load only on request', asyn
     await page.evaluate(() => {
       const { parley, people, chatNamed } = window;
       const write = content => parley.arrive(people.ada, chatNamed('Ada'), content);
-      for (let i = 0; i < 900; i++) write({ type: 'closed', reason: 'no_key' });
+      for (let i = 0; i < 900; i++) write({ type: 'closed', reason: 'unavailable' });
       write('After the stretch');
     });
     await chat('Ada')(page);
-    await page.getByText(/299\+.? messages can’t be shown/).waitFor();
+    await page.getByText(/299\+.? messages are not available/).waitFor();
     await page.evaluate(() =>
       window.parley.opened.value.messages.subscribe(() => (window.moves = (window.moves ?? -1) + 1)),
     );
@@ -227,11 +222,10 @@ test('a chat under its details or its search marks nothing as read, and Back clo
   });
 });
 
-test('what is not encrypted says so, also beside a very long name', async () => {
+test('a message that waits for its reader says why, and one that is not encrypted says so', async () => {
   await visit('', { ...PHONE, viewport: { width: 320, height: 640 } }, async page => {
     await chat('Wilhelmina')(page);
-    const warning = page.locator('.chat-header').getByText('Not encrypted');
-    assert.ok(await warning.evaluate(line => line.scrollWidth <= line.clientWidth));
+    await messageWith(page, 'Can you send that again?').getByText('This will send as soon as they can').waitFor();
 
     await chat('Ada')(page);
     await write(page, 'In the open', { encrypted: false });

@@ -42,92 +42,19 @@ test('the menu of a private chat and the sheet of a member can block, and only t
     assert.equal((await callsOf(page, 'block')).length, 2);
   }));
 
-test('earlier messages are offered only for a member who joined after one that the user can read', () =>
+test('an admin adds people, and decides in the details or beside the link whether they see earlier messages', () =>
   visit('', {}, async page => {
-    for (const [group, name, offers] of [
-      ['Rowing club', 'Jonas', 0],
-      ['Rowing club', 'Priya', 0],
-      ['Rowing club', 'Yuki', 1],
-      ['Harbour crew', 'Ada', 0],
-    ]) {
-      await member(group, name)(page);
-      assert.equal(await page.getByRole('button', { name: 'Share earlier messages' }).count(), offers, name);
-      await steps(pressInSheet('Close'), closed)(page);
-    }
-  }));
+    const name = /^New members see earlier messages/;
+    await steps(details('Harbour crew'), addTwo, closed, see('2 people added'))(page);
+    await page.getByRole('switch', { name }).click();
+    await see('You let new members see messages')(page);
 
-test('adding people offers the earlier messages, and shares them only after a click', () =>
-  visit('', {}, async page => {
-    await steps(details('Harbour crew'), addTwo)(page);
-    await page.getByText(/Jonas Weber.*Lena Hoffmann.* read 12 earlier messages/).waitFor();
-    await steps(pressInSheet('Not now'), closed)(page);
-    await steps(pick('Tom', 'Omar'), pressInSheet('Add 2 people'))(page);
-    await page.getByRole('dialog', { name: 'Share earlier messages?' }).waitFor();
-    assert.deepEqual(await callsOf(page, 'giveKeys'), []);
-    await steps(pressInSheet('Share messages'), closed)(page);
-    const added = (await callsOf(page, 'add'))[1].split(' ').slice(1);
-    assert.deepEqual(
-      await callsOf(page, 'giveKeys'),
-      added.map(address => `giveKeys ${address}`),
-    );
-  }));
+    await pressInDetails('Invite with a link')(page);
+    await page.getByRole('dialog').getByRole('switch', { name, checked: true }).click();
+    await steps(see('You hid earlier messages'), pressInSheet('Close'), closed, details('Node news'))(page);
 
-test('a failure to share with one person is told and can be retried, and the others get the messages', () =>
-  visit('', { expectedErrors: /not stored/ }, async page => {
-    await details('Harbour crew')(page);
-    await page.evaluate(() => {
-      let attempts = 0;
-      const give = async to => {
-        if (attempts++ === 0) throw new Error('not stored');
-        window.parley.calls.push(`giveKeys ${to}`);
-      };
-      window.parley.opened.value.offerKeys = async () => ({ messages: 3, since: Date.now(), give });
-    });
-    await steps(addTwo, pressInSheet('Share messages'))(page);
-    await page.getByText(/Couldn’t share with .Jonas Weber/).waitFor();
-    assert.equal((await callsOf(page, 'giveKeys')).length, 1);
-    await steps(pressInSheet('Try again'), closed)(page);
-    const given = await callsOf(page, 'giveKeys');
-    assert.deepEqual([given.length, new Set(given).size], [2, 2]);
-  }));
-
-test('earlier messages are not offered if there are none, or if the group is not encrypted', () =>
-  visit('', {}, async page => {
-    await details('Harbour crew')(page);
-    await page.evaluate(() => {
-      const open = window.parley.opened.value;
-      window.offerKeys = open.offerKeys;
-      open.offerKeys = async () => ({ messages: 0 });
-    });
-    await steps(addTwo, closed)(page);
-    await page.getByText('2 people added').waitFor();
-    await page.evaluate(() => {
-      const open = window.parley.opened.value;
-      const plain = { ...open.conversation.value, encryption: { state: 'plain', reason: 'too_many' } };
-      open.offerKeys = window.offerKeys;
-      window.parley.groups.add = async () => void (open.conversation.value = plain);
-    });
-    await steps(pick('Tom'), pressInSheet('Add 1 person'), closed)(page);
-    await page.getByText('1 person added').waitFor();
-  }));
-
-test('a request for earlier messages warns, and takes no click just after the window got the focus', () =>
-  visit('', {}, async page => {
-    await chat('نور')(page);
-    await page.getByText('someone who stole their account could ask too').waitFor();
-    const share = page.getByRole('button', { name: 'Share messages', disabled: false });
-    await (
-      await share.elementHandle()
-    ).evaluate(async button => {
-      dispatchEvent(new Event('focus'));
-      // The page renders in a microtask.
-      await Promise.resolve();
-      button.click();
-    });
-    assert.deepEqual(await callsOf(page, 'giveKeys'), []);
-    await share.click();
-    await page.locator('.history-request').waitFor({ state: 'detached' });
-    assert.equal((await callsOf(page, 'giveKeys')).length, 1);
+    await page.locator('.details .row', { hasText: name }).getByText('Off').waitFor();
+    assert.equal(await page.getByRole('switch', { name }).count(), 0);
   }));
 
 test('removing a member offers to remove the people whom that member added, and keeps the focus in the details', () =>

@@ -1,7 +1,7 @@
 // The filters of the search, jumping from a quote to its message, and messages that somebody lacks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { gap, noorJoins, replyTo } from '../screens/finding.mjs';
+import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
 import { calls, visit } from './visit.mjs';
 
@@ -59,12 +59,7 @@ test('the search for a quoted message can be cancelled, and says if the message 
     await steps(replyTo('expired'), press('Show original'), see('no longer available'))(page);
   }));
 
-test('a missing message is explained, and an admin can share messages with somebody who came by a link', () =>
+test('a missing message is explained', () =>
   visit('', {}, async page => {
     await steps(chat('Rowing club'), gap, press('Why?'), see(/Ada Ferreira.* sent a message that never reached/))(page);
-    await page.keyboard.press('Escape');
-    await steps(noorJoins, press(/^Share earlier messages with/), see('12 earlier messages'))(page);
-    assert.ok(!(await calls(page)).some(call => call.startsWith('giveKeys')));
-    await page.getByRole('dialog').getByRole('button', { name: 'Share messages' }).click();
-    await page.waitForFunction(() => window.parley.calls.includes(`giveKeys ${window.people.noor.address}`));
   }));

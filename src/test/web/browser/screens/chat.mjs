@@ -21,13 +21,14 @@ const type = text => page => page.locator('#composer').fill(text);
 const trouble = page =>
   page.evaluate(() => {
     const { parley, people } = window;
-    const { long, imitator, unnamed, mara, ada, ken } = people;
+    const { long, imitator, unnamed, mara, ada } = people;
     const write = (author, content, more) => parley.arrive(author, parley.opened.value.id, content, more);
     write(long, 'W'.repeat(64));
     write(imitator, `Z${'\u0301\u0316'.repeat(40)}algo`, { encrypted: false });
-    for (let i = 0; i < 3; i++) write(ada, { type: 'closed', reason: 'no_key', ask: { person: ada, asked: false } });
-    write(unnamed, 'Hello', { warning: { type: 'readers', more: [long], fewer: [ken] } });
+    for (let i = 0; i < 3; i++) write(ada, { type: 'closed', reason: 'unavailable' });
+    write(unnamed, 'Hello');
     write(ada, { type: 'closed', reason: 'waiting' });
+    write(ada, { type: 'history', isOn: true });
     write(mara, 'On my way', { delivery: { state: 'waiting', offline: true } });
     write(mara, 'Ten minutes', { delivery: { state: 'failed', problem: { code: 'refused', detail: 'no room' } } });
   });

@@ -1,4 +1,4 @@
-import { chat, details, dialog, press, see, steps } from './steps.mjs';
+import { details, dialog, press, steps } from './steps.mjs';
 
 /** Presses a button of the details, or of the sheet above them. */
 export const pressInDetails = name => page => page.locator('.details').getByRole('button', { name }).first().click();
@@ -26,7 +26,7 @@ export default [
   ['end of a group', '', steps(details('Rowing club'), scrollToEnd)],
   ['channel', '', details('Node news')],
   ['same name', '', details('Ken Ōtа')],
-  ['not encrypted', '', details('Wilhelmina')],
+  ['cannot read yet', '', details('Wilhelmina')],
   ['safety number', '', steps(details('نور'), pressInDetails('Safety number'), dialog)],
   ['block', '', steps(details('Ada'), pressInDetails('Block'), ready(/^Block$/))],
   ['rename', '', steps(details('Rowing club'), press('Rename group'), dialog)],
@@ -37,10 +37,4 @@ export default [
   ['undo an admin', '', steps(member('Harbour crew', 'Ada'), pressInSheet('undo'), ready(/^Remove and undo$/))],
   ['continue without', '', steps(member('Harbour crew', 'Ken'), pressInSheet('Continue'), ready('Create new group'))],
   ['add people', '', steps(details('Harbour crew'), pick('Jonas', 'Lena'))],
-  [
-    'share earlier messages',
-    '',
-    steps(details('Harbour crew'), pick('Jonas', 'Lena'), pressInSheet('Add 2 people'), ready('Share messages')),
-  ],
-  ['request for earlier messages', '', steps(chat('نور'), see('stole their account'), ready('Share messages'))],
 ];

@@ -16,15 +16,6 @@ export const gap = page =>
     write('Who has the programme?');
   });
 
-/** Noor comes into the open group by a link. */
-export const noorJoins = page =>
-  page.evaluate(async () => {
-    const { parley, people } = window;
-    const { id } = parley.opened.value;
-    await parley.groups.add(id, [people.noor.address]);
-    parley.arrive(people.noor, id, { type: 'member', change: 'joined', whom: people.mara });
-  });
-
 /** The device was off for too long, and is fetching what the server still has. */
 export const longAbsence = page =>
   page.evaluate(() => {
@@ -38,7 +29,7 @@ export const longAbsence = page =>
 export default [
   ['fetching everything', '', steps(longAbsence, see('Loading your messages'))],
   ['missing period', '', steps(chat('Ada'), longAbsence, see('Why?'))],
-  ['missing message', '', steps(chat('Rowing club'), gap, noorJoins, see('Share earlier'))],
+  ['missing message', '', steps(chat('Rowing club'), gap, see('Why?'))],
   ['why it is missing', '', steps(chat('Ada'), gap, press('Why?'), dialog)],
   ['suggestions', '', steps(type('ada'), see('From anyone'))],
   ['by author', '', steps(type('ada'), press(/^From Ada/), see('results'))],

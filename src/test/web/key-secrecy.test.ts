@@ -1,0 +1,212 @@
+/** What stays closed for somebody who has all records of the node, and all keys that they ever had. */
+import assert from 'node:assert/strict';
+import { after, describe, test } from 'node:test';
+import { utf8 } from 'engine/bytes';
+import { groupAudience } from 'engine/e2ee/audience';
+import { newKey } from 'engine/e2ee/chat-key';
+import { encodeGrant, GRANT, parseGrant } from 'engine/e2ee/grant';
+import type { Op } from 'engine/group';
+import { entropyOf, secretOf } from 'engine/keys/words';
+import { postOps, signOp } from 'engine/op-sender';
+import { hlcAt } from 'engine/records';
+import { resolve } from 'engine/rules/resolve';
+import { KeyChanges } from 'engine/succession/rules';
+import { controlOf, type WireMessage } from 'engine/wire';
+import { keysIn, postGrant, postRecord, postSealed, readerAt, writerOf } from './dialogs';
+import { env, random } from './environment';
+import {
+  admin,
+  allRecords,
+  AUTHORS,
+  colleague,
+  groupAt,
+  intercept,
+  keyIdsIn,
+  node,
+  readableBy,
+  reopened,
+  requestKeys,
+  rogue,
+  rogueOf,
+  sees,
+} from './key-stories';
+import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say } from './people';
+import { apiOf, codeOf } from './private-network';
+import { idle, until } from './wait.mjs';
+
+after(closeAll);
+
+for (const [client, newAuthor] of Object.entries(AUTHORS))
+  describe(`what the ${client} writes stays closed`, async () => {
+    const ada = await newAuthor();
+
+    for (const history of [false, true]) {
+      const club = (...others: string[]) => admin.groups.create('group', 'Club', [ada.address, ...others], history);
+      const setting = history ? 'with history' : 'without history';
+
+      test(`after a removal, and after a departure from the network, ${setting}`, async () => {
+        const [xaver, yuri] = [await rogue('Xaver'), await rogue('Yuri')];
+        const id = await club(xaver.address, yuri.address);
+        await ada.say(id, 'for all');
+        await admin.groups.remove(id, xaver.address);
+        await ada.say(id, 'not for Xaver');
+        await (await admin.admin()).remove(yuri.address);
+
+        await ada.say(id, 'for neither');
+
+        assert.deepEqual(await readableBy(xaver, id), ['for all']);
+        assert.deepEqual(await readableBy(yuri, id), ['for all', 'not for Xaver']);
+        await sees(admin, id, 'for all,not for Xaver,for neither');
+      });
+
+      test(`after a join and a leave, ${setting}`, async () => {
+        const [id, xaver] = [await club(), await colleague('Xaver')];
+        const link = await admin.links.forGroup(id);
+        await ada.say(id, 'before');
+        await xaver.joining.join(codeOf(link));
+        if (history) await sees(xaver, id, 'before');
+        await xaver.groups.leave(id);
+
+        await ada.say(id, 'after');
+
+        assert.deepEqual(await readableBy(await rogueOf(xaver), id), history ? ['before'] : []);
+      });
+
+      test(`after an undo has made a join void, ${setting}`, async () => {
+        const [id, ben, xaver] = [await club(), await colleague('Ben'), await rogue('Xaver')];
+        await admin.groups.add(id, [addressOf(ben)], 'admin');
+        await openGroup(ben, id);
+        const since = env.now();
+        await ben.groups.add(id, [xaver.address]);
+        await ada.say(id, 'while he was in');
+        await (await admin.groups.undo(id, addressOf(ben), since)).apply();
+
+        await ada.say(id, 'after');
+
+        assert.deepEqual(await readableBy(xaver, id), ['while he was in']);
+        await closeTabs(ben);
+      });
+
+      test(`under a key that somebody has planted for the time after their leave, ${setting}`, async () => {
+        const xaver = await rogue('Xaver');
+        const id = await club(xaver.address);
+        const { ops, heads } = await xaver.api.get<{ ops: Op[]; heads: string[] }>(`/groups/${id}/ops`);
+        const change = { op: 'remove', target: xaver.address, role: 'member', kind: 'group', prev: heads } as const;
+        const { id: op_id, signed } = await signOp(xaver.api, id, change);
+        const leave = { ...signed, op_id, author: xaver.address, hlc: hlcAt(signed.ts) };
+        const { states } = groupAudience(resolve([...ops, leave])!, await rosterChanges());
+        const planted = newKey(history ? states.shared! : states.unshared!, env.now(), history, random(32));
+        const readers = [await readerAt(xaver.api, ada.address), await readerAt(xaver.api, addressOf(admin))];
+        await postGrant(xaver, groupAt(id), planted.bytes, readers);
+        await postSealed(xaver, groupAt(id), planted, 'bait');
+        await postOps(xaver.api, `/groups/${id}/ops`, { ops: [signed] });
+
+        await ada.say(id, 'after');
+
+        assert.deepEqual(await readableBy(xaver, id, planted), ['bait']);
+        const [, own] = await keyIdsIn(id);
+        const keys = await keysIn(await allRecords(id, addressOf(admin)), await adminAsWriter());
+        assert.equal(keys.get(own!)!.state, planted.state, 'the planted key did fit');
+      });
+    }
+
+    test('if a removed member asks somebody from whom the node hides the removal', async context => {
+      let cem = await colleague('Cem');
+      const [xaver, eve] = [await rogue('Xaver'), await rogue('Eve')];
+      const id = await admin.groups.create('group', 'Club', [ada.address, addressOf(cem), xaver.address, eve.address], true);
+      await ada.say(id, 'for all');
+      await sees(cem, id, 'for all');
+      const [address, before] = [addressOf(cem), await eve.api.get(`/groups/${id}/ops`)];
+      await idle(cem);
+      await closeTabs(cem);
+      await requestKeys(xaver, id, await keyIdsIn(id), 64);
+      await admin.groups.remove(id, xaver.address);
+      await ada.say(id, 'not for Xaver');
+      // An accomplice passes off the new key's grant as one that names no op.
+      const [{ to, ...grant }] = (await allRecords(id, address)) as [WireMessage];
+      const control = encodeGrant({ ...parseGrant(controlOf(grant), to!.length), seen: [] });
+      await postRecord(eve.api, groupAt(id), { msg_type: GRANT, text: '', control, to });
+      let hasRead!: () => void;
+      const read = new Promise<void>(resolve => (hasRead = resolve));
+      intercept(context, address, async ({ method, path, body }, send) => {
+        if (path.startsWith('/events')) return eventStream('resync', 'ready');
+        if (path.startsWith(`/groups/${id}/ops`)) return Response.json(before);
+        if (path.includes(`to=${xaver.address}`)) await read;
+        return send(method === 'POST' ? JSON.stringify({ ...JSON.parse(body), if: undefined }) : undefined);
+      });
+
+      cem = await browser(node, databaseOf(cem));
+      await sees(cem, id, 'for all,not for Xaver');
+      hasRead();
+
+      await until(async () => (await allRecords(id, xaver.address)).some(({ author }) => author === address), 'an answer');
+      assert.deepEqual(await readableBy(xaver, id), ['for all']);
+      await closeTabs(cem);
+    });
+
+    test('for a newcomer, if the history was off or the text has a timer', async () => {
+      const [id, mara] = [await admin.groups.create('group', 'Club', [ada.address]), await rogue('Mara')];
+      await ada.say(id, 'while it was off');
+      await admin.groups.setHistory(id, true);
+      await ada.say(id, 'while it was on');
+      await (await openGroup(admin, id)).setTimer(3_600);
+      await ada.say(id, 'with a timer');
+      await admin.groups.add(id, [mara.address]);
+      await requestKeys(mara, id, await keyIdsIn(id), 64);
+
+      const hasAnswered = async () => (await allRecords(id, mara.address)).some(({ author }) => author === ada.address);
+      await ada.visit(id, hasAnswered);
+
+      assert.deepEqual(await readableBy(mara, id), ['while it was on']);
+    });
+  });
+
+test('a text that was queued offline is not encrypted for somebody who was removed meanwhile', async context => {
+  const [ada, xaver] = [await colleague('Ada'), await rogue('Xaver')];
+  const id = await admin.groups.create('group', 'Club', [addressOf(ada), xaver.address], true);
+  const chat = await openGroup(ada, id);
+  await say(chat, 'for all');
+  const stop = intercept(context, addressOf(ada), () => Promise.reject(new TypeError('offline')));
+  await chat.send({ text: 'queued' });
+  await until(() => ada.connection.value.state === 'offline', 'that Ada is offline');
+  await closeTabs(ada);
+  await admin.groups.remove(id, xaver.address);
+  stop();
+
+  await reopened(ada);
+
+  await sees(admin, id, 'for all,queued');
+  assert.deepEqual(await readableBy(xaver, id), ['for all']);
+});
+
+test('a newcomer gets the edits and reactions of shared texts, and not those of others', async () => {
+  const [id, mara] = [await admin.groups.create('group', 'Club', []), await rogue('Mara')];
+  const chat = await openGroup(admin, id);
+  await say(chat, 'private');
+  await admin.groups.setHistory(id, true);
+  await say(chat, 'shared');
+  for (const { id, content } of chat.messages.value)
+    if (content.type === 'text') await chat.edit(id, { text: `${content.text}, edited` }).then(() => chat.react(id, '👍'));
+  await until(async () => (await allRecords(id)).length === 6, 'the changes');
+
+  await admin.groups.add(id, [mara.address]);
+
+  await idle(admin);
+  assert.deepEqual(await readableBy(mara, id), ['shared', 'shared, edited', '👍']);
+});
+
+async function rosterChanges(): Promise<KeyChanges> {
+  const api = await apiOf(admin, node);
+  const { id } = await api.get<{ id: string }>('/network');
+  const { ops } = await api.get<{ ops: Op[] }>(`/groups/${id}/ops?limit=500`);
+  return new KeyChanges(id, resolve(ops)!, ops);
+}
+
+const adminAsWriter = async () =>
+  writerOf(await apiOf(admin, node), secretOf(entropyOf((await admin.account.words()).first!)));
+
+/** A stream that has only these events, and stays open. */
+function eventStream(...types: string[]): Response {
+  const text = types.map(type => `event: ${type}\ndata: {}\n\n`).join('');
+  return new Response(new ReadableStream({ start: stream => stream.enqueue(utf8(text)) }));
+}
