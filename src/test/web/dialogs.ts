@@ -52,7 +52,9 @@ export async function readerAt(api: Api, address: Address): Promise<Reader> {
 
 export async function postRecord(api: Api, chat: ChatAddress, fields: Fields): Promise<{ msg_id: string }> {
   const body = { ...fields, control: fields.control.length > 0 ? base64(fields.control) : undefined };
-  return api.write(await api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', contentOfRecord(chat, fields)));
+  return api.write(
+    await api.prepare('POST', `${pathOf(chat)}/messages`, body, 'message', contentOfRecord(chat, fields)),
+  );
 }
 
 export async function postGrant(from: Writer, chat: ChatAddress, content: Uint8Array, readers: readonly Reader[]) {

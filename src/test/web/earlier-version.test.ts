@@ -37,9 +37,16 @@ test('a browser of the version with weekly keys keeps its account and its histor
     secrets: [base64(random(32)), secret].map(one => ({ epoch: 3, secret: one, latest: 4, announced: [1] })),
   }));
   await editDocuments(ada, 'keys', () => [key]);
-  await publishBlob(api, concat(Uint8Array.of(0xe2, 0xe1, 1, 0, 0, 0, 4), random(32), Uint8Array.of(1, 3), utf8('Ada')));
+  await publishBlob(
+    api,
+    concat(Uint8Array.of(0xe2, 0xe1, 1, 0, 0, 0, 4), random(32), Uint8Array.of(1, 3), utf8('Ada')),
+  );
   const control = concat(Uint8Array.of(0xe2, 0xe1, 1, 1), random(200));
-  await postRecord(await apiOf(ben, localNode), { id: atBen.id, kind: 'dm', peer: address }, { msg_type: 0, text: '', control });
+  await postRecord(
+    await apiOf(ben, localNode),
+    { id: atBen.id, kind: 'dm', peer: address },
+    { msg_type: 0, text: '', control },
+  );
 
   const again = await browser(localNode, databaseOf(ada));
   await connected(again);

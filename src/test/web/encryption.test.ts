@@ -31,7 +31,10 @@ test('X-Wing and HPKE agree with their published vectors', async () => {
 
   const [own, options] = [await suite.DeserializePrivateKey(unhex(hpke.skRm), true), { info: unhex(hpke.info) }];
   assert.equal(hex(publicKeyOf(unhex(hpke.skRm))), hpke.pkRm);
-  assert.equal(hex(await suite.Open(own, unhex(hpke.enc), unhex(hpke.ct), { ...options, aad: unhex(hpke.aad) })), hpke.pt);
+  assert.equal(
+    hex(await suite.Open(own, unhex(hpke.enc), unhex(hpke.ct), { ...options, aad: unhex(hpke.aad) })),
+    hpke.pt,
+  );
 });
 
 test('keys derive from the secret of a user', () => {
@@ -91,7 +94,9 @@ test('directives are signed with their message', () => {
 test('the removals, readers and states of groups follow from their ops, in either order', () => {
   for (const vector of examples.groups)
     for (const order of [(ops: Op[]) => ops, (ops: Op[]) => ops.reverse()]) {
-      const [ops, roster] = [vector.ops, vector.roster].map(names => order(names.map((name: string) => examples.ops[name])));
+      const [ops, roster] = [vector.ops, vector.roster].map(names =>
+        order(names.map((name: string) => examples.ops[name])),
+      );
       const changes = roster!.length > 0 ? new KeyChanges(examples.roster_id, resolve(roster!)!, roster!) : undefined;
       const { removals, readers, states } = groupAudience(resolve(ops!)!, changes);
       assert.deepEqual(
@@ -143,7 +148,13 @@ test('each addressee opens a grant', async () => {
     assert.deepEqual([grant.seen, hex(encodeGrant(grant))], [vector.seen, vector.control]);
     for (const [i, reader] of vector.to.entries()) {
       assert.equal(hex(grantInfo(contextOf(vector), address(reader), grant.seen)), vector.infos[i]);
-      assert.deepEqual(await keysFor(examples.users.find((user: any) => user.address === reader), vector), vector.keys);
+      assert.deepEqual(
+        await keysFor(
+          examples.users.find((user: any) => user.address === reader),
+          vector,
+        ),
+        vector.keys,
+      );
     }
   }
 });

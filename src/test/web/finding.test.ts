@@ -10,6 +10,8 @@ import { env } from './environment';
 import { addressOf, browser, closeAll, dialog, localNode, openGroup, person, rowOf, say, texts } from './people';
 import { startProxy } from './proxy';
 import { until } from './wait.mjs';
+import { recordsOf } from './dialogs';
+import { apiOf } from './private-network';
 
 after(closeAll);
 
@@ -90,9 +92,10 @@ describe('finding messages', () => {
     const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
     const id = await ada.groups.create('channel', 'Log', [addressOf(ben)]);
     const atAda = await openGroup(ada, id);
-    await say(atAda, 'one', 'withheld regret', 'two', 'withheld', 'three');
+    await say(atAda, 'one', 'regret', 'two', 'withheld', 'three');
     await atAda.delete([atAda.messages.value.at(-4)!.id]);
     await say(atAda, 'four');
+    const [, , , withheld] = await recordsOf(await apiOf(ada, localNode), { id, kind: 'channel' });
     let withholds = true;
     const { fetch } = globalThis;
     t.mock.method(globalThis, 'fetch', async (...request: Parameters<typeof fetch>) => {
@@ -101,7 +104,7 @@ describe('finding messages', () => {
       const page = await response.json();
       return Response.json({
         ...page,
-        messages: page.messages.filter(({ text }: WireMessage) => !/^withheld/.test(text)),
+        messages: page.messages.filter(({ msg_id }: WireMessage) => msg_id !== withheld!.msg_id),
       });
     });
     const device = await deviceOf(ben, localNode);

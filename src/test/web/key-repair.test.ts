@@ -38,7 +38,9 @@ const DAY = 86_400_000;
 
 /** The `answers` of a user's key requests, the oldest first. */
 async function requestsOf(chat: ChatId, user: string): Promise<number[]> {
-  const requests = (await allRecords(chat)).filter(({ msg_type, author }) => msg_type === KEY_REQUEST && author === user);
+  const requests = (await allRecords(chat)).filter(
+    ({ msg_type, author }) => msg_type === KEY_REQUEST && author === user,
+  );
   return requests.reverse().map(wire => controlOf(wire)[0]!);
 }
 
@@ -242,7 +244,9 @@ test('a usual message is one request of less than 2 KB, and none is plain', asyn
     await say(ada.opened.value!, 'secret 2');
 
     // Meanwhile the page may also check the roster, and share its settings in the user's own dialog.
-    const made = requests.slice(before).filter(({ path, body }) => !/members|network/.test(path) && !body.includes('"msg_type":3'));
+    const made = requests
+      .slice(before)
+      .filter(({ path, body }) => !/members|network/.test(path) && !body.includes('"msg_type":3'));
     assert.deepEqual(
       made.map(({ method, body }) => [method, utf8(body).length < 2_000]),
       [['POST', true]],
@@ -263,7 +267,9 @@ test('a key request among several devices that are online gets as many answers a
   const turns = [admin, ...members].map(one => {
     let begin!: () => void;
     const begun = new Promise<void>(resolve => (begin = resolve));
-    intercept(context, addressOf(one), ({ path }, send) => (path.includes(`to=${mara.address}`) ? begun.then(() => send()) : send()));
+    intercept(context, addressOf(one), ({ path }, send) =>
+      path.includes(`to=${mara.address}`) ? begun.then(() => send()) : send(),
+    );
     return { one, begin };
   });
 
@@ -272,7 +278,10 @@ test('a key request among several devices that are online gets as many answers a
   for (const { one, begin } of turns) {
     begin();
     const standing = async () => (await documentsOf(one, 'keyRequests')).flatMap(({ standing }) => standing);
-    await until(async () => (await standing()).some(({ author, isAnswered }) => author === mara.address && isAnswered), 'its turn');
+    await until(
+      async () => (await standing()).some(({ author, isAnswered }) => author === mara.address && isAnswered),
+      'its turn',
+    );
   }
   assert.equal((await allRecords(id, mara.address)).filter(({ to }) => to!.length === 1).length, 2);
   await Promise.all(members.map(closeTabs));

@@ -113,7 +113,12 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
     test('if a removed member asks somebody from whom the node hides the removal', async context => {
       let cem = await colleague('Cem');
       const [xaver, eve] = [await rogue('Xaver'), await rogue('Eve')];
-      const id = await admin.groups.create('group', 'Club', [ada.address, addressOf(cem), xaver.address, eve.address], true);
+      const id = await admin.groups.create(
+        'group',
+        'Club',
+        [ada.address, addressOf(cem), xaver.address, eve.address],
+        true,
+      );
       await ada.say(id, 'for all');
       await sees(cem, id, 'for all');
       const [address, before] = [addressOf(cem), await eve.api.get(`/groups/${id}/ops`)];
@@ -139,7 +144,10 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       await sees(cem, id, 'for all,not for Xaver');
       hasRead();
 
-      await until(async () => (await allRecords(id, xaver.address)).some(({ author }) => author === address), 'an answer');
+      await until(
+        async () => (await allRecords(id, xaver.address)).some(({ author }) => author === address),
+        'an answer',
+      );
       assert.deepEqual(await readableBy(xaver, id), ['for all']);
       await closeTabs(cem);
     });
@@ -186,7 +194,8 @@ test('a newcomer gets the edits and reactions of shared texts, and not those of 
   await admin.groups.setHistory(id, true);
   await say(chat, 'shared');
   for (const { id, content } of chat.messages.value)
-    if (content.type === 'text') await chat.edit(id, { text: `${content.text}, edited` }).then(() => chat.react(id, '👍'));
+    if (content.type === 'text')
+      await chat.edit(id, { text: `${content.text}, edited` }).then(() => chat.react(id, '👍'));
   await until(async () => (await allRecords(id)).length === 6, 'the changes');
 
   await admin.groups.add(id, [mara.address]);

@@ -10,7 +10,7 @@ import { controlOf, type WireMessage } from 'engine/wire';
 import type { Address, ChatId, Parley } from 'model';
 import { keysIn, postRecord, recordsOf, type Writer, writerOf } from './dialogs';
 import { env } from './environment';
-import { Node, privateNetwork } from './nodes.mjs';
+import { Node, parleyWith, privateNetwork } from './nodes.mjs';
 import { addressOf, browser, closeTabs, connected, databaseOf, openGroup, say, texts } from './people';
 import { apiOf, newcomer } from './private-network';
 import { idle, until } from './wait.mjs';
@@ -74,8 +74,27 @@ async function pageAuthor(): Promise<Author> {
   };
 }
 
+async function terminalAuthor(): Promise<Author> {
+  const run = (...words: string[]) =>
+    parleyWith({ variables: { PARLEY_PASSPHRASE: 'secret' } }, ...words, '--key', 'ada');
+  const chat = (...words: string[]) => run('chat', ...words, '--node', server.plainUrl);
+  const [address] = (await run('key', 'new', '--light')).split('\n');
+  await chat('join', (await networkLink()).url!);
+  await chat('name', 'Ada');
+  return {
+    address: address!,
+    async say(id, ...lines) {
+      for (const text of lines) await chat('send', id, text);
+    },
+    async visit(id, isDone) {
+      await chat('read', id);
+      await until(isDone, 'the answer');
+    },
+  };
+}
+
 /** Each story runs once for each of these. */
-export const AUTHORS: Record<string, () => Promise<Author>> = { page: pageAuthor };
+export const AUTHORS: Record<string, () => Promise<Author>> = { page: pageAuthor, terminal: terminalAuthor };
 
 /** Somebody who has a browser's keys, closes it, and goes on by hand. */
 export async function rogueOf(one: Parley): Promise<Writer> {
@@ -141,7 +160,11 @@ const { fetch: realFetch } = globalThis;
 globalThis.fetch = (url, init = {}) => {
   const handle = handlers.get((init.headers as Record<string, string> | undefined)?.['X-User']);
   if (!handle) return realFetch(url, init);
-  const request = { method: init.method!, path: (url as string).slice(node.length - 1), body: (init.body as string) ?? '' };
+  const request = {
+    method: init.method!,
+    path: (url as string).slice(node.length - 1),
+    body: (init.body as string) ?? '',
+  };
   return handle(request, body => realFetch(url, { ...init, ...(body && { body }) }));
 };
 

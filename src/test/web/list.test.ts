@@ -103,8 +103,9 @@ describe('the list of conversations', () => {
     const shared = 4 * device.requests.filter(url => url === ownDialog).length;
     const assertAbout = (name: string, least: number): void =>
       assert.ok(calls(name)! >= least && calls(name)! <= least + shared, `${calls(name)} calls of ${name}`);
-    assertAbout('isSignedBy', 2 * dialogs + dialogs * messages + own);
-    assertAbout('agree', dialogs + dialogs * messages);
+    const grants = 2 * dialogs;
+    assertAbout('isSignedBy', 2 * dialogs + grants + dialogs * messages + own);
+    assert.equal(calls('openBox'), grants);
     assert.ok(listUpdates <= prefetched + 3, `${listUpdates} updates`);
   });
 

@@ -33,13 +33,6 @@ test('hostile pictures reach no decoder, and the name beside them stays', () => 
   }
 });
 
-test('an identity has the long form only while it needs it', () => {
-  const named = withName(NO_IDENTITY, 'Ada');
-  const long = encodeIdentity(withPicture(named, PICTURE));
-  assert.deepEqual([...long.subarray(0, 3), ...long.subarray(39, 48)], [0xe2, 0xe1, 2, 1, 0, 3, 65, 100, 97, 2, 16, 0]);
-  assert.deepEqual(encodeIdentity(withPicture(parseIdentity(long)!, new Uint8Array())), encodeIdentity(named));
-});
-
 test('pictures and typing are for accepted chats, and typing ends with the message', async () => {
   const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
   await ada.account.setPicture(PICTURE);

@@ -50,9 +50,7 @@ export async function post({ api, secret }: Keys, entries: readonly Entry[] | Ui
   const context = { chat: dialogId(api.signer.address, peer), author: api.signer.address };
   const inner = entries instanceof Uint8Array ? entries : encodeEntries(entries);
   const key = selfKey(secret);
-  const control = plain
-    ? inner
-    : seal(key, context, { type: SHARED, text: '', control: inner }, random);
+  const control = plain ? inner : seal(key, context, { type: SHARED, text: '', control: inner }, random);
   const message = { msg_type: plain ? SHARED : 3, text: '' };
   const content = messageContent({ ...message, control, chat_id: context.chat, kind: 'dm', peer });
   const body = { ...message, control: base64(control) };

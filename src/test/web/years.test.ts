@@ -164,5 +164,4 @@ describe('over the years', () => {
     await withStore(ada, store => addCovered(store, [{ from: 0, to: left + 40 * DAY }]));
     await until(() => !texts(ada.opened.value!).includes('expired'), 'that the line is gone');
   });
-
 });

@@ -215,7 +215,8 @@ export class Outbox {
     if (type === DELETE && targets.every(({ author }) => author === self)) return this.signErasure(chat, outgoing);
 
     // The node takes any message of a channel's reader, but the others would show none except a reaction.
-    if (chat.kind === 'channel' && chat.role === 'member' && type !== REACTION) throw new Refusal({ code: 'not_admin' });
+    if (chat.kind === 'channel' && chat.role === 'member' && type !== REACTION)
+      throw new Refusal({ code: 'not_admin' });
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
     const timer = this.timerFor(chat, outgoing, choice.audience);
     const content = contentToSend({ ...outgoing, timer: type === TIMER ? outgoing.timer : timer });

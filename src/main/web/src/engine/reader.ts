@@ -36,6 +36,11 @@ export class Reader {
     return this.opener.open(chat, verified.sort((a, b) => a.ts - b.ts).map(messageOf), pause);
   }
 
+  /** Tries again to decrypt messages that `read` has returned. */
+  reopen(chat: ChatAddress, messages: readonly Message[]): Promise<Message[]> {
+    return this.opener.open(chat, messages);
+  }
+
   /** Keeps the messages that were signed for this chat, by authors who may write in it. */
   private async verify(
     chat: ChatId,

@@ -17,6 +17,8 @@ import { type BoxToSeal, sealBox } from './hpke';
 const MIN_BOXES_FOR_WORKER = 16;
 /** A browser opens six connections to a node, and the event stream needs one. */
 const PARALLEL_GRANTS = 4;
+/** A longer wait for the node's rate limit is left to the outbox, which tells the user. */
+const MAX_PAUSE_MS = 10_000;
 
 interface Unposted {
   readonly to: readonly Address[];
@@ -57,7 +59,8 @@ export class GrantWriter {
       if (!failure) continue;
       // Giving up would waste the grants so far, so it goes on after the refusals that pass.
       if (!(failure instanceof ApiError) || refusals >= MAX_REFUSALS) throw failure;
-      if (failure.code === 'rate_limited') await sleep(this.session.env, failure.retryAfterMs);
+      const isShortPause = failure.code === 'rate_limited' && failure.retryAfterMs <= MAX_PAUSE_MS;
+      if (isShortPause) await sleep(this.session.env, failure.retryAfterMs);
       else if (!isMovedOn(failure) || !isStillRight((audience = await this.catchUp(chat, failure)))) throw failure;
     }
     return last;

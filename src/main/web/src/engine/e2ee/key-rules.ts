@@ -17,8 +17,8 @@ export interface Writer {
   readonly self: Address;
   /** By the node's clock. */
   readonly now: Time;
-  /** For how long nodes keep messages; undefined or 0 for ever. */
-  readonly messageDays: number | undefined;
+  /** For how long nodes keep messages. It may be infinite. */
+  readonly messageDays: number;
 }
 
 /** Whether a key was made for the membership as it is now. */
@@ -31,7 +31,7 @@ function isTrusted({ writers = [] }: HeldKey, { readers, admins }: Audience, sel
 }
 
 export function mayWriteWith(key: HeldKey, audience: Audience, { self, now, messageDays }: Writer): boolean {
-  const maxAge = Math.min(MAX_AGE_DAYS, (messageDays || Infinity) * AGE_SHARE) * DAY;
+  const maxAge = Math.min(MAX_AGE_DAYS, messageDays * AGE_SHARE) * DAY;
   const isFresh = key.made <= now + MAX_AHEAD_MS && key.made >= now - maxAge;
   return isFresh && key.grant !== undefined && fits(key, audience) && isTrusted(key, audience, self);
 }

@@ -87,8 +87,13 @@ export class Sealer {
   }
 
   private async writer(): Promise<Writer> {
-    const { api, env, self } = this.session;
-    const { message_days: messageDays } = await api.node();
+    const { api, env, self, store } = this.session;
+    // A shorter time that an admin has set comes into force only later, but then for the grants of today too.
+    const days = [
+      (await api.node()).message_days,
+      store.tables.network.at('current').peek()?.roster?.settings.messageDays,
+    ];
+    const messageDays = Math.min(...days.map(one => one || Infinity));
     return { self, now: Math.round(env.now() + api.clockErrorMs), messageDays };
   }
 

@@ -267,11 +267,10 @@ export class ChatList {
     let wires = listed ? [listed] : await latest(1);
     if (wires[0] && this.isHidden(chat, wires[0]))
       wires = (await latest(MAX_COUNTED)).filter(wire => wire.msg_type === 0 && !this.isHidden(chat, wire));
-    const read = async () => (await this.reader.read(chat, wires.slice(0, 1))).at(0);
-    let last = await read();
+    let [last] = await this.reader.read(chat, wires.slice(0, 1));
     if (!last) return undefined;
     if (last.closed === 'waiting' && (await this.grants.readPage(chat).catch(tolerate(this.session.env))))
-      last = (await read()) ?? last;
+      last = (await this.reader.reopen(chat, [last]))[0]!;
     // A message that waits for its key must be stored, so that it is decrypted when the key comes.
     const preview =
       last.type === TEXT && last.closed !== 'waiting' ? this.messages.previewOf(chat.id, last) : undefined;

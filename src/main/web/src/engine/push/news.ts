@@ -172,7 +172,7 @@ export class NewsReader {
     let all = await reader.read(chat, wanted);
     if (all.some(({ closed }) => closed === 'waiting')) {
       await new GrantReader(session, keys).readPage(chat).catch(tolerate(session.env));
-      all = await reader.read(chat, wanted);
+      all = await reader.reopen(chat, all);
     }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     require(fetched !== undefined, 'the message');
