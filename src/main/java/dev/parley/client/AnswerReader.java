@@ -262,7 +262,7 @@ public final class AnswerReader {
           "purged" ->
           403;
       case "not_found" -> 404;
-      case "exists", "stale_prev", "group_frozen" -> 409;
+      case "exists", "stale_prev", "group_frozen", "group_full" -> 409;
       case "overloaded", "unavailable", "store_timeout", "group_busy" -> 503;
       default -> 400;
     };

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Tracks the failed attempts of a request, to know whether a node may have stored its record. */
@@ -78,8 +79,10 @@ final class Attempts {
   }
 
   /** Fails with {@link UnconfirmedException} if the record may be stored. */
-  <T> Future<T> fail(Supplier<Hash> id, Throwable failure) {
+  <T> Future<T> fail(Supplier<Hash> id, LongSupplier ts, Throwable failure) {
     return Future.failedFuture(
-        unconfirmed.isEmpty() ? failure : new UnconfirmedException(id.get(), failure));
+        unconfirmed.isEmpty()
+            ? failure
+            : new UnconfirmedException(id.get(), ts.getAsLong(), failure));
   }
 }

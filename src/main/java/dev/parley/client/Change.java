@@ -36,11 +36,13 @@ public record Change(OpType type, Address target, Role role, String title, Terms
 
   /**
    * A set_title that changes nothing: it repeats the title and the terms of the op that gives the
-   * title now. The timer is left out. It stays in effect anyway, and repeating it could undo the
-   * change that another admin makes at the same time.
+   * title now. The timer and the history are left out. They stay in effect anyway, and repeating
+   * one could undo the change that another admin makes at the same time.
    */
   static Change sameTitle(MemberOp titled) {
-    return title(titled.title()).withTerms(titled.terms().without(Term.TIMER));
+    return title(titled.title())
+        .withTerms(
+            titled.terms().without(Term.TIMER).without(Term.HISTORY).without(Term.RESPONSES));
   }
 
   public Change withTitle(String newTitle) {

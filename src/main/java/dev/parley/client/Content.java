@@ -3,7 +3,6 @@ package dev.parley.client;
 import dev.parley.base.Emoji;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
-import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +22,7 @@ public sealed interface Content {
   /** The types of content, with their {@code msg_type}. */
   enum Type {
     TEXT(0, true),
-    GIVES_KEYS(2, false),
-    ASKS_FOR_KEYS(3, true),
+
     MOVED(10, true),
     REACTION(11, false),
     EDIT(12, false),
@@ -121,13 +119,9 @@ public sealed interface Content {
     return ContentCodec.encode(this);
   }
 
-  /**
-   * Parses the fields of a message. What is malformed becomes {@link Unknown}.
-   *
-   * @param wasEncrypted keys and requests for keys count only if they were encrypted
-   */
-  static Content of(Draft fields, boolean wasEncrypted) {
-    return ContentCodec.decode(fields, wasEncrypted);
+  /** Parses the fields of a message. What is malformed becomes {@link Unknown}. */
+  static Content of(Draft fields) {
+    return ContentCodec.decode(fields);
   }
 
   /**
@@ -313,30 +307,6 @@ public sealed interface Content {
     @Override
     public Type type() {
       return Type.TIMER;
-    }
-  }
-
-  /** The keys of earlier messages, one after the other. */
-  record GivesKeys(Bytes keys) implements Content {
-
-    @Override
-    public Type type() {
-      return Type.GIVES_KEYS;
-    }
-
-    /** Omits the keys, which a log must not contain. */
-    @Override
-    public String toString() {
-      return "GivesKeys";
-    }
-  }
-
-  /** A request for the keys of the messages in a period, in Unix milliseconds. */
-  record AsksForKeys(long fromMs, long toMs) implements Content {
-
-    @Override
-    public Type type() {
-      return Type.ASKS_FOR_KEYS;
     }
   }
 

@@ -3,8 +3,6 @@ package dev.parley.client;
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,17 +11,14 @@ import java.util.Optional;
 final class ContentCodec {
 
   private static final long MAX_TIMER_SECONDS = 0xffff_ffffL;
-  private static final int PERIOD_BYTES = 2 * Long.BYTES;
 
   private ContentCodec() {}
 
-  static Content decode(Draft fields, boolean wasEncrypted) {
+  static Content decode(Draft fields) {
     Bytes control = fields.control();
     Content unknown = new Content.Unknown(fields);
     return switch (Content.Type.of(fields.type())) {
       case TEXT -> text(fields).orElse(unknown);
-      case GIVES_KEYS -> wasEncrypted ? new Content.GivesKeys(control) : unknown;
-      case ASKS_FOR_KEYS -> wasEncrypted ? period(control).orElse(unknown) : unknown;
       case MOVED -> control.length() == Hash.LENGTH ? new Content.Moved(hash(control)) : unknown;
       case REACTION -> reaction(fields).orElse(unknown);
       case EDIT -> edit(fields).orElse(unknown);
@@ -37,8 +32,6 @@ final class ContentCodec {
     Bytes control =
         switch (content.type()) {
           case TEXT -> items((Content.Text) content);
-          case GIVES_KEYS -> ((Content.GivesKeys) content).keys();
-          case ASKS_FOR_KEYS -> period((Content.AsksForKeys) content);
           case MOVED -> Bytes.of(((Content.Moved) content).chat().toArray());
           case REACTION, DELETE -> new ContentItems().addTargets(content.targets()).encode();
           case EDIT -> items((Content.Edit) content);
@@ -125,23 +118,6 @@ final class ContentCodec {
         .addTargets(edit.targets())
         .addMarkup(edit.text(), edit.markup())
         .encode();
-  }
-
-  private static Optional<Content> period(Bytes control) {
-    if (control.length() != PERIOD_BYTES) {
-      return Optional.empty();
-    }
-    ByteBuffer in = ByteBuffer.wrap(control.view());
-    long fromMs = in.getLong();
-    long toMs = in.getLong();
-    return fromMs < 0 || fromMs > toMs || toMs > Hlc.MAX_PHYSICAL_MS
-        ? Optional.empty()
-        : Optional.of(new Content.AsksForKeys(fromMs, toMs));
-  }
-
-  private static Bytes period(Content.AsksForKeys request) {
-    ByteBuffer out = ByteBuffer.allocate(PERIOD_BYTES);
-    return Bytes.of(out.putLong(request.fromMs()).putLong(request.toMs()).array());
   }
 
   private static Hash hash(Bytes bytes) {

@@ -96,20 +96,23 @@ public record ConversationPage(List<Conversation> conversations, String next) {
       }
     }
 
+    /** A message that erases others is nothing but their delete, whatever else it says. */
     public static Preview of(Message message) {
+      List<Hash> erased = message.directive().erases();
+      Draft says = erased.isEmpty() ? Draft.of(message) : new Content.Delete(erased).toDraft();
       return new Preview(
           message.key(),
           message.author(),
           message.signed().originTs(),
           message.hlc(),
-          message.type(),
-          message.text(),
-          message.control());
+          says.type(),
+          says.text(),
+          says.control());
     }
 
-    /** What the message says. Keys and requests for keys are {@link Content.Unknown} here. */
+    /** What the message says. */
     public Content content() {
-      return Content.of(new Draft(text, type, control), false);
+      return Content.of(new Draft(text, type, control));
     }
 
     /** A copy with other content, such as the decrypted one. */

@@ -14,6 +14,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Ids;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.Term;
@@ -38,6 +39,9 @@ import java.util.stream.Collectors;
  */
 @Stable
 public final class GroupClient {
+
+  /** A client that encrypts adds nobody to a group of this size, and nodes let nobody join it. */
+  public static final int MAX_MEMBERS = 1_000;
 
   private static final int CACHED = 4_096;
   private static final int PAGE = 500;
@@ -121,6 +125,9 @@ public final class GroupClient {
 
     /** Keeps an op of the user. Its ancestors have been read. */
     Future<Void> keep(MemberOp op);
+
+    /** Is told that the user has added somebody, or has joined. It never fails. */
+    Future<Void> added(Hash chat, Address user);
   }
 
   GroupClient(SignedRequests requests, OpStore store, JoinBudget budget) {
@@ -145,8 +152,24 @@ public final class GroupClient {
     return create(kind, title, members, Terms.NONE);
   }
 
+  /**
+   * Creates a group or channel with initial members.
+   *
+   * @param history see {@link #setHistory}
+   */
+  public Future<Receipt> create(
+      ChatKind kind, String title, Map<Address, Role> members, boolean history) {
+    return create(kind, title, members, history ? Terms.NONE.with(Term.HISTORY, 1) : Terms.NONE);
+  }
+
+  /** The readers of an encrypted channel must be able to ask for keys, so it takes responses. */
   private Future<Receipt> create(
-      ChatKind kind, String title, Map<Address, Role> members, Terms terms) {
+      ChatKind kind, String title, Map<Address, Role> members, Terms given) {
+    boolean encrypts = store != null;
+    if (encrypts && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
+      return Future.failedFuture(full());
+    }
+    Terms terms = encrypts && kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
     byte[] random = new byte[Limits.NONCE_BYTES];
     SharedRandom.INSTANCE.nextBytes(random);
     Bytes nonce = Bytes.of(random);
@@ -168,9 +191,44 @@ public final class GroupClient {
         members.entrySet().stream().map(one -> Change.add(one.getKey(), one.getValue())).toList());
   }
 
-  /** Adds a member, or gives one another role. */
+  /**
+   * Adds a member, or gives one another role. The groups of a {@code ChatClient} or {@code
+   * EncryptedClient} also give the newcomer the history, and fail with {@link Malformed} above
+   * {@link #MAX_MEMBERS}.
+   */
   public Future<Receipt> add(Hash chat, Address target, Role role) {
-    return sender.send(chat, Change.add(target, role));
+    Future<?> checked =
+        store == null
+            ? Future.succeededFuture()
+            : ops(chat)
+                .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)));
+    return checked
+        .compose(room -> sender.send(chat, Change.add(target, role)))
+        .compose(receipt -> added(chat, target).map(receipt));
+  }
+
+  private static Void requireRoom(GroupState state, Address newcomer) {
+    if (isFull(state) && !state.membership(newcomer).isMember()) {
+      throw full();
+    }
+    return null;
+  }
+
+  /** Whether a group or channel has no room for another member. */
+  @Internal
+  public static boolean isFull(GroupState state) {
+    return state.group().kind() != ChatKind.NETWORK
+        && state.users().values().stream().filter(Membership::isMember).count() >= MAX_MEMBERS;
+  }
+
+  private static Malformed full() {
+    return new Malformed("a group or channel can have at most " + MAX_MEMBERS + " members");
+  }
+
+  /** See {@link OpStore#added}. */
+  @Internal
+  public Future<Void> added(Hash chat, Address user) {
+    return store == null ? Future.succeededFuture() : store.added(chat, user);
   }
 
   /**
@@ -193,6 +251,14 @@ public final class GroupClient {
         same ->
             same.withTerms(
                 same.terms().with(Term.TIMER, new Content.Timer(timer).duration().toSeconds())));
+  }
+
+  /**
+   * Sets whether new members see earlier messages. That opens neither what was written while it was
+   * off, nor disappearing messages.
+   */
+  public Future<Receipt> setHistory(Hash chat, boolean isOn) {
+    return retitle(chat, same -> same.withTerms(same.terms().with(Term.HISTORY, isOn ? 1 : 0)));
   }
 
   /**
@@ -316,8 +382,9 @@ public final class GroupClient {
   }
 
   /**
-   * Recreates a group with the same title, picture, timer, members and roles, and with this user as
-   * its creator. That is the only way to get rid of a creator whose key was stolen.
+   * Recreates a group with the same title, picture, timer, history setting, members and roles, and
+   * with this user as its creator. That is the only way to get rid of a creator whose key was
+   * stolen.
    *
    * @param without the members to leave out
    */
@@ -333,18 +400,16 @@ public final class GroupClient {
                       .filter(user -> !without.contains(user.getKey()))
                       .collect(Collectors.toMap(Map.Entry::getKey, user -> user.getValue().role()));
               return create(
-                  state.group().kind(),
-                  state.group().title(),
-                  members,
-                  pictureAndTimer(ops, state));
+                  state.group().kind(), state.group().title(), members, settings(ops, state));
             });
   }
 
-  private static Terms pictureAndTimer(List<MemberOp> ops, GroupState state) {
+  private static Terms settings(List<MemberOp> ops, GroupState state) {
     Terms terms =
         pictureOf(ops, state)
             .map(picture -> Terms.NONE.with(Term.PICTURE, Bytes.of(picture)))
             .orElse(Terms.NONE);
+    terms = state.hasHistory(ops) ? terms.with(Term.HISTORY, 1) : terms;
     Duration timer = state.timer(ops);
     return timer.isZero() ? terms : terms.with(Term.TIMER, timer.toSeconds());
   }

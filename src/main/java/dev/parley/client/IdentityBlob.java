@@ -15,35 +15,33 @@ import java.util.Optional;
  * The format of an identity's content, shared by all clients: the user's public key for encrypted
  * messages, and items such as the name and the picture. A client keeps unknown items when it
  * publishes a new identity.
- *
- * @param epoch counts the user's keys, from 1; 0 if there was none yet
- * @param key the X25519 public key; 32 zeros if there is none
  */
-public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
+public record IdentityBlob(List<Item> items) {
 
-  public static final int KEY_BYTES = 32;
+  /** The length of an X-Wing public key. */
+  public static final int KEY_BYTES = 1_216;
+
   public static final int NAME_BYTES = 64;
 
-  /** In the short form, the limit of all items below type 128. The rest is reserved for keys. */
-  private static final int APPLICATION_BYTES = 71;
-
-  private static final int FIRST_OF_KEYS = 128;
   static final int NAME = 1;
   private static final int PICTURE = 2;
+  private static final int KEY = 128;
 
-  /** The byte after it says how many bytes the length of an item has: 1 or 2. */
   private static final byte[] PREFIX = {(byte) 0xe2, (byte) 0xe1};
+  private static final int FORM = 3;
 
-  private static final int HEAD = PREFIX.length + 1 + 4 + KEY_BYTES;
+  /**
+   * Earlier forms have a key of another kind here. Their number is the size of an item's length.
+   */
+  private static final int EARLIER_KEY_BYTES = 36;
 
   /** The identity of a user who has neither a key nor a name. */
-  public static final IdentityBlob EMPTY =
-      new IdentityBlob(0, Bytes.of(new byte[KEY_BYTES]), List.of());
+  public static final IdentityBlob EMPTY = new IdentityBlob(List.of());
 
   /**
    * A typed value in an identity.
    *
-   * @param type below 128 for applications, 1 is the name, 2 the picture
+   * @param type below 128 for applications, 1 is the name, 2 the picture; 128 is the public key
    */
   public record Item(int type, Bytes value) {
 
@@ -86,28 +84,31 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
   }
 
   public IdentityBlob {
-    if (epoch < 0 || epoch > 0xffff_ffffL) {
-      throw new Malformed("epoch", "is out of range");
-    }
-    if (key.length() != KEY_BYTES) {
-      throw new Malformed("key", "must be " + KEY_BYTES + " bytes");
-    }
     items = List.copyOf(items);
   }
 
   /** Reads a blob; empty if it has another format. An incomplete item at the end is ignored. */
   public static Optional<IdentityBlob> parse(Bytes blob) {
     ByteBuffer in = ByteBuffer.wrap(blob.view());
-    if (in.remaining() < HEAD || !read(in, PREFIX.length).equals(Bytes.of(PREFIX))) {
+    if (form(blob) == FORM) {
+      return Optional.of(new IdentityBlob(Item.all(in.position(PREFIX.length + 1), 2)));
+    } else if (!isEarlierForm(blob)) {
       return Optional.empty();
     }
-    int lengthBytes = in.get();
-    if (lengthBytes != 1 && lengthBytes != 2) {
-      return Optional.empty();
-    }
-    long epoch = Integer.toUnsignedLong(in.getInt());
-    Bytes key = read(in, KEY_BYTES);
-    return Optional.of(new IdentityBlob(epoch, key, Item.all(in, lengthBytes)));
+    List<Item> items = Item.all(in.position(PREFIX.length + 1 + EARLIER_KEY_BYTES), form(blob));
+    return Optional.of(new IdentityBlob(items.stream().filter(item -> item.type() < KEY).toList()));
+  }
+
+  /** Whether an earlier version has written a blob. Its name and picture count, but not its key. */
+  public static boolean isEarlierForm(Bytes blob) {
+    return (form(blob) == 1 || form(blob) == 2)
+        && blob.length() > PREFIX.length + EARLIER_KEY_BYTES;
+  }
+
+  private static int form(Bytes blob) {
+    return blob.length() > PREFIX.length && blob.at(0) == PREFIX[0] && blob.at(1) == PREFIX[1]
+        ? blob.at(PREFIX.length)
+        : 0;
   }
 
   private static Bytes read(ByteBuffer in, int length) {
@@ -116,31 +117,26 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     return Bytes.of(bytes);
   }
 
-  /** Uses the short form if all items fit into it, since older clients read only that. */
   public Bytes encode() {
-    int shortLength = HEAD + items.stream().mapToInt(Item::length).sum();
-    int application =
-        items.stream().filter(it -> it.type() < FIRST_OF_KEYS).mapToInt(Item::length).sum();
-    boolean isShort = shortLength <= Limits.SMALL_BLOB_BYTES && application <= APPLICATION_BYTES;
-    ByteBuffer out = ByteBuffer.allocate(shortLength + (isShort ? 0 : items.size()));
-    out.put(PREFIX).put((byte) (isShort ? 1 : 2)).putInt((int) epoch).put(key.view());
-    for (Item item : items) {
-      if (isShort) {
-        out.put(item.encode().view());
-      } else {
-        out.put((byte) item.type()).putChar((char) item.value().length()).put(item.value().view());
-      }
-    }
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            PREFIX.length + 1 + items.stream().mapToInt(item -> 3 + item.value().length()).sum());
+    out.put(PREFIX).put((byte) FORM);
+    items.forEach(
+        item ->
+            out.put((byte) item.type())
+                .putChar((char) item.value().length())
+                .put(item.value().view()));
     return Bytes.of(out.array());
   }
 
-  /** Whether there is a key. The key may still be unusable for encryption. */
-  public boolean hasKey() {
-    return !key.equals(EMPTY.key);
+  /** The public key to which others encrypt; empty if there is none of the right length. */
+  public Optional<Bytes> key() {
+    return item(KEY).filter(key -> key.length() == KEY_BYTES);
   }
 
-  public IdentityBlob withKey(long newEpoch, Bytes newKey) {
-    return new IdentityBlob(newEpoch, newKey, items);
+  public IdentityBlob withKey(Bytes publicKey) {
+    return withItem(KEY, publicKey);
   }
 
   /** The value of the first item of a type. */
@@ -159,16 +155,16 @@ public record IdentityBlob(long epoch, Bytes key, List<Item> items) {
     if (!value.isEmpty()) {
       changed.add(new Item(type, value));
     }
-    IdentityBlob blob = new IdentityBlob(epoch, key, changed);
+    IdentityBlob blob = new IdentityBlob(changed);
     if (blob.encode().length() > Limits.BLOB_BYTES) {
       throw new Malformed("identity", "must have at most " + Limits.BLOB_BYTES + " bytes");
     }
     return blob;
   }
 
-  /** Only the key and a valid name. */
+  /** Only a valid name. */
   public IdentityBlob brief() {
-    return EMPTY.withKey(epoch, key).withName(name().orElse(""));
+    return EMPTY.withName(name().orElse(""));
   }
 
   /** The user's picture; empty if there is none, or if it is no {@link ProfilePicture}. */

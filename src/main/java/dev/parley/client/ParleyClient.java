@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * A client for the HTTP API of one or more nodes, for one user. Thread-safe.
@@ -86,6 +87,12 @@ public final class ParleyClient {
         null, new SignedRequests(nodes -> new BlockingHttp(options, nodes), options));
   }
 
+  /** Whether it has no event loop, and so can do nothing in the background. */
+  @Internal
+  public boolean isBlocking() {
+    return vertx == null;
+  }
+
   /** The user's address. */
   public Address address() {
     return requests.address();
@@ -138,6 +145,22 @@ public final class ParleyClient {
   @Internal
   public Future<Receipt> send(
       Recipient to, Draft draft, WriteConcern concern, long replacedTs, Conditions conditions) {
+    return send(to, draft, concern, () -> requests.tsAfter(replacedTs), conditions);
+  }
+
+  /** Sends a message whose answer was lost again, with the same id but with other conditions. */
+  @Internal
+  public Future<Receipt> sendAgain(
+      UnconfirmedException lost,
+      Recipient to,
+      Draft draft,
+      WriteConcern concern,
+      Conditions conditions) {
+    return send(to, draft, concern, lost::ts, conditions);
+  }
+
+  private Future<Receipt> send(
+      Recipient to, Draft draft, WriteConcern concern, LongSupplier time, Conditions conditions) {
     boolean controlOnly = draft.type() > 0 && draft.text().isEmpty();
     JsonObject body = new JsonObject().put("msg_type", draft.type());
     if (!controlOnly) {
@@ -155,7 +178,7 @@ public final class ParleyClient {
                 requests.write(
                     "POST",
                     path + concern.query(),
-                    replacedTs,
+                    time,
                     signed -> message(to, kind, draft, signed),
                     body,
                     (json, message) -> AnswerReader.receipt(json, "msg_id", message)));

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -236,6 +237,17 @@ public final class SignedRequests {
       Function<Signed, R> content,
       JsonObject body,
       BiFunction<JsonObject, R, T> parser) {
+    return write(method, path, () -> tsAfter(replacedTs), content, body, parser);
+  }
+
+  /** The same with a source of the signed time. */
+  <R extends SignedRecord, T> Future<T> write(
+      String method,
+      String path,
+      LongSupplier time,
+      Function<Signed, R> content,
+      JsonObject body,
+      BiFunction<JsonObject, R, T> parser) {
     byte[] bytes = body == null ? null : utf8(body);
     Attempts attempts = new Attempts();
     AtomicReference<R> last = new AtomicReference<>();
@@ -243,8 +255,7 @@ public final class SignedRequests {
         author -> {
           R before = last.get();
           boolean isNew = before == null || attempts.renew();
-          R record =
-              author.record(isNew ? tsAfter(replacedTs) : before.signed().originTs(), content);
+          R record = author.record(isNew ? time.getAsLong() : before.signed().originTs(), content);
           last.set(record);
           return new Outgoing(record.signed(), bytes);
         };
@@ -252,7 +263,10 @@ public final class SignedRequests {
         request(attempts, method, path, signing, json -> parser.apply(json, last.get()));
     return retries()
         .write(() -> atAnyNode(request), attempts::mayRenew)
-        .recover(failure -> attempts.fail(() -> last.get().key(), failure));
+        .recover(
+            failure ->
+                attempts.fail(
+                    () -> last.get().key(), () -> last.get().signed().originTs(), failure));
   }
 
   /** Signs a record that {@link #post} will send, with a time that no other record has. */
@@ -278,7 +292,7 @@ public final class SignedRequests {
         };
     return retries()
         .write(() -> atAnyNode(request(attempts, "POST", path, signing, parser)), () -> false)
-        .recover(failure -> attempts.fail(() -> first, failure));
+        .recover(failure -> attempts.fail(() -> first, () -> 0, failure));
   }
 
   private <T> Function<URI, Future<T>> request(
@@ -432,7 +446,7 @@ public final class SignedRequests {
    * record that is further ahead than nodes accept is from a wrong clock, and any other replaces
    * it.
    */
-  private long tsAfter(long replacedTs) {
+  long tsAfter(long replacedTs) {
     long ts = nextTs();
     boolean isFromWrongClock = replacedTs > ts + Limits.MAX_STAMP_DISTANCE_MS + Limits.MAX_DRIFT_MS;
     return isFromWrongClock ? ts : Math.max(ts, replacedTs + 1);

@@ -15,9 +15,17 @@ public final class UnconfirmedException extends RuntimeException {
 
   private final transient Hash id;
 
-  UnconfirmedException(Hash id, Throwable cause) {
+  private final long ts;
+
+  UnconfirmedException(Hash id, long ts, Throwable cause) {
     super("it may be stored or not: " + cause.getMessage(), cause);
     this.id = id;
+    this.ts = ts;
+  }
+
+  /** The signed time of the message; 0 for ops. */
+  long ts() {
+    return ts;
   }
 
   /** The id of the message or op; for several ops, the id of the first. */

@@ -56,18 +56,27 @@ public record GroupState(
    * @param ops those from which this state was computed
    */
   public Duration timer(Collection<MemberOp> ops) {
-    if (ops.stream().noneMatch(op -> op.terms().has(Term.TIMER))) {
-      return Duration.ZERO;
+    return Duration.ofSeconds(setting(Term.TIMER, ops));
+  }
+
+  /** Whether new members see earlier messages. It is resolved like the {@link #timer}. */
+  public boolean hasHistory(Collection<MemberOp> ops) {
+    return setting(Term.HISTORY, ops) == 1;
+  }
+
+  private long setting(Term term, Collection<MemberOp> ops) {
+    if (ops.stream().noneMatch(op -> op.terms().has(term))) {
+      return 0;
     }
     GroupGraph graph = new GroupGraph(ops.stream().map(GroupOp::of).toList());
     for (int i = graph.size() - 1; i >= 0; i--) {
       GroupOp op = graph.op(i);
       boolean hasTitle = op.isCreate() || op.type() == OpType.SET_TITLE;
-      if (hasTitle && counting.contains(op.id()) && op.terms().has(Term.TIMER)) {
-        return Duration.ofSeconds(op.terms().number(Term.TIMER).orElseThrow());
+      if (hasTitle && counting.contains(op.id()) && op.terms().has(term)) {
+        return op.terms().number(term).orElseThrow();
       }
     }
-    return Duration.ZERO;
+    return 0;
   }
 
   /** Whether this is a channel in which all members may respond. */

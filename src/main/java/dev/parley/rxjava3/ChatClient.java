@@ -126,6 +126,11 @@ public final class ChatClient {
     return single(() -> delegate.setTimer(chat, timer));
   }
 
+  /** Sets whether new members of a group or channel see earlier messages. */
+  public Single<Receipt> setHistory(Hash group, boolean isOn) {
+    return single(() -> delegate.setHistory(group, isOn));
+  }
+
   /** The time after which new messages in a chat disappear; zero for never. */
   public Single<Duration> timer(Recipient chat) {
     return single(() -> delegate.timer(chat));

@@ -11,14 +11,12 @@ import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MemberPage;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.GroupCache;
-import dev.parley.client.e2ee.KeyOffer;
-import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.protocol.Address;
@@ -29,9 +27,11 @@ import dev.parley.protocol.Message;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Flowable;
 import io.reactivex.rxjava3.core.Single;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** {@link dev.parley.client.e2ee.EncryptedClient} for RxJava 3: end-to-end encryption. */
 @Stable
@@ -84,19 +84,14 @@ public final class EncryptedClient {
     return single(() -> delegate.groupOps(chat));
   }
 
-  /** Whether adding a user makes a group too large for encryption. */
-  public Single<Boolean> wouldEndEncryption(Hash group, Address user) {
-    return single(() -> delegate.wouldEndEncryption(group, user));
-  }
-
   /** The title of a group or channel, from its signed ops. */
   public Single<String> title(Hash chat) {
     return single(() -> delegate.title(chat));
   }
 
   /** Sends a message. Each subscription sends a new one. */
-  public Single<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
-    return single(() -> delegate.send(to, draft, concern, fallback));
+  public Single<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
+    return single(() -> delegate.send(to, draft, concern));
   }
 
   /** A page of decrypted messages of a chat. */
@@ -147,24 +142,27 @@ public final class EncryptedClient {
     return single(() -> delegate.names(users));
   }
 
-  /** Prepares to give the keys of a chat's old messages. Ask the user before sending the offer. */
-  public Single<KeyOffer> offerKeys(Recipient chat, Address receiver) {
-    return single(() -> delegate.offerKeys(chat, receiver));
+  /** Sends a message that every node can read. Each subscription sends a new one. */
+  public Single<Sent> sendUnencrypted(Recipient to, Draft draft, WriteConcern concern) {
+    return single(() -> delegate.sendUnencrypted(to, draft, concern));
   }
 
-  /** Prepares to give only those keys that somebody asks for. */
-  public Single<KeyOffer> offerKeys(Recipient chat, KeyRequest request) {
-    return single(() -> delegate.offerKeys(chat, request));
+  /** Recreates a group without some members, and tells the old group in an encrypted message. */
+  public Single<Receipt> renewGroup(Hash chat, Set<Address> without) {
+    return single(() -> delegate.renewGroup(chat, without));
   }
 
-  /** Asks a user for the keys of unreadable messages, and emits the number of these messages. */
-  public Single<Integer> askForKeys(Recipient chat, Address whom) {
-    return single(() -> delegate.askForKeys(chat, whom));
+  /**
+   * Answers key requests and asks for missing keys at once. Emits the chats that wait for an
+   * answer.
+   */
+  public Single<List<Recipient>> settleKeys() {
+    return single(() -> delegate.settleKeys());
   }
 
-  /** Gives the keys. */
-  public Completable send(KeyOffer offer) {
-    return completable(() -> delegate.send(offer));
+  /** The others in a chat who have published a new public key in the last 30 days. */
+  public Single<Map<Address, Instant>> newSecrets(Recipient chat) {
+    return single(() -> delegate.newSecrets(chat));
   }
 
   /** Sets the user's public picture; an empty array removes it. */

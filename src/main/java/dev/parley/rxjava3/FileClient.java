@@ -10,7 +10,6 @@ import dev.parley.client.Content;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
@@ -48,12 +47,8 @@ public final class FileClient {
 
   /** Sends files, and then a message with them. After a failure, subscribing again resumes. */
   public Single<Sent> send(
-      Recipient to,
-      List<FileUpload> files,
-      Content.Text text,
-      WriteConcern concern,
-      Fallback fallback) {
-    return single(() -> delegate.send(to, files, text, concern, fallback));
+      Recipient to, List<FileUpload> files, Content.Text text, WriteConcern concern) {
+    return single(() -> delegate.send(to, files, text, concern));
   }
 
   /** Ends an upload and withdraws its file. Disposing of {@link #send} does not. */

@@ -123,4 +123,17 @@ public final class GroupClient {
   public Single<Receipt> setTimer(Hash chat, Duration timer) {
     return single(() -> delegate.setTimer(chat, timer));
   }
+
+  /**
+   * Creates a group or channel with initial members, in which new members may see earlier messages.
+   */
+  public Single<Receipt> create(
+      ChatKind kind, String title, Map<Address, Role> members, boolean history) {
+    return single(() -> delegate.create(kind, title, members, history));
+  }
+
+  /** Sets whether new members see earlier messages. */
+  public Single<Receipt> setHistory(Hash chat, boolean isOn) {
+    return single(() -> delegate.setHistory(chat, isOn));
+  }
 }

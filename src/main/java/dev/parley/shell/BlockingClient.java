@@ -3,6 +3,7 @@ package dev.parley.shell;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.NodeList;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.devices.SharedSettings;
@@ -28,7 +29,7 @@ public final class BlockingClient implements AutoCloseable {
   private final ParleyClient client;
   private final ChatClient chat;
 
-  /** Null if a failover is not reported. */
+  /** Null if nothing is reported. */
   private PrintWriter err;
 
   private BlockingClient(Vertx vertx, ParleyClient client, ChatStorage storage) {
@@ -62,8 +63,11 @@ public final class BlockingClient implements AutoCloseable {
     return ChatStorage.inMemory().withNodes(null);
   }
 
-  /** Prints a line at the end if the client had to go on at a node that it had learned. */
-  public BlockingClient reportingFailoverTo(PrintWriter err) {
+  /**
+   * Prints a line at the end if the client had to go on at a node that it had learned, or has asked
+   * for keys.
+   */
+  public BlockingClient reportingTo(PrintWriter err) {
     this.err = err;
     return this;
   }
@@ -129,6 +133,15 @@ public final class BlockingClient implements AutoCloseable {
 
   @Override
   public void close() {
+    if (err != null) {
+      for (Recipient waiting : await(encrypted().settleKeys())) {
+        err.println(
+            "Asked for missing keys in "
+                + waiting
+                + ". Read it again after another member has been online.");
+      }
+      err.flush();
+    }
     NodeList nodes = client.requests().nodes();
     if (err != null && nodes.isAtLearnedNode()) {
       err.println(

@@ -92,12 +92,12 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Connects as the key file's user. */
   BlockingClient open() {
-    return BlockingClient.blocking(options(), storageForLookups()).reportingFailoverTo(err());
+    return BlockingClient.blocking(options(), storage()).reportingTo(err());
   }
 
   /** The same with an event loop, so that several pieces of a file are in flight. */
   BlockingClient openForFiles() {
-    return BlockingClient.open(options(), storageForLookups()).reportingFailoverTo(err());
+    return BlockingClient.open(options(), storage()).reportingTo(err());
   }
 
   /** The same with another default for the node. */
@@ -112,7 +112,7 @@ public final class ChatCommand extends Command implements Callable<Integer> {
 
   /** Connects, and keeps the messages that are read. */
   BlockingClient openWithHistory() {
-    return BlockingClient.blocking(options(), storageWithHistory()).reportingFailoverTo(err());
+    return BlockingClient.blocking(options(), storageWithHistory()).reportingTo(err());
   }
 
   /** The same with another default for the node. */
@@ -163,12 +163,6 @@ public final class ChatCommand extends Command implements Callable<Integer> {
               "It holds here, but your other devices could not be told yet. `parley chat devices` tries again.");
       err().flush();
     }
-  }
-
-  /** Once the device has forgotten secrets, some old messages are only in the history. */
-  private ChatStorage storageForLookups() {
-    ChatStorage storage = storageWithHistory();
-    return storage.history().fetchNotes().forgottenMs() > 0 ? storage : storage.withHistory(null);
   }
 
   ChatStorage storageWithHistory() {

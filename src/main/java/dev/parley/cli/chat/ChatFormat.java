@@ -11,7 +11,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Entry;
-import dev.parley.client.chat.GroupDetails;
 import dev.parley.client.chat.GroupUpdate;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.ReadReceipt;
@@ -83,15 +82,15 @@ final class ChatFormat {
     Map<Address, String> names =
         link.names(newestFirst.stream().flatMap(message -> message.users().stream()).toList());
     ChatMessage lastOwn = newestFirst.stream().filter(ChatMessage::own).findFirst().orElse(null);
-    long joined = joined(newestFirst);
+
     int locked = 0;
     for (int i = newestFirst.size() - 1; i >= 0; i--) {
       ChatMessage message = newestFirst.get(i);
-      if (Entry.of(message).isLockedAndBefore(joined)) {
+      if (Entry.of(message).isUndecrypted()) {
         locked++;
-        if (i == 0 || !Entry.of(newestFirst.get(i - 1)).isLockedAndBefore(joined)) {
+        if (i == 0 || !Entry.of(newestFirst.get(i - 1)).isUndecrypted()) {
           boolean hasMore = page.next() != null && i + locked == newestFirst.size();
-          lines.add(beforeJoining(message.chat(), locked, hasMore));
+          lines.add("-- " + ContentText.undecrypted(Entry.of(message), locked, hasMore));
           locked = 0;
         }
         continue;
@@ -109,19 +108,6 @@ final class ChatFormat {
 
   private Duration kept() {
     return link.await(link.client().status().map(ReadReceipt::keptBy).otherwise(Limits.RETENTION));
-  }
-
-  /** When the user joined the group of these messages; 0 if that is not needed or not known. */
-  private long joined(List<ChatMessage> messages) {
-    return messages.stream().anyMatch(message -> message.read().lacksKey())
-            && messages.get(0).chat() instanceof Recipient.Group group
-        ? link.await(link.chat().group(group.chat()).map(GroupDetails::joined).otherwise(0L))
-        : 0;
-  }
-
-  private static String beforeJoining(Recipient group, int count, boolean hasMore) {
-    return "-- %s. To ask a member for them: parley chat keys ask %s ADDRESS"
-        .formatted(ContentText.beforeJoining(count, hasMore), group);
   }
 
   static String date(Instant time) {
@@ -167,7 +153,7 @@ final class ChatFormat {
         message.content() instanceof Content.Text text
             ? Content.Text.of(ContentText.withNames(text, name)).withFiles(text.files())
             : message.content();
-    return ContentText.of(content, ' ' + MessageLookup.id(message), giveCommand(message));
+    return ContentText.of(content, ' ' + MessageLookup.id(message));
   }
 
   private static String remarks(ChatMessage message) {
@@ -189,7 +175,9 @@ final class ChatFormat {
     return name(change.author(), names)
         + ' '
         + Printable.of(action(change.content(), user -> name(user, names)))
-        + EncryptionFormat.remark(change.read());
+        + (change.read().record().directive().erases().isEmpty()
+            ? EncryptionFormat.remark(change.read())
+            : "");
   }
 
   private static String action(Content change, Function<Address, String> name) {
@@ -202,12 +190,6 @@ final class ChatFormat {
     }
     int count = change.targets().size();
     return "deleted " + (count == 1 ? "a message" : count + " messages");
-  }
-
-  /** The whole command that answers a request for keys; null for the user's own messages. */
-  private static String giveCommand(ChatMessage request) {
-    String group = request.chat() instanceof Recipient.Group ? request.chat() + " " : "";
-    return request.own() ? null : "parley chat keys give " + group + request.author();
   }
 
   /** Describes a change to a group. */
@@ -366,7 +348,7 @@ final class ChatFormat {
   private String summary(Content last, Map<Address, String> names) {
     return switch (last.type()) {
       case DELETE -> "[deleted]";
-      case TIMER -> ContentText.of(last, "", null);
+      case TIMER -> ContentText.of(last, "");
       default -> ContentText.summary(last, user -> name(user, names));
     };
   }

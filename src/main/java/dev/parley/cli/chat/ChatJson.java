@@ -55,7 +55,7 @@ final class ChatJson {
       case EDIT -> putMarkup(putTargets(json, content), ((Content.Edit) content).markup());
       case DELETE -> putTargets(json, content);
       case TIMER -> json.put("seconds", ((Content.Timer) content).duration().toSeconds());
-      case GIVES_KEYS, ASKS_FOR_KEYS, MOVED, UNKNOWN, UNREADABLE -> json;
+      case MOVED, UNKNOWN, UNREADABLE -> json;
     };
   }
 

@@ -1,15 +1,11 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.KeyOffer;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.Mnemonic;
-import dev.parley.protocol.Address;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
-import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 
@@ -23,9 +19,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
   ChatKeysCommand(ChatCommand chat) {
     super("Show your keys for encrypted messages, bring them to another device, or replace them.");
     this.chat = chat;
-    subcommand("ask", Ask::new);
     subcommand("enter", Enter::new);
-    subcommand("give", Give::new);
     subcommand("publish", Publish::new);
     subcommand("reset", Reset::new);
   }
@@ -77,7 +71,7 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
 
     Reset() {
       super(
-          "Replace your keys by new ones: after a device was lost or stolen, or if you lost them.",
+          "Replace your keys by new ones, if you have lost them. It is no remedy for a theft.",
           "It prints a second set of twelve words, which your other devices need.");
     }
 
@@ -87,82 +81,13 @@ final class ChatKeysCommand extends Command implements Callable<Integer> {
         OwnKeys keys = link.encrypted().keys();
         if (!yes.get()) {
           chat.confirm(
-              "If your signing key was stolen, only a new address helps. Replace the keys"
+              "If a device or your words were stolen, only a new address helps. Replace the keys"
                   + " for encrypted messages on all your devices?");
         }
         print(link.await(keys.reset(ChatKeysCommand.this::show)));
         link.sync();
       }
     }
-  }
-
-  private final class Ask extends Command implements Runnable {
-
-    private final Argument<Recipient> of = parameter(ChatCommand.RECIPIENT, Recipient.class);
-    private final Argument<Address> member =
-        parameter("ADDRESS", Address.class, "The group member to ask.").optional();
-
-    Ask() {
-      super(
-          "Ask for the keys of the messages in a chat that can't be decrypted on this device.",
-          "The other person decides whether you get them.");
-    }
-
-    @Override
-    public void run() {
-      Address whom = personIn(of.get(), member.get());
-      try (BlockingClient link = chat.open()) {
-        int messages = link.await(link.encrypted().askForKeys(of.get(), whom));
-        if (messages == 0) {
-          throw new Failure("there is no message that can't be decrypted");
-        }
-        out().println("asked for the keys of " + messages + " messages");
-        out().flush();
-      }
-    }
-  }
-
-  private final class Give extends Command implements Runnable {
-
-    private final Argument<Recipient> of = parameter(ChatCommand.RECIPIENT, Recipient.class);
-    private final Argument<Address> receiver =
-        parameter("ADDRESS", Address.class, "The receiver, in a group.").optional();
-    private final Argument<Boolean> yes = flag("--yes", YES);
-
-    Give() {
-      super(
-          "Give the keys of a chat's old messages to somebody who lost them or is new in a group.",
-          "That person can then read all the old messages that you can read.");
-    }
-
-    @Override
-    public void run() {
-      Address to = personIn(of.get(), receiver.get());
-      try (BlockingClient link = chat.open()) {
-        KeyOffer offer = link.await(link.encrypted().offerKeys(of.get(), to));
-        if (offer.isEmpty()) {
-          throw new Failure("there is no encrypted message that you can read");
-        }
-        if (!yes.get()) {
-          chat.confirm(
-              "Let "
-                  + to
-                  + " read "
-                  + offer.messages()
-                  + " messages here, since "
-                  + ChatFormat.date(offer.since())
-                  + "?");
-        }
-        link.await(link.encrypted().send(offer));
-      }
-    }
-  }
-
-  private static Address personIn(Recipient chat, Address named) {
-    if (named == null && chat instanceof Recipient.Group) {
-      throw new Failure("add the full address of a member; `parley chat group members` lists them");
-    }
-    return named == null ? ((Recipient.Peer) chat).address() : named;
   }
 
   private void show(Mnemonic second) {

@@ -4,6 +4,7 @@ import dev.parley.cli.chat.screen.ChatSetting;
 import dev.parley.cli.chat.screen.DeviceLines;
 import dev.parley.cli.chat.screen.EmojiNames;
 import dev.parley.cli.chat.screen.GroupChanges;
+import dev.parley.cli.chat.screen.HistorySetting;
 import dev.parley.cli.chat.screen.LinkCommands;
 import dev.parley.cli.chat.screen.LocalFile;
 import dev.parley.cli.chat.screen.NewKeyCommands;
@@ -18,7 +19,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.KeyStatus;
 import dev.parley.client.e2ee.MissingKeysException;
@@ -94,13 +94,13 @@ final class ChatSession implements Callable<Integer> {
       /devices                 list your devices
       /literal TEXT            write without Markdown and mentions
       /group create TITLE      create a group and write to it (/group channel TITLE: a channel)
-      /group add|admin|remove ADDRESS, /group title TITLE, /group members, /group leave
+      /group add|admin|remove ADDRESS, /group title TITLE, /group history on|off, /group members, /group leave
       /link                    make a link to this group; outside of a group, one to you
       /join LINK               join a group by a link
       /file PATH [TEXT]        send a file; /save [ID] saves the latest one, or the one with this id
       /block [ADDRESS]         hide what somebody writes; /unblock ADDRESS undoes it, /blocked lists them
       /newkey ADDRESS          accept the new key of somebody who had this address; in a group, put it in
-      /unencrypted TEXT        write even if it can't be encrypted
+      /unencrypted TEXT        write so that every node can read it
       /help                    show this help
       /quit                    leave\
       """;
@@ -227,7 +227,7 @@ final class ChatSession implements Callable<Integer> {
           link.await(DeviceLines.read(link.chat().devices()))
               .forEach(device -> say(DeviceLines.of(device)));
       case "/literal" -> send(Outgoing.of(rest));
-      case "/unencrypted" -> send(typed(rest).withFallback(Fallback.PLAIN_TEXT));
+      case "/unencrypted" -> send(typed(rest).unencrypted());
       case "/file" -> send(LocalFile.parse(rest));
       case "/save" -> save(rest);
       case "/block" -> block(Address.parse(rest.isEmpty() ? peer() : rest));
@@ -357,12 +357,15 @@ final class ChatSession implements Callable<Integer> {
     switch (order.command()) {
       case "create" -> create(ChatKind.GROUP, order.rest());
       case "channel" -> create(ChatKind.CHANNEL, order.rest());
-      case "members" ->
-          format
-              .members(link.await(link.encrypted().members(group())).members())
-              .forEach(this::say);
-      default -> link.await(GroupChanges.run(link.encrypted(), order, this::group, Address::parse));
+      case "members" -> showMembers();
+      default ->
+          link.await(GroupChanges.run(link.chat().groups(), order, this::group, Address::parse));
     }
+  }
+
+  private void showMembers() {
+    format.members(link.await(link.encrypted().members(group())).members()).forEach(this::say);
+    say(HistorySetting.state(link.await(link.chat().group(group())).hasHistory()));
   }
 
   private void create(ChatKind kind, String title) {

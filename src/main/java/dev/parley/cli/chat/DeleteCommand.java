@@ -15,11 +15,17 @@ final class DeleteCommand extends MessageCommand {
     super(
         chat,
         "Delete up to 16 messages for everybody: your own, or as an admin of a group anybody's.",
-        "Nodes delete your files, and keep the encrypted text until it expires.");
+        "Nodes delete your own, with their edits and files. Those of others are erased by the readers' clients.");
   }
 
   @Override
   Future<Sent> send(BlockingClient link) {
     return link.chat().delete(in.get(), ids.get().stream().map(id -> wholeId(link, id)).toList());
+  }
+
+  /** The delete of own messages names only their ids, so no warning about plain text is due. */
+  @Override
+  void print(Sent sent) {
+    chat.print(sent.receipt());
   }
 }

@@ -7,7 +7,6 @@ import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -23,9 +22,7 @@ final class EncryptionFormat {
 
   static String of(KeyStatus status) {
     if (status instanceof KeyStatus.Ready ready) {
-      return "Messages to you are encrypted. Your key is number "
-          + ready.epoch()
-          + ", published "
+      return "Messages to you are encrypted. Your key was published "
           + ChatFormat.date(ready.since())
           + '.';
     } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
@@ -47,9 +44,8 @@ final class EncryptionFormat {
   static JsonObject json(KeyStatus status) {
     JsonObject json = new JsonObject();
     if (status instanceof KeyStatus.Ready ready) {
-      return json.put("status", "ready")
-          .put("epoch", ready.epoch())
-          .put("since", ready.since().toEpochMilli());
+      return json.put("status", "ready").put("since", ready.since().toEpochMilli());
+
     } else if (status instanceof KeyStatus.Elsewhere elsewhere) {
       return json.put("status", "elsewhere").put("since", elsewhere.since().toEpochMilli());
     }
@@ -72,14 +68,14 @@ final class EncryptionFormat {
     return failure;
   }
 
-  /** Warnings about a sent message; empty if it was encrypted for exactly the right readers. */
+  /** Warnings about a sent message; empty if all its readers can decrypt it. */
   static List<String> remarks(Sent sent) {
     List<String> remarks = new ArrayList<>();
     if (!sent.isEncrypted()) {
       remarks.add("It is not encrypted: every node can read it.");
     }
     if (!sent.excluded().isEmpty()) {
-      remarks.add(list("Without a key, and so unable to read it: ", sent.excluded(), ""));
+      remarks.add(list("Without a key, and so unable to read it yet:  ", sent.excluded(), ""));
     }
     return remarks;
   }
@@ -89,12 +85,8 @@ final class EncryptionFormat {
     Protection protection = read.protection();
     if (protection instanceof Protection.Unreadable unreadable) {
       return "[" + unreadable.reason() + "]";
-    } else if (protection instanceof Protection.Encrypted encrypted) {
-      return (encrypted.toReplacedKey() ? " (for a key that you have replaced)" : "")
-          + list(" (also readable for ", encrypted.outsiders(), ")")
-          + list(" (not readable for ", encrypted.excluded(), ")");
     }
-    return read.message().kind() == ChatKind.CHANNEL ? "" : " (not encrypted)";
+    return protection instanceof Protection.None ? " (not encrypted)" : "";
   }
 
   private static String list(String begin, Collection<Address> users, String end) {
@@ -108,9 +100,7 @@ final class EncryptionFormat {
     if (protection instanceof Protection.Unreadable unreadable) {
       return json.put("encryption", "unreadable").put("reason", unreadable.reason().toString());
     } else if (protection instanceof Protection.Encrypted encrypted) {
-      json.put("encryption", "encrypted").put("to_replaced_key", encrypted.toReplacedKey());
-      return json.put("outsiders", list(encrypted.outsiders()))
-          .put("excluded", list(encrypted.excluded()));
+      return json.put("encryption", "encrypted").put("shared", encrypted.isShared());
     }
     return json.put("encryption", "none");
   }

@@ -22,11 +22,13 @@ final class EventJson {
 
   private EventJson() {}
 
-  /** Empty for an event that is not printed: each message is printed once, when it arrives. */
+  /** Empty for an event that is not printed. */
   static Optional<JsonObject> of(ChatEvent event, Address self) {
     JsonObject json = new JsonObject().put("cursor", event.cursor());
     if (event instanceof ChatEvent.Received it) {
       return Optional.of(message(json, it.message()));
+    } else if (event instanceof ChatEvent.Decrypted it) {
+      return Optional.of(json.put("event", "decrypted").mergeIn(ChatJson.message(it.message())));
     } else if (event instanceof ChatEvent.Changed it) {
       String type = it.change().content().type().name().toLowerCase(Locale.ROOT);
       return Optional.of(json.put("event", type).mergeIn(ChatJson.message(it.change())));

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat;
 
+import dev.parley.cli.chat.screen.HistorySetting;
 import dev.parley.cli.chat.screen.NewKeyCommands;
 import dev.parley.cli.link.LinkActions;
 import dev.parley.client.GroupClient;
@@ -7,7 +8,6 @@ import dev.parley.client.GroupClient.Undo;
 import dev.parley.client.MemberPage.Member;
 import dev.parley.client.Receipt;
 import dev.parley.client.chat.KeyChangeClient;
-import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -33,11 +33,6 @@ final class GroupCommand extends Command {
   private static final String GROUP = "GROUP";
   private static final String MEMBER = "MEMBER";
   private static final String YES = "Don't ask.";
-  private static final String TOO_LARGE =
-      "Groups of more than "
-          + EncryptedClient.MAX_MEMBERS
-          + " members are not encrypted: every node could read what is written from then on."
-          + " Do that?";
 
   private final ChatCommand chat;
 
@@ -46,6 +41,7 @@ final class GroupCommand extends Command {
     this.chat = chat;
     subcommand("add", Add::new);
     subcommand("create", Create::new);
+    subcommand("history", History::new);
     subcommand("leave", Leave::new);
     subcommand("link", () -> new LinkCommand(chat));
     subcommand("members", Members::new);
@@ -62,8 +58,9 @@ final class GroupCommand extends Command {
     private final Argument<List<Address>> members =
         parameters(MEMBER, Address.class, "The initial members.").optional();
     private final Argument<Boolean> channel =
-        flag("--channel", "A channel, in which only admins write.");
-    private final Argument<Boolean> yes = flag("--yes", YES);
+        flag("--channel", "A channel, in which only admins write and the others react.");
+    private final Argument<Boolean> history =
+        flag("--history", "New members see earlier messages.");
 
     Create() {
       super("Make a group; prints its chat id.");
@@ -72,13 +69,11 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        if (!yes.get() && !channel.get() && members.get().size() >= EncryptedClient.MAX_MEMBERS) {
-          chat.confirm(TOO_LARGE);
-        }
         ChatKind kind = channel.get() ? ChatKind.CHANNEL : ChatKind.GROUP;
         Map<Address, Role> roles = new LinkedHashMap<>();
         members.get().forEach(member -> roles.put(member, Role.MEMBER));
-        printChat(link.await(link.client().groups().create(kind, title.get(), roles)));
+        printChat(
+            link.await(link.client().groups().create(kind, title.get(), roles, history.get())));
       }
     }
   }
@@ -97,10 +92,6 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        if (!yes.get()
-            && link.await(link.encrypted().wouldEndEncryption(group.get(), member.get()))) {
-          chat.confirm(TOO_LARGE);
-        }
         Role role = admin.get() ? Role.ADMIN : Role.MEMBER;
         change(link, yes.get(), groups -> groups.add(group.get(), member.get(), role));
       }
@@ -144,7 +135,7 @@ final class GroupCommand extends Command {
 
     Renew() {
       super(
-          "Recreate a group with the same title, picture, timer, members and roles, and notify the old group.",
+          "Recreate a group with the same title, picture, timer, history setting, members and roles, and notify the old group.",
           "Use this if the creator's key was stolen, since nobody can remove the creator.",
           "Prints the new chat id.");
     }
@@ -152,7 +143,7 @@ final class GroupCommand extends Command {
     @Override
     public void run() {
       try (BlockingClient link = chat.open()) {
-        printChat(link.await(link.client().renewGroup(group.get(), Set.copyOf(without.get()))));
+        printChat(link.await(link.encrypted().renewGroup(group.get(), Set.copyOf(without.get()))));
       }
     }
   }
@@ -217,6 +208,38 @@ final class GroupCommand extends Command {
     }
   }
 
+  private final class History extends Command implements Runnable {
+
+    private final Argument<Hash> group = parameter(GROUP, Hash.class);
+    private final Argument<String> setting =
+        parameter("on|off", String.class, "Only admins can change it.").optional();
+
+    History() {
+      super(
+          "Show or set whether new members see earlier messages.",
+          "They never see what was written while it was off, nor disappearing messages.");
+    }
+
+    @Override
+    public void run() {
+      if (setting.get() != null && !List.of("on", "off").contains(setting.get())) {
+        throw wrongUsage("Give either on or off");
+      }
+      try (BlockingClient link = chat.open()) {
+        if (setting.get() != null) {
+          chat.print(
+              link.await(link.chat().setHistory(group.get(), HistorySetting.parse(setting.get()))));
+          return;
+        }
+        boolean isOn = link.await(link.chat().group(group.get())).hasHistory();
+        out()
+            .println(
+                chat.json() ? JsonObject.of("history", isOn).encode() : HistorySetting.state(isOn));
+        out().flush();
+      }
+    }
+  }
+
   private final class Leave extends Command implements Runnable {
 
     private final Argument<Hash> group = parameter(GROUP, Hash.class);
@@ -249,6 +272,9 @@ final class GroupCommand extends Command {
           members.forEach(member -> out().println(ChatJson.member(member).encode()));
         } else {
           new ChatFormat(link).members(members).forEach(out()::println);
+          err()
+              .println(
+                  HistorySetting.state(link.await(link.chat().group(group.get())).hasHistory()));
         }
         out().flush();
       }

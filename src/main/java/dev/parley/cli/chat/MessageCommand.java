@@ -25,6 +25,10 @@ abstract class MessageCommand extends Command implements Runnable {
 
   abstract Future<Sent> send(BlockingClient link);
 
+  void print(Sent sent) {
+    chat.print(sent);
+  }
+
   final Hash wholeId(BlockingClient link, String id) {
     return new MessageLookup(link, in.get()).wholeId(id);
   }
@@ -33,7 +37,7 @@ abstract class MessageCommand extends Command implements Runnable {
   @Override
   public void run() {
     try (BlockingClient link = chat.openWithHistory()) {
-      chat.print(link.await(send(link)));
+      print(link.await(send(link)));
     } catch (MissingKeysException | NoEncryptionException e) {
       throw EncryptionFormat.advise(e, null);
     }

@@ -5,7 +5,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.MissingKeysException;
 import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileUpload;
@@ -52,8 +51,7 @@ final class SendCommand extends Command implements Callable<Void> {
   private final Argument<Boolean> plain =
       flag(
           "--unencrypted",
-          "If it can't be encrypted for all its readers, send it so that every node can read it.",
-          "For a recipient who never had a key, this choice is remembered.");
+          "Send it so that every node can read it, for example to somebody who has no key.");
 
   SendCommand(ChatCommand chat) {
     super(
@@ -73,13 +71,13 @@ final class SendCommand extends Command implements Callable<Void> {
     try (BlockingClient link = uploads.isEmpty() ? chat.open() : chat.openForFiles()) {
       // The dialog's timer may be known only to the other devices.
       link.syncIfDue();
-      Fallback fallback = plain.get() ? Fallback.PLAIN_TEXT : Fallback.NONE;
       Hash replyTo =
           reply.get() == null ? null : new MessageLookup(link, to.get()).wholeId(reply.get());
       Outgoing message =
-          new Outgoing(words, replyTo, uploads, concern(), fallback)
+          new Outgoing(words, replyTo, uploads, concern())
               .withMarkup(markup.of(link, to.get(), words));
-      EncryptedClient.Sent sent = link.await(link.chat().send(to.get(), message));
+      EncryptedClient.Sent sent =
+          link.await(link.chat().send(to.get(), plain.get() ? message.unencrypted() : message));
       chat.print(sent);
       new ChatFormat(link).blocked(to.get(), "parley chat unblock").ifPresent(err()::println);
       if (replicated.get() && !sent.receipt().isReplicated()) {

@@ -114,7 +114,8 @@ public final class NextKeyFile {
     String store = name.toString().replaceFirst("\\.lock$", "");
     return Files.exists(directory.resolve(name))
         || Files.exists(file.resolveSibling(store + ".lock"))
-        || store.equals(file.getFileName() + ".groups");
+        || store.equals(file.getFileName() + ".groups")
+        || store.equals(file.getFileName() + ".e2ee.d");
   }
 
   private boolean isBeside(Path one) {

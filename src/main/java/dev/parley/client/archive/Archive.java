@@ -100,7 +100,7 @@ public final class Archive {
    * Adds the archive to what a device has. Nothing that the device has deleted comes back. If it is
    * interrupted, call it again. Create the {@code ChatClient} afterwards.
    *
-   * @param storage with a history. It gets the archive's secrets if it has none.
+   * @param storage with a history. It gets the archive's secret if it has none.
    * @throws ArchiveException if the storage belongs to another user
    * @throws IOException also if the history had no room for all messages
    */

@@ -13,7 +13,8 @@ public final class ArchiveException extends RuntimeException {
     NOT_AN_ARCHIVE,
     WRONG_PASSPHRASE,
     DAMAGED,
-    OTHER_USER
+    OTHER_USER,
+    EARLIER_VERSION
   }
 
   private final Reason reason;

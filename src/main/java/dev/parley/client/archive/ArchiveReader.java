@@ -5,6 +5,7 @@ import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
 import dev.parley.client.devices.MapEntry;
+import dev.parley.client.e2ee.StoredKeys;
 import dev.parley.client.e2ee.StoredKeys.Person;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
@@ -39,10 +40,14 @@ final class ArchiveReader {
 
     default void ops(Hash chat, List<MemberOp> ops) {}
 
+    default void keys(Hash chat, List<StoredKeys.Key> keys) {}
+
     default void messages(Conversation chat, List<ArchivedMessage> messages) {}
   }
 
   private record Raw(RecordKind kind, byte[] body) {}
+
+  private record Keys(Hash chat, List<StoredKeys.Key> items) {}
 
   private record Messages(Conversation chat, List<ArchivedMessage> items) {}
 
@@ -94,6 +99,10 @@ final class ArchiveReader {
           Messages some = Fields.parse(raw.body, this::messages);
           visitor.messages(some.chat, some.items);
         }
+        case KEYS -> {
+          Keys some = Fields.parse(raw.body, this::keys);
+          visitor.keys(some.chat, some.items);
+        }
         case PIECE -> countPiece(raw.body);
       }
       progress.accept(in.share());
@@ -113,11 +122,7 @@ final class ArchiveReader {
   private static Person person(JsonObject json) {
     Bytes blob = RecordJson.bytes(json, "blob");
     Fields.require(blob.length() <= Limits.BLOB_BYTES, "blob");
-    return new Person(
-        Fields.address(json, "address"),
-        blob,
-        Fields.time(json, "ts"),
-        json.getBoolean("had_key", false));
+    return new Person(Fields.address(json, "address"), blob, Fields.time(json, "ts"));
   }
 
   private ArchivedChat chat(JsonObject json) {
@@ -143,6 +148,12 @@ final class ArchiveReader {
         json,
         "ops",
         op -> RecordJson.readOp(op, chat, Fields.unsigned(op, Fields.address(op, "author"))));
+  }
+
+  private Keys keys(JsonObject json) {
+    return new Keys(
+        known(RecordJson.hash(json, "chat_id")).chat(),
+        Fields.list(json, "keys", ArchivedKey::read));
   }
 
   private Messages messages(JsonObject json) {

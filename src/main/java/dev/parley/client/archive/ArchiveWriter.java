@@ -9,7 +9,6 @@ import dev.parley.client.history.Kept;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.json.JsonObject;
@@ -48,7 +47,7 @@ final class ArchiveWriter {
     long nowMs = history.nowMs();
     write(
         RecordKind.ACCOUNT,
-        new ArchivedAccount(key, keys.chains(), List.of(), nowMs, history.fetchNotes().covered())
+        new ArchivedAccount(key, keys.secret(), List.of(), nowMs, history.fetchNotes().covered())
             .toJson());
     for (List<MapEntry> entries : MapEntry.inMessages(storage.shared().entries())) {
       write(RecordKind.MAP, MapEntry.encode(entries).view());
@@ -67,21 +66,14 @@ final class ArchiveWriter {
   }
 
   private void writeChat(Conversation line, boolean isAccepted) throws IOException {
-    boolean plain = line.peer() != null && keys.allowsPlain(line.peer());
-    write(
-        RecordKind.CHAT,
-        new ArchivedChat(line, plain, keys.givenKeys(line.chat())).toJson(isAccepted));
+    write(RecordKind.CHAT, new ArchivedChat(line).toJson(isAccepted));
     String start = "{\"chat_id\":\"" + line.chat().toHex() + "\",";
     List<MemberOp> ops = line.peer() == null ? storage.groups().ops(line.chat()) : List.of();
     writeList(RecordKind.OPS, start + "\"ops\":[", ops, ArchiveWriter::op);
-    GroupState group = ops.isEmpty() ? null : GroupState.of(ops);
+    writeList(RecordKind.KEYS, start + "\"keys\":[", keys.keys(line.chat()), ArchivedKey::toJson);
     for (List<Kept> stored : history.whole().lasting(line.chat())) {
       List<Kept> part = storage.withoutDeleted(line.recipient(), stored);
-      writeList(
-          RecordKind.MESSAGES,
-          start + "\"messages\":[",
-          part,
-          kept -> ArchivedMessage.toJson(kept, group));
+      writeList(RecordKind.MESSAGES, start + "\"messages\":[", part, ArchivedMessage::toJson);
       messages += part.stream().filter(kept -> kept.posted().isText()).count();
     }
   }
@@ -90,8 +82,7 @@ final class ArchiveWriter {
     return new JsonObject()
         .put("address", person.address().toString())
         .put("blob", RecordJson.base64(person.blob()))
-        .put("ts", person.ts())
-        .put("had_key", person.hadKey());
+        .put("ts", person.ts());
   }
 
   private static JsonObject op(MemberOp op) {

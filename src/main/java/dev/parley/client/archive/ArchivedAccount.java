@@ -1,13 +1,11 @@
 package dev.parley.client.archive;
 
 import dev.parley.client.RecordJson;
-import dev.parley.client.e2ee.StoredKeys.Chain;
 import dev.parley.client.history.FetchNotes;
 import dev.parley.client.history.FetchProgress.Period;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.Hlc;
-import io.vertx.core.json.JsonArray;
+import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -16,21 +14,24 @@ import java.util.List;
 /**
  * The first record of an archive.
  *
+ * @param secret null if the device had none
  * @param former the addresses that the user had before
  * @param covered the periods of which the device had all messages
  */
 record ArchivedAccount(
-    SigningKey key, List<Chain> secrets, List<Address> former, long savedMs, List<Period> covered) {
+    SigningKey key, Bytes secret, List<Address> former, long savedMs, List<Period> covered) {
 
-  private static final int MAX_CHAINS = 64;
-  private static final int MAX_EPOCHS = 1_000;
   private static final int MAX_FORMER = 256;
-  private static final long LAST_EPOCH = 0xffff_ffffL;
 
   static ArchivedAccount read(JsonObject json) {
+    if (json.containsKey("secrets")) {
+      throw new ArchiveException(
+          ArchiveException.Reason.EARLIER_VERSION,
+          "the archive is from an earlier version, and cannot be restored");
+    }
     return new ArchivedAccount(
         SigningKey.of(RecordJson.hash(json, "key").toArray()),
-        Fields.list(json, "secrets", MAX_CHAINS, ArchivedAccount::readChain),
+        json.containsKey("secret") ? RecordJson.hash(json, "secret") : null,
         Fields.addresses(json, "former", MAX_FORMER),
         Fields.time(json, "saved"),
         Fields.list(json, "covered", FetchNotes.MAX_PERIODS, ArchivedAccount::readPeriod));
@@ -42,26 +43,9 @@ record ArchivedAccount(
         Instant.ofEpochMilli(Fields.time(json, "to")));
   }
 
-  private static Chain readChain(JsonObject json) {
-    long epoch = Fields.integer(json.getValue("epoch"), LAST_EPOCH, "epoch");
-    long latest = Fields.integer(json.getValue("latest"), LAST_EPOCH, "latest");
-    List<Long> announced =
-        Fields.items(json, "announced", MAX_EPOCHS)
-            .map(time -> Fields.integer(time, Hlc.MAX_PHYSICAL_MS, "announced"))
-            .toList();
-    Fields.require(epoch > 0 && latest == epoch + announced.size(), "epoch");
-    return new Chain(
-        epoch,
-        RecordJson.hash(json, "secret"),
-        announced,
-        json.containsKey("replaced") ? Fields.time(json, "replaced") : 0);
-  }
-
   JsonObject toJson() {
-    List<Chain> newest = secrets.subList(Math.max(0, secrets.size() - MAX_CHAINS), secrets.size());
-    return new JsonObject()
-        .put("key", HexFormat.of().formatHex(key.privateKey()))
-        .put("secrets", Fields.array(newest, ArchivedAccount::toJson))
+    JsonObject json = JsonObject.of("key", HexFormat.of().formatHex(key.privateKey()));
+    return (secret == null ? json : json.put("secret", secret.toHex()))
         .put("former", Fields.array(former, Address::toString))
         .put("saved", savedMs)
         .put(
@@ -71,16 +55,6 @@ record ArchivedAccount(
                 one ->
                     JsonObject.of(
                         "from", one.from().toEpochMilli(), "to", one.to().toEpochMilli())));
-  }
-
-  private static JsonObject toJson(Chain chain) {
-    JsonObject json =
-        new JsonObject()
-            .put("epoch", chain.epoch())
-            .put("secret", chain.secret().toHex())
-            .put("latest", chain.epoch() + chain.announced().size())
-            .put("announced", new JsonArray(chain.announced()));
-    return chain.replacedMs() == 0 ? json : json.put("replaced", chain.replacedMs());
   }
 
   /** The user's present address for a former one. Other addresses stay. */

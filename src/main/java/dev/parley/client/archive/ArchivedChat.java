@@ -3,7 +3,6 @@ package dev.parley.client.archive;
 import dev.parley.base.Malformed;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
-import dev.parley.client.e2ee.StoredKeys.GivenKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -12,19 +11,16 @@ import dev.parley.protocol.Ids;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The record of a chat.
  *
  * @param line a dialog of a former key has the id of the present key's here, as after a lock-out
- * @param plain whether the user has agreed to write without encryption
  */
-record ArchivedChat(Conversation line, boolean plain, List<GivenKey> keys) {
+record ArchivedChat(Conversation line) {
 
-  static final int MAX_READERS = 256;
-  private static final int MAX_GIVEN = 2_048;
+  private static final int MAX_READERS = 256;
 
   static ArchivedChat read(JsonObject json, ArchivedAccount account) {
     Hash id = RecordJson.hash(json, "chat_id");
@@ -52,13 +48,7 @@ record ArchivedChat(Conversation line, boolean plain, List<GivenKey> keys) {
             0,
             false,
             position,
-            readOf(peer, json)),
-        json.getBoolean("plain", false),
-        Fields.list(
-            json,
-            "keys",
-            MAX_GIVEN,
-            one -> new GivenKey(RecordJson.hash(one, "key"), Fields.time(one, "until"))));
+            readOf(peer, json)));
   }
 
   private static ReadPosition readOf(Address user, JsonObject json) {
@@ -86,11 +76,6 @@ record ArchivedChat(Conversation line, boolean plain, List<GivenKey> keys) {
     }
     return json.put("accepted", isAccepted)
         .put("read_position", Long.toString(line.readPosition()))
-        .put("reads", reads)
-        .put("plain", plain)
-        .put(
-            "keys",
-            Fields.array(
-                keys, one -> JsonObject.of("key", one.key().toHex(), "until", one.untilMs())));
+        .put("reads", reads);
   }
 }

@@ -10,29 +10,18 @@ import dev.parley.client.history.Kept;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Utf8;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * A decrypted message in an archive.
  *
- * @param readers the users in its slots; empty if the archive does not name them
  * @param deletedBy null unless it is erased
  */
-record ArchivedMessage(
-    Message message,
-    boolean isEncrypted,
-    List<Address> readers,
-    boolean oldKey,
-    Address deletedBy) {
+record ArchivedMessage(Message message, boolean isEncrypted, boolean isShared, Address deletedBy) {
 
   static ArchivedMessage read(JsonObject json, Conversation chat, ArchivedAccount account) {
     int type = (int) Fields.integer(json.getValue("msg_type"), 255, "msg_type");
@@ -63,23 +52,16 @@ record ArchivedMessage(
             type,
             text,
             control,
-            Directive.NONE,
+            Directive.until(json.containsKey("until") ? Fields.time(json, "until") : 0),
             Fields.unsigned(json, author)),
         json.getBoolean("encrypted", false),
-        Fields.addresses(json, "readers", ArchivedChat.MAX_READERS),
-        json.getBoolean("old_key", false),
+        json.getBoolean("shared", false),
         deletedBy);
   }
 
-  /**
-   * @param group null in a dialog, and if its ops are unknown
-   */
-  Kept toKept(GroupState group, long nowMs) {
-    Set<Address> outsiders = new TreeSet<>(readers);
-    outsiders.removeIf(
-        user -> group == null || group.membership(user).roleAt(message.hlc()) != null);
+  Kept toKept(long nowMs) {
     Protection protection =
-        isEncrypted ? new Protection.Encrypted(outsiders, Set.of(), oldKey) : new Protection.None();
+        isEncrypted ? new Protection.Encrypted(isShared) : new Protection.None();
     Kept kept = Kept.of(new ReadMessage(message, message, protection), nowMs);
     return deletedBy == null
         ? kept
@@ -87,7 +69,10 @@ record ArchivedMessage(
             new Posted.Erased(false, deletedBy.equals(message.author()) ? null : deletedBy, 0));
   }
 
-  static JsonObject toJson(Kept kept, GroupState group) {
+  /**
+   * An archive has no {@code erases}, so such a delete becomes an encrypted one, which counts too.
+   */
+  static JsonObject toJson(Kept kept) {
     Message message = kept.read().message();
     Posted posted = kept.posted();
     JsonObject json =
@@ -99,14 +84,12 @@ record ArchivedMessage(
             .put("msg_type", message.type())
             .put("text", message.text())
             .put("control", RecordJson.base64(message.control()))
-            .put("encrypted", posted.isEncrypted());
-    if (kept.read().protection() instanceof Protection.Encrypted how) {
-      if (how.toReplacedKey()) {
-        json.put("old_key", true);
-      }
-      if (group != null && !(how.outsiders().isEmpty() && how.excluded().isEmpty())) {
-        json.put("readers", Fields.array(readers(how, group, message.hlc()), Address::toString));
-      }
+            .put("encrypted", posted.isEncrypted() || posted.erases());
+    if (posted.isShared()) {
+      json.put("shared", true);
+    }
+    if (message.directive().until() != 0) {
+      json.put("until", message.directive().until());
     }
     if (posted.erased() != null) {
       json.put(
@@ -114,18 +97,5 @@ record ArchivedMessage(
           Objects.requireNonNullElse(posted.erased().admin(), message.author()).toString());
     }
     return json;
-  }
-
-  /** The history keeps only how the readers differ from the members. */
-  private static List<Address> readers(Protection.Encrypted how, GroupState group, long hlc) {
-    Stream<Address> members =
-        group.users().keySet().stream()
-            .filter(
-                user ->
-                    group.membership(user).roleAt(hlc) != null && !how.excluded().contains(user));
-    return Stream.concat(how.outsiders().stream(), members)
-        .distinct()
-        .limit(ArchivedChat.MAX_READERS)
-        .toList();
   }
 }

@@ -46,7 +46,9 @@ final class Merge implements ArchiveReader.Visitor {
    * It reads twice: messages may come in any order, and a history takes no edit before its text.
    */
   void run(Archive archive, ArchivedAccount account, DoubleConsumer progress) throws IOException {
-    keys.addChains(account.secrets());
+    if (account.secret() != null) {
+      keys.addSecret(account.secret());
+    }
     archive.read(this, share -> progress.accept(share / 2));
     texts.flush();
     MessageMerge changes = new MessageMerge(storage, Merge::needsTarget);
@@ -81,11 +83,11 @@ final class Merge implements ArchiveReader.Visitor {
   public void chat(ArchivedChat chat) {
     Conversation line = chat.line();
     chats.put(line.chat(), line);
-    keys.addGivenKeys(
-        line.chat(), chat.keys().stream().filter(key -> key.untilMs() > history.nowMs()).toList());
-    if (chat.plain() && line.peer() != null) {
-      keys.allowPlain(line.peer());
-    }
+  }
+
+  @Override
+  public void keys(Hash chat, List<StoredKeys.Key> some) {
+    keys.addKeys(chat, some);
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.history.Kept;
-import dev.parley.protocol.GroupState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,16 +40,16 @@ final class MessageMerge implements ArchiveReader.Visitor {
     for (ArchivedMessage one : messages) {
       if (wanted.test(Content.Type.of(one.message().type()))) {
         batch.add(one);
-        bytes += OVERHEAD_BYTES + 3L * one.message().contentBytes() + 64L * one.readers().size();
+        bytes += OVERHEAD_BYTES + 3L * one.message().contentBytes();
       }
     }
   }
 
   void flush() {
     if (!batch.isEmpty()) {
-      GroupState group = storage.groups().state(chat.chat());
+
       long nowMs = storage.history().nowMs();
-      List<Kept> all = batch.stream().map(one -> one.toKept(group, nowMs)).toList();
+      List<Kept> all = batch.stream().map(one -> one.toKept(nowMs)).toList();
       isComplete &=
           storage.history().whole().add(chat.chat(), storage.withoutDeleted(chat.recipient(), all));
       batch.clear();

@@ -11,7 +11,8 @@ enum RecordKind {
   CHAT,
   OPS,
   MESSAGES,
-  PIECE;
+  PIECE,
+  KEYS;
 
   /** The length of a record's kind and length. */
   static final int HEAD_BYTES = 5;

@@ -8,8 +8,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.HeldSecrets;
-import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.history.Backlog;
@@ -63,7 +61,6 @@ final class Backfill {
   private final Queue<Job> jobs =
       new PriorityQueue<>(Comparator.comparing((Job job) -> job.range().before()).reversed());
 
-  private HeldSecrets secrets;
   private long listedMs;
   private boolean isListCut;
 
@@ -170,8 +167,8 @@ final class Backfill {
   }
 
   private FetchProgress plan(Predicate<Recipient> selected) {
-    secrets = client.secrets();
-    Map<Hash, Backlog> plans = history.fetchNotes().plan(accepted, secrets.firstEpoch(), listedMs);
+
+    Map<Hash, Backlog> plans = history.fetchNotes().plan(accepted, listedMs);
     accepted.stream()
         .filter(line -> selected.test(line.recipient()) && !plans.get(line.chat()).isDone())
         .forEach(line -> jobs.add(new Job(line, plans.get(line.chat()))));
@@ -192,11 +189,8 @@ final class Backfill {
         .messages(with, filter)
         .compose(
             page ->
-                openWaiting(with, page.messages())
-                    .compose(
-                        messages ->
-                            learnNames(job, messages)
-                                .compose(done -> plain.compute(() -> store(job, page, messages)))))
+                learnNames(job, page.messages())
+                    .compose(done -> plain.compute(() -> store(job, page, page.messages()))))
         .transform(
             stored ->
                 stored.succeeded()
@@ -215,27 +209,6 @@ final class Backfill {
     return Retries.isTemporary(cause)
         || cause instanceof UncheckedIOException
         || cause instanceof ClosedException;
-  }
-
-  /** One call looks up only a few of the keys that are in earlier messages. */
-  private Future<List<ReadMessage>> openWaiting(Recipient with, List<ReadMessage> messages) {
-    long waiting = countWaiting(messages);
-    return waiting == 0
-        ? Future.succeededFuture(messages)
-        : client
-            .open(with, messages.stream().map(ReadMessage::record).toList())
-            .compose(
-                again ->
-                    countWaiting(again) < waiting
-                        ? openWaiting(with, again)
-                        : Future.succeededFuture(again));
-  }
-
-  private static long countWaiting(List<ReadMessage> messages) {
-    return messages.stream()
-        .map(ReadMessage::protection)
-        .filter(new Protection.Unreadable(Protection.Reason.WAITING)::equals)
-        .count();
   }
 
   /** An export and an archive take the names from the device. */
@@ -306,15 +279,7 @@ final class Backfill {
   private Future<FetchProgress> finish() {
     return status()
         .map(ReadReceipt::keptBy)
-        .compose(
-            kept ->
-                plain
-                    .compute(() -> noteCovered(kept))
-                    .compose(
-                        now ->
-                            new Forgetting(client, chat.storage(), secrets, kept)
-                                .run(accepted, requests)
-                                .map(now)));
+        .compose(kept -> plain.compute(() -> noteCovered(kept)));
   }
 
   private FetchProgress noteCovered(Duration kept) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  */
 public final class BackgroundFetch {
 
-  /** Events bring the new messages. A run also finds late ones, and forgets old secrets. */
+  /** Events bring the new messages. A run also finds late ones, and those whose key has come. */
   private static final long REPEAT_MS = Duration.ofHours(6).toMillis();
 
   private static final long RETRY_MS = Duration.ofMinutes(1).toMillis();

@@ -50,11 +50,14 @@ record Blocking(Address self, Set<Address> users, SharedSettings settings) {
   }
 
   /**
-   * A change of members stays visible, since it decides who can read, and so does a new timer. A
-   * new title is only text.
+   * A change of members stays visible, since it decides who can read, and so does a new timer or
+   * history setting. A new title is only text.
    */
   boolean hides(MemberOp op) {
-    return op.type() == OpType.SET_TITLE && !op.terms().has(Term.TIMER) && hides(op.author());
+    return op.type() == OpType.SET_TITLE
+        && !op.terms().has(Term.TIMER)
+        && !op.terms().has(Term.HISTORY)
+        && hides(op.author());
   }
 
   /**

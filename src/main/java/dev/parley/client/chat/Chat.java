@@ -1,11 +1,9 @@
 package dev.parley.client.chat;
 
-import dev.parley.base.BoundedMap;
 import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.KeyRequest;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
@@ -22,14 +20,12 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** The state of one conversation: its position in the list, and its loaded messages. */
 public final class Chat {
 
   static final int MAX_ENTRIES = 5_000;
-  private static final int MAX_REQUESTS = 16;
 
   final Recipient recipient;
 
@@ -46,14 +42,14 @@ public final class Chat {
   /** The members of a group and their roles. */
   Map<Address, Role> members = Map.of();
 
+  /** Whether new members of a group see earlier messages. */
+  boolean hasHistory;
+
   /** When the user joined a group; 0 until it was opened, and in a dialog. */
   long joined;
 
   /** The latest changes of a group, oldest first. */
   List<GroupUpdate> updates = List.of();
-
-  /** The latest key request of each member. */
-  final Map<Address, ChatMessage> keyRequests = new BoundedMap<>(MAX_REQUESTS);
 
   /** The title of a group, as its admin wrote it; empty in a dialog. */
   String title = "";
@@ -138,6 +134,11 @@ public final class Chat {
     return changes.pendingTimer().orElse(timer);
   }
 
+  /** Whether new members of a group see earlier messages; false until it was opened. */
+  public boolean hasHistory() {
+    return hasHistory;
+  }
+
   /** When the next loaded message disappears. Call {@link ChatModel#removeDisappeared} then. */
   public Optional<Instant> nextDisappearance() {
     return changes.nextDisappearance();
@@ -184,11 +185,6 @@ public final class Chat {
   /** Whether this message was the first unread one when the user opened the conversation. */
   public boolean isFirstNew(Entry entry) {
     return firstNew != null && firstNew.compareTo(entry) == 0;
-  }
-
-  /** Whether the user can't read a message that was written before they joined the group. */
-  public boolean isFromBeforeJoining(Entry entry) {
-    return entry.isLockedAndBefore(joined);
   }
 
   /** Whether a text is missing before a message, and no earlier message names the same one. */
@@ -238,7 +234,7 @@ public final class Chat {
   void unload() {
     entries.removeIf(entry -> !entry.isPending());
     updates = List.of();
-    keyRequests.clear();
+
     earlier = null;
     loaded = false;
     changes.setFacts(null);
@@ -308,30 +304,6 @@ public final class Chat {
     return entry;
   }
 
-  /** Remembers a key request, unless the user wrote it. */
-  void noteRequest(ChatMessage message) {
-    if (message.content() instanceof Content.AsksForKeys && !message.own()) {
-      keyRequests.merge(
-          message.author(), message, (one, other) -> one.hlc() > other.hlc() ? one : other);
-    }
-  }
-
-  /** The users who have asked for keys. */
-  public Set<Address> askers() {
-    return Set.copyOf(keyRequests.keySet());
-  }
-
-  public Optional<KeyRequest> keyRequest(Address asker) {
-    return Optional.ofNullable(keyRequests.get(asker))
-        .map(ChatMessage::read)
-        .flatMap(KeyRequest::of);
-  }
-
-  /** Forgets a request for keys once it is answered. */
-  public void removeKeyRequest(Address asker) {
-    keyRequests.remove(asker);
-  }
-
   public boolean isChannel() {
     return kind == ChatKind.CHANNEL;
   }
@@ -357,11 +329,6 @@ public final class Chat {
         .filter(entry -> !entry.author().equals(self))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Whether any message is waiting for a key that another message may contain. */
-  boolean waitsForKey() {
-    return entries.stream().anyMatch(Entry::waitsForKey);
   }
 
   /** The loaded messages whose key is missing. */

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,6 +62,9 @@ import org.slf4j.LoggerFactory;
 @Stable
 public final class ChatClient {
 
+  /** How long {@link #close} waits for the exchange of keys. */
+  private static final long SETTLE_SECONDS = 10;
+
   private final EncryptedClient client;
   private final ChatStorage storage;
   private final FileClient files;
@@ -73,7 +77,12 @@ public final class ChatClient {
   private final KnownNodes nodes;
 
   private ChatClient(ParleyClient plain, ChatStorage storage) {
-    this.client = EncryptedClient.of(plain, storage.keys(), storage.groups());
+    this.client =
+        EncryptedClient.of(
+            plain,
+            storage.keys(),
+            storage.groups(),
+            (encrypted, chat) -> ChatReader.isAccepted(encrypted, storage.shared(), chat));
     this.storage = storage;
     this.reader = new ChatReader(client, storage);
     this.files = FileClient.of(client, storage.uploads());
@@ -148,8 +157,9 @@ public final class ChatClient {
    * Sends a text, files or both. To keep the order of messages, wait for each before the next. The
    * message gets the chat's {@link #timer}.
    *
-   * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
-   *     with {@link MissingKeysException} if this device lacks the user's keys
+   * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key (see
+   *     {@link Outgoing#unencrypted}), and with {@link MissingKeysException} if this device lacks
+   *     the user's keys
    */
   public Future<Sent> send(Recipient to, Outgoing message) {
     return writer.send(to, message).map(ChatWriter.Written::sent);
@@ -172,8 +182,8 @@ public final class ChatClient {
   }
 
   /**
-   * Deletes up to 16 messages for everybody: the user's own, or as an admin anybody's. Clients
-   * erase them; nodes keep the encrypted text until it expires. The user's own files are withdrawn.
+   * Deletes up to 16 messages for everybody: the user's own, or as an admin anybody's. Nodes delete
+   * the user's own, with their edits and files. Those of others are erased by clients.
    */
   public Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
     return writer.delete(chat, ids);
@@ -213,15 +223,23 @@ public final class ChatClient {
     return writer.setTimer(chat, timer);
   }
 
+  /**
+   * Sets whether new members of a group or channel see earlier messages. It is for admins, and
+   * opens neither what was written while it was off, nor disappearing messages.
+   */
+  public Future<Receipt> setHistory(Hash group, boolean isOn) {
+    return groups().setHistory(group, isOn);
+  }
+
   /** The time after which new messages in a chat disappear; zero for never. It asks the node. */
   public Future<Duration> timer(Recipient chat) {
     return writer.timer(chat);
   }
 
   /**
-   * The texts and files that others write to the user from now on, in all chats. Unreadable
-   * messages are left out, and so is one that cannot be processed. The log warns of the latter, and
-   * of each outage. Use {@link #events} to see these too, or to resume after a restart.
+   * The texts and files that others write to the user from now on, in all chats. An undecrypted
+   * message comes when its key does. One that cannot be processed is left out. The log warns of
+   * that, and of each outage. Use {@link #events} to see these too, or to resume after a restart.
    */
   public ReadStream<ChatMessage> incoming() {
     ChatFeed feed = new ChatFeed(client, reader);
@@ -326,8 +344,7 @@ public final class ChatClient {
 
   /**
    * Fetches all messages of the accepted chats into the history, the newest first. The next call
-   * goes on where one has ended. When all is fetched, the device forgets the secrets that were
-   * replaced more than 38 days ago: from then on, use these keys only with this history.
+   * goes on where one has ended.
    *
    * @param progress is called after each page, and must not block
    */
@@ -467,11 +484,16 @@ public final class ChatClient {
     return reader.blocking().map(Blocking::users);
   }
 
-  /** Closes the client's connections, and ends its streams. */
+  /**
+   * Answers the key requests that the client has seen and asks for the keys that it has missed; see
+   * {@link EncryptedClient#settleKeys}. Then it closes the client's connections, and ends its
+   * streams.
+   */
   public Future<Void> close() {
-    return nodes == null
-        ? client.plain().close()
-        : nodes.saveWrites().compose(saved -> client.plain().close());
+    Future<?> settled = client.settleKeys();
+    return (settled.isComplete() ? settled : settled.timeout(SETTLE_SECONDS, TimeUnit.SECONDS))
+        .transform(done -> nodes == null ? Future.succeededFuture() : nodes.saveWrites().mapEmpty())
+        .compose(saved -> client.plain().close());
   }
 
   ChatStorage storage() {

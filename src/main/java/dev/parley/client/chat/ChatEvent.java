@@ -17,6 +17,9 @@ public sealed interface ChatEvent {
   /** A message that was unreadable when it was {@link Received}, now that its key has arrived. */
   record Decrypted(String cursor, ChatMessage message) implements ChatEvent {}
 
+  /** Keys have arrived that messages of a chat were waiting for. List these messages again. */
+  record KeysArrived(String cursor, Recipient chat) implements ChatEvent {}
+
   /**
    * A reaction, an edit, a delete, or the new timer of a dialog: see {@code change.content()}. It
    * counts, or its target is unknown here and it may count. Changes can arrive in any order; {@link

@@ -12,32 +12,31 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
-import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Turns the events of one stream into {@link ChatEvent}s, one event after the other. */
 final class ChatFeed {
 
-  private static final int MAX_WAITING = 16;
+  private static final int MAX_WAITING = 256;
   private static final int MAX_CHATS = 1_024;
-  private static final int MAX_PAGES = 40;
-  private static final int PAGE = 500;
+
   private static final long CHECKPOINT_MS = Duration.ofMinutes(5).toMillis();
-  private static final Protection WAITING = new Protection.Unreadable(Protection.Reason.WAITING);
 
   private final EncryptedClient client;
   private final ChatReader reader;
   private final Address self;
 
-  /** The messages whose key may be in a later message of their author, oldest first. */
+  /** The messages whose key is missing, oldest first. */
   private final Deque<ChatMessage> waiting = new ArrayDeque<>();
 
   /** Whether the user has accepted a group to which a blocked user has added them. */
@@ -54,11 +53,15 @@ final class ChatFeed {
 
   private long lastEventMs;
 
+  /** The highest number in {@link EncryptedClient#keyArrivals} that was told. */
+  private long lastKeyArrival;
+
   ChatFeed(EncryptedClient client, ChatReader reader) {
     this.client = client;
     this.reader = reader;
     this.self = client.plain().address();
     this.lastEventMs = client.plain().nowMs();
+    this.lastKeyArrival = client.keyArrivals().values().stream().reduce(0L, Math::max);
   }
 
   /** Fails if the client is closed, or if the same event must be applied again later. */
@@ -74,7 +77,8 @@ final class ChatFeed {
                         hidden ->
                             hidden
                                 ? Future.succeededFuture(List.<ChatEvent>of())
-                                : convert(event, blocking)))
+                                : convert(event, blocking))
+                    .compose(events -> withDecrypted(events, event, blocking)))
         .compose(events -> processed(event, events), failure -> failed(event, failure))
         .map(events -> orCheckpoint(events, event.cursor()));
   }
@@ -212,26 +216,13 @@ final class ChatFeed {
     Boolean known = accepted.get(chat);
     return known != null
         ? Future.succeededFuture(known)
-        : isListed(chat, null, MAX_PAGES).andThen(listed -> accepted.put(chat, listed.result()));
-  }
-
-  private Future<Boolean> isListed(Recipient chat, String after, int pages) {
-    return client
-        .plain()
-        .conversations(InboxFilter.ACCEPTED, PAGE, after)
-        .compose(
-            page -> {
-              boolean found =
-                  page.conversations().stream()
-                      .anyMatch(line -> line.accepted() && line.recipient().equals(chat));
-              return found || page.next() == null || pages == 1
-                  ? Future.succeededFuture(found)
-                  : isListed(chat, page.next(), pages - 1);
-            });
+        : client.isListedAsAccepted(chat).andThen(listed -> accepted.put(chat, listed.result()));
   }
 
   private Future<List<ChatEvent>> convert(LiveEvent event, Blocking blocking) {
-    if (event instanceof NewMessage arrived) {
+    if (event instanceof NewMessage arrived && arrived.message().directive().isAddressed()) {
+      return Future.succeededFuture(List.of());
+    } else if (event instanceof NewMessage arrived) {
       return client
           .open(arrived.chat(), List.of(arrived.message()))
           .compose(
@@ -254,8 +245,7 @@ final class ChatFeed {
             shown ->
                 shown.isEmpty()
                     ? Future.succeededFuture(List.of())
-                    : withQuote(shown.get(0))
-                        .compose(message -> received(arrived.cursor(), message, blocking)));
+                    : withQuote(shown.get(0)).map(message -> received(arrived.cursor(), message)));
   }
 
   private Future<ChatMessage> withQuote(ChatMessage message) {
@@ -264,35 +254,57 @@ final class ChatFeed {
         : Future.succeededFuture(message);
   }
 
-  private Future<List<ChatEvent>> received(String cursor, ChatMessage message, Blocking blocking) {
+  private List<ChatEvent> received(String cursor, ChatMessage message) {
     List<ChatEvent> events = new ArrayList<>();
     if (isChange(message)) {
       addChange(message, cursor, events);
-    } else if (!message.isShown()) {
+    } else if (!message.isShown() && !message.read().awaitsKey()) {
       events.add(new ChatEvent.Control(cursor, message));
-    } else if (!message.state().hasDisappeared()) {
+    } else if (message.isShown() && !message.state().hasDisappeared()) {
       events.add(new ChatEvent.Received(cursor, message));
     }
-    List<Message> retried =
-        waiting.stream()
-            .filter(
-                earlier ->
-                    earlier.chat().equals(message.chat())
-                        && earlier.author().equals(message.author()))
-            .map(earlier -> earlier.read().record())
-            .toList();
-    return openAgain(message.chat(), retried, blocking)
-        .map(
-            again -> {
-              again.forEach(earlier -> stopWaiting(earlier, cursor, events));
-              if (message.protection().equals(WAITING)) {
-                waiting.add(message);
-                if (waiting.size() > MAX_WAITING) {
-                  waiting.remove();
-                }
-              }
-              return events;
-            });
+    if (message.read().awaitsKey()) {
+      await(message);
+    }
+    return events;
+  }
+
+  /** Above the limit, the author with the most waiting messages loses the oldest. */
+  private void await(ChatMessage message) {
+    waiting.add(message);
+    if (waiting.size() > MAX_WAITING) {
+      waiting.stream().collect(Collectors.groupingBy(ChatMessage::author)).values().stream()
+          .max(Comparator.comparingInt(List::size))
+          .ifPresent(most -> waiting.remove(most.get(0)));
+    }
+  }
+
+  /** Puts first what the keys that have arrived since the last event decrypt. */
+  private Future<List<ChatEvent>> withDecrypted(
+      List<ChatEvent> later, LiveEvent event, Blocking blocking) {
+    Map<Recipient, Long> arrivals =
+        event instanceof LiveEvent.Interrupted ? Map.of() : client.keyArrivals();
+    List<Recipient> chats =
+        arrivals.keySet().stream().filter(chat -> arrivals.get(chat) > lastKeyArrival).toList();
+    List<ChatMessage> opened = new ArrayList<>();
+    Future<?> done = Future.succeededFuture();
+    for (Recipient chat : chats) {
+      List<Message> records =
+          waiting.stream()
+              .filter(one -> one.chat().equals(chat))
+              .map(one -> one.read().record())
+              .toList();
+      done = done.compose(before -> openAgain(chat, records, blocking)).map(opened::addAll);
+    }
+    return done.map(
+        all -> {
+          lastKeyArrival = arrivals.values().stream().reduce(lastKeyArrival, Math::max);
+          List<ChatEvent> events = new ArrayList<>();
+          opened.forEach(earlier -> stopWaiting(earlier, event.cursor(), events));
+          chats.forEach(chat -> events.add(new ChatEvent.KeysArrived(event.cursor(), chat)));
+          events.addAll(later);
+          return events;
+        });
   }
 
   private static boolean isChange(ChatMessage message) {
@@ -323,12 +335,14 @@ final class ChatFeed {
   }
 
   private void stopWaiting(ChatMessage earlier, String cursor, List<ChatEvent> events) {
-    if (earlier.protection().equals(WAITING)) {
+    if (earlier.read().awaitsKey()) {
       return;
     }
     waiting.removeIf(one -> one.id().equals(earlier.id()));
     if (isChange(earlier)) {
       addChange(earlier, cursor, events);
+    } else if (!earlier.isShown()) {
+      events.add(new ChatEvent.Control(cursor, earlier));
     } else if (earlier.isShown()
         && earlier.protection() instanceof Protection.Encrypted
         && !earlier.state().hasDisappeared()) {

@@ -82,6 +82,9 @@ public final class ChatModel {
     /** A message was sent, but these members have no key and cannot read it. */
     default void excluded(List<Address> members) {}
 
+    /** The messages of a dialog wait until its peer has a key for encrypted messages. */
+    default void waitsForKey(Chat dialog) {}
+
     /** A message was not sent, and is not tried again. */
     default void refused(Chat chat, Outgoing message, Throwable failure) {}
 
@@ -168,9 +171,14 @@ public final class ChatModel {
     if (connection != Connection.NOT_INVITED) {
       loader.askStatus();
       client.devices().tick();
-      outbox.sendNext();
-      uploads.sendNext();
+      sendWaiting();
     }
+  }
+
+  /** Tries again to send what waits for a connection, or for the key of a peer. */
+  void sendWaiting() {
+    outbox.retry();
+    uploads.retry();
   }
 
   /** Removes the messages whose timer has run out, from the chats and from the history. */
@@ -277,10 +285,12 @@ public final class ChatModel {
     return (bytes > SMALL_FILES_BYTES ? uploads : outbox).send(chat, message);
   }
 
-  /** Cancels the messages with files that wait to be sent in a chat; false if there are none. */
-  public boolean cancelUploads(Chat chat) {
-    boolean small = outbox.cancelUploads(chat);
-    return uploads.cancelUploads(chat) || small;
+  /**
+   * Cancels a chat's messages that have files or wait for the peer's key; false if there are none.
+   */
+  public boolean cancel(Chat chat) {
+    boolean small = outbox.cancel(chat);
+    return uploads.cancel(chat) || small;
   }
 
   /**
@@ -291,16 +301,14 @@ public final class ChatModel {
    */
   public boolean react(Chat chat, Entry entry, String emoji) {
     return entry.actions().react()
-        && outbox.change(
-            chat, new Content.Reaction(entry.id(), emoji), entry.state().lastOwnChange());
+        && outbox.change(chat, new Content.Reaction(entry.id(), emoji), List.of(entry.state()));
   }
 
   /** Replaces the text of one of the user's messages. Only that of a file may be empty. */
   public boolean edit(Chat chat, Entry entry, String text, Markup markup) {
     return entry.actions().edit()
         && (!text.isEmpty() || !entry.files().isEmpty())
-        && outbox.change(
-            chat, new Content.Edit(entry.id(), text, markup), entry.state().lastOwnChange());
+        && outbox.change(chat, new Content.Edit(entry.id(), text, markup), List.of(entry.state()));
   }
 
   /** Deletes 1 to 16 messages for everybody, and withdraws the user's files in them. */
@@ -312,12 +320,15 @@ public final class ChatModel {
             .toList();
     return entries.stream().allMatch(entry -> entry.actions().delete())
         && outbox.change(
-            chat, new Content.Delete(entries.stream().map(Entry::id).toList()), 0, own);
+            chat,
+            new Content.Delete(entries.stream().map(Entry::id).toList()),
+            entries.stream().map(Entry::state).toList(),
+            own);
   }
 
   /** Sets the time after which new messages disappear; zero for never. */
   public boolean setTimer(Chat chat, Duration timer) {
-    return outbox.change(chat, new Content.Timer(timer), 0);
+    return outbox.change(chat, new Content.Timer(timer), List.of());
   }
 
   /** Sends a copy of a message to a chat. Files are downloaded first, which needs a connection. */

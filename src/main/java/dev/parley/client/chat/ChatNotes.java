@@ -38,7 +38,7 @@ final class ChatNotes {
   private final LongSupplier clock;
 
   /**
-   * @param previous the user's last text, or null
+   * @param previous the user's last text that does not disappear, or null
    * @param timer the message that sets the timer of a dialog, or null. Nodes drop it after a while.
    * @param timerCheckedTo the hlc up to which the dialog was searched for timers
    * @param historyCheckedTo the hlc up to which the history knows all changes; 0 if it is empty
@@ -73,7 +73,9 @@ final class ChatNotes {
       Note note = this;
       for (ReadMessage read : messages) {
         Message message = read.message();
-        if (message.type() == Content.Type.TEXT.number() && message.author().equals(self)) {
+        if (message.type() == Content.Type.TEXT.number()
+            && message.author().equals(self)
+            && !Kept.of(read, nowMs).posted().hasDisappeared(Long.MAX_VALUE)) {
           note =
               note.withPrevious(new Content.Previous(message.key(), message.signed().originTs()));
         } else if (message.type() == Content.Type.TIMER.number() && message.kind() == ChatKind.DM) {

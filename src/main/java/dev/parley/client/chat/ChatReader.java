@@ -7,6 +7,7 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Posted;
+import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.devices.DevicesClient;
 import dev.parley.client.devices.SharedSettings;
 import dev.parley.client.e2ee.EncryptedClient;
@@ -16,6 +17,7 @@ import dev.parley.client.history.Answer;
 import dev.parley.client.history.HistoryClient;
 import dev.parley.client.history.Kept;
 import dev.parley.client.history.LocalHistory;
+import dev.parley.client.history.UndecryptedMessages;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -36,6 +38,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads messages and conversations, and applies their changes and blocking. Thread-safe. */
@@ -99,6 +102,30 @@ final class ChatReader {
     } catch (UncheckedIOException e) {
       // The messages are hidden, and the next change or start tries again.
     }
+  }
+
+  /** Whether the user sees a chat among the accepted ones, and not as a request. */
+  static Future<Boolean> isAccepted(EncryptedClient client, DeviceMap shared, Recipient chat) {
+    return client
+        .plain()
+        .compute(shared::read)
+        .compose(
+            settings -> {
+              if (chat instanceof Recipient.Peer peer
+                  && settings.blocked().contains(peer.address())) {
+                return Future.succeededFuture(false);
+              }
+              return (chat instanceof Recipient.Peer && settings.isAccepted(chat, 0)
+                      ? Future.succeededFuture(true)
+                      : client.isAccepted(chat))
+                  .compose(
+                      accepted ->
+                          accepted
+                              ? Future.succeededFuture(true)
+                              : new FellowChats(client)
+                                  .among(List.of(chat))
+                                  .map(found -> found.contains(chat)));
+            });
   }
 
   /** The result of the latest call of {@link #blocking}. */
@@ -179,7 +206,50 @@ final class ChatReader {
    * @param requests see {@link PageFetch#MAX_REQUESTS}
    */
   Future<Answer<ChatPage>> messages(Recipient with, MessageFilter filter, int requests) {
-    Ledger ledger = ledger(with);
+    boolean isNewest = filter.after() == null && !filter.oldestFirst();
+    return (isNewest ? openStored(with) : Future.succeededFuture())
+        .compose(opened -> fetch(with, filter, requests));
+  }
+
+  /** Moves the stored messages whose key has come into the history. It never fails. */
+  private Future<Void> openStored(Recipient with) {
+    if (history == null) {
+      return Future.succeededFuture();
+    }
+    UndecryptedMessages stored = history.history().undecrypted();
+    return client
+        .plain()
+        .compute(() -> stored.of(with.chat(self)))
+        .compose(
+            records ->
+                records.isEmpty()
+                    ? Future.<Void>succeededFuture()
+                    : client
+                        .open(with, records)
+                        .compose(read -> client.plain().compute(() -> store(with, records, read))))
+        .otherwiseEmpty();
+  }
+
+  private Void store(Recipient with, List<Message> records, List<ReadMessage> read) {
+    List<ReadMessage> opened = read.stream().filter(one -> !one.awaitsKey()).toList();
+    notes.change(with, note -> note.with(opened, self, nowMs()));
+    history.history().add(opened);
+    Set<Hash> done =
+        records.stream().map(Message::key).collect(Collectors.toCollection(HashSet::new));
+    read.stream().filter(ReadMessage::awaitsKey).forEach(one -> done.remove(one.record().key()));
+    history.history().undecrypted().removeIf(with.chat(self), one -> done.contains(one.key()));
+    return null;
+  }
+
+  /** The ledger, which knows that it lacks changes if a key has arrived. */
+  private Ledger ledgerForFetching(Recipient chat) {
+    Ledger ledger = ledger(chat);
+    ledger.noteKeys(client.keyArrivals().getOrDefault(chat, 0L));
+    return ledger;
+  }
+
+  private Future<Answer<ChatPage>> fetch(Recipient with, MessageFilter filter, int requests) {
+    Ledger ledger = ledgerForFetching(with);
     AtomicBoolean isSaved = new AtomicBoolean(true);
     PageFetch fetch =
         new PageFetch(
@@ -308,7 +378,7 @@ final class ChatReader {
     ledger.setDeleted(text -> lastRead.settings().isDeleted(with, text.hlc(), text.author()));
     long nowMs = nowMs();
     return all.stream()
-        .filter(read -> !read.isSharedSettings() && !blocking.hides(with, read.record()))
+        .filter(read -> !read.isForDevices() && !blocking.hides(with, read.record()))
         .map(read -> ChatMessage.of(with, read, ledger, facts, nowMs))
         .toList();
   }
@@ -432,12 +502,15 @@ final class ChatReader {
         : note;
   }
 
-  /** Decrypts earlier messages again, and reads their changes, which new keys may open too. */
-  Future<List<ChatMessage>> openEarlier(Recipient with, List<Message> records) {
-    long oldest = records.stream().mapToLong(Message::hlc).min().orElse(Long.MAX_VALUE);
-    return new PageFetch(client, with, ledger(with), PageFetch.MAX_REQUESTS, this::save)
+  /**
+   * Decrypts earlier messages again, and reads the changes since an hlc, which new keys may open
+   * too.
+   */
+  Future<List<ChatMessage>> openEarlier(Recipient with, List<Message> records, long oldest) {
+    return new PageFetch(client, with, ledgerForFetching(with), PageFetch.MAX_REQUESTS, this::save)
         .readLater(oldest)
-        .compose(read -> blocking())
+        .compose(read -> openStored(with))
+        .compose(opened -> blocking())
         .compose(blocking -> open(with, records, blocking));
   }
 

@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * What a device stores for a {@link ChatClient}.
  *
- * @param keys the secrets for encrypted messages
+ * @param keys the secret for encrypted messages, and the keys of chats
  * @param shared what the user's devices agree on, such as contacts and blocks
  * @param notes the timers of dialogs, and the id of the user's last message in each chat
  * @param uploads the keys of unfinished uploads, so that a later process can resume them
@@ -37,9 +37,9 @@ public record ChatStorage(
     LocalHistory history) {
 
   /**
-   * The encrypted files that {@code parley chat} keeps beside a key file: {@code FILE.e2ee}, {@code
-   * FILE.groups}, {@code FILE.shared}, {@code FILE.chats}, {@code FILE.uploads} and {@code
-   * FILE.nodes}. It keeps no history.
+   * The encrypted files that {@code parley chat} keeps beside a key file: {@code FILE.e2ee} with
+   * {@code FILE.e2ee.d}, {@code FILE.groups}, {@code FILE.shared}, {@code FILE.chats}, {@code
+   * FILE.uploads} and {@code FILE.nodes}. It keeps no history.
    */
   public static ChatStorage beside(Path keyFile, SigningKey key) {
     return new ChatStorage(

@@ -9,7 +9,6 @@ import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.time.Instant;
@@ -62,15 +61,8 @@ public record Entry(
   private static String remark(ReadMessage read) {
     if (read.protection() instanceof Protection.Unreadable unreadable) {
       return unreadable.reason().toString();
-    } else if (read.protection() instanceof Protection.Encrypted encrypted) {
-      if (encrypted.toReplacedKey()) {
-        return "for a key that you have replaced";
-      }
-      return encrypted.outsiders().isEmpty()
-          ? ""
-          : "also readable for " + encrypted.outsiders().size() + " who were not in the group";
     }
-    return read.message().kind() == ChatKind.CHANNEL ? "" : NOT_ENCRYPTED;
+    return read.protection() instanceof Protection.None ? NOT_ENCRYPTED : "";
   }
 
   static Entry pending(int number, MessageState state, Quote quote) {
@@ -150,13 +142,9 @@ public record Entry(
     return id == null;
   }
 
-  /** Whether its key is missing, and it is older than {@link GroupDetails#joined}. */
-  public boolean isLockedAndBefore(long joined) {
-    return locked != null && hlc < joined;
-  }
-
-  boolean waitsForKey() {
-    return remark.equals(Protection.Reason.WAITING.toString());
+  /** Whether it is a text whose key is missing. Show such texts in a row as one line. */
+  public boolean isUndecrypted() {
+    return locked != null && deletedBy() == null;
   }
 
   Entry withRemark(String other) {

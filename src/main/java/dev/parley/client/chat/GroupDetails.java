@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param title not escaped; the current one, even if a blocked user has set it
  * @param joined the hlc at which the user's current membership began, 0 for a non-member
  * @param timer the time after which new messages disappear; zero for never
+ * @param hasHistory whether new members see earlier messages
  * @param updates the latest changes, oldest first, without the titles that blocked users have set
  */
 @Stable
@@ -30,6 +31,7 @@ public record GroupDetails(
     Map<Address, Role> members,
     long joined,
     Duration timer,
+    boolean hasHistory,
     List<GroupUpdate> updates) {
 
   private static final int MAX_UPDATES = 200;
@@ -54,6 +56,12 @@ public record GroupDetails(
     Collections.reverse(latest);
     long joined = state.membership(blocking.self()).since();
     return new GroupDetails(
-        state.group().kind(), state.group().title(), members, joined, state.timer(ops), latest);
+        state.group().kind(),
+        state.group().title(),
+        members,
+        joined,
+        state.timer(ops),
+        state.hasHistory(ops),
+        latest);
   }
 }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A change to the people, the title, the picture or the timer of a group that has taken effect.
- * Making and revoking links are none.
+ * A change to the people, the title, the picture, the timer or the history setting of a group that
+ * has taken effect. Making and revoking links are none.
  *
  * @param op the signed op that made it
  * @param actor the author of the op; for a join, the maker of the link
@@ -37,6 +37,9 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     LEFT,
     /** The op has the new timer for disappearing messages. */
     TIMER_SET,
+    /** New members see the messages from now on. */
+    HISTORY_ON,
+    HISTORY_OFF,
     PICTURE_SET,
     PICTURE_REMOVED,
     RENAMED
@@ -69,10 +72,14 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     return Optional.ofNullable(action).map(it -> new GroupUpdate(it, op, op.author()));
   }
 
-  /** An op that sets the timer or the picture repeats the title. */
+  /** An op that sets the timer, the history or the picture repeats the title. */
   private static Action retitled(MemberOp op, GroupState state, List<MemberOp> ops) {
     if (op.terms().has(Term.TIMER)) {
       return Action.TIMER_SET;
+    } else if (op.terms().has(Term.HISTORY)) {
+      return op.terms().number(Term.HISTORY).orElseThrow() == 1
+          ? Action.HISTORY_ON
+          : Action.HISTORY_OFF;
     }
     Bytes picture = op.terms().bytes(Term.PICTURE);
     return ops.stream()
@@ -117,6 +124,8 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
       case LEFT -> who + " left the group.";
       case TIMER_SET -> who + ' ' + ChatTimer.describeChange(timer()) + '.';
+      case HISTORY_ON -> who + " let new members see the messages from now on.";
+      case HISTORY_OFF -> who + " hid earlier messages from new members.";
       case PICTURE_SET -> who + " changed the picture.";
       case PICTURE_REMOVED -> who + " removed the picture.";
       case RENAMED -> who + " named the group \"" + op.title().replace('"', '\'') + "\".";

@@ -5,16 +5,15 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.Change;
 import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.GroupClient;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
-import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.client.network.NewKey;
 import dev.parley.client.network.OwnGroups;
 import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Grant;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
@@ -209,7 +208,7 @@ public final class KeyChangeClient {
                 done =
                     done.compose(before -> client.groups().sender().send(group, step)).mapEmpty();
               }
-              return done;
+              return done.compose(changed -> client.groups().added(group, change.key()));
             });
   }
 
@@ -227,7 +226,7 @@ public final class KeyChangeClient {
     Role role = changes.roleToTake(change.old(), old);
     // A new key that has been in the group was removed or has left: that is not undone here.
     if (role != null && state.membership(change.key()).grants().isEmpty()) {
-      if (!isFull(state)) {
+      if (!GroupClient.isFull(state)) {
         steps.add(0, Change.add(change.key(), role));
       } else if (!steps.isEmpty()) {
         steps.add(Change.add(change.key(), role));
@@ -243,12 +242,5 @@ public final class KeyChangeClient {
   private static boolean mayRemove(Grant power, Membership target) {
     return target.isMember()
         && (!target.isAdmin() || power.place().isOlderThan(target.seniorGrant().place()));
-  }
-
-  /** Whether one more member would end the encryption of a group. */
-  static boolean isFull(GroupState state) {
-    return state.group().kind() == ChatKind.GROUP
-        && state.users().values().stream().filter(Membership::isMember).count()
-            == EncryptedClient.MAX_MEMBERS;
   }
 }

@@ -39,6 +39,7 @@ final class Ledger {
   private Period complete;
 
   private int resets;
+  private long lastKeyArrival;
 
   private volatile Predicate<Posted> isDeleted = text -> false;
 
@@ -56,17 +57,23 @@ final class Ledger {
         changes.add(kept);
       } else if (posted.isText()) {
         addText(posted);
-      } else if (posted.content() instanceof Content.GivesKeys
-          && complete != null
-          && posted.hlc() > complete.to) {
-        // Changes that were unreadable may be readable now.
-        reset();
       }
     }
     if (bytes() > MAX_BYTES) {
       texts.clear();
       textBytes = 0;
       changes.shrinkTo(MAX_BYTES / 2);
+      reset();
+    }
+  }
+
+  /**
+   * Takes the chat's number in {@code EncryptedClient.keyArrivals}. With a new key, more changes
+   * can be read.
+   */
+  synchronized void noteKeys(long arrival) {
+    if (arrival != lastKeyArrival) {
+      lastKeyArrival = arrival;
       reset();
     }
   }
@@ -100,7 +107,9 @@ final class Ledger {
         whole.isEncrypted(),
         content,
         0,
-        whole.erased());
+        whole.erased(),
+        whole.isShared(),
+        whole.directive());
   }
 
   private void reset() {
@@ -197,7 +206,7 @@ final class Ledger {
               text.ts(),
               text.hlc(),
               true,
-              true,
+              text.isEncrypted(),
               Content.Text.of(""),
               0,
               null);
@@ -209,6 +218,8 @@ final class Ledger {
     relevant.add(change);
     MessageView view = MessageView.of(text, relevant, facts, nowMs);
     return view.state() == MessageView.State.SHOWN
-        && (change.content() instanceof Content.Reaction || view.editedAt() != 0);
+        && (change.content() instanceof Content.Reaction
+            ? change.isEncrypted() || !text.isEncrypted()
+            : view.editedAt() != 0);
   }
 }

@@ -80,6 +80,8 @@ final class ListPreviews {
         || mayBeChange
         || last.type() == ReadMessage.SHARED_SETTINGS
         || last.type() == ReadMessage.LINKING
+        || last.type() == ReadMessage.KEY_REQUEST
+        || last.type() == Content.Type.TIMER.number()
         || hasDisappeared(last);
   }
 

@@ -57,13 +57,12 @@ final class LiveFeed {
   private void receive(ChatEvent event) {
     events.fetch(1);
     if (event instanceof ChatEvent.Received it) {
-      decryptAgain(it.message());
       show(it.message());
     } else if (event instanceof ChatEvent.Changed it) {
-      decryptAgain(it.change());
+
       model.chats.find(it.change().chat()).ifPresent(chat -> changed(chat, it.change()));
-    } else if (event instanceof ChatEvent.Control it) {
-      decryptAgain(it.message());
+    } else if (event instanceof ChatEvent.KeysArrived it) {
+      model.chats.find(it.chat()).ifPresent(loader::decryptAgain);
     } else if (event instanceof ChatEvent.Failed it) {
       model.listener.failed(it.cause());
     } else if (event instanceof ChatEvent.Other it) {
@@ -82,15 +81,6 @@ final class LiveFeed {
     loader.learnNames(change.users());
   }
 
-  /** Retries all loaded messages of the chat, also those from pages, which no event decrypts. */
-  private void decryptAgain(ChatMessage arrived) {
-    model
-        .chats
-        .find(arrived.chat())
-        .filter(chat -> arrived.content() instanceof Content.GivesKeys || chat.waitsForKey())
-        .ifPresent(loader::decryptAgain);
-  }
-
   private void show(LiveEvent event) {
     if (event instanceof LiveEvent.ReadPosition read) {
       model.chats.find(read.chat()).ifPresent(chat -> show(chat, read));
@@ -100,6 +90,7 @@ final class LiveFeed {
       changed(change);
     } else if (event instanceof NewIdentity changed) {
       loader.learnNameAgain(changed.identity().author());
+      model.sendWaiting();
     } else if (event instanceof Rejected rejected) {
       model.listener.rejectedEvent(rejected.reason());
     } else if (event instanceof Interrupted) {
@@ -120,8 +111,7 @@ final class LiveFeed {
     if (open != null) {
       loader.loadNewest(open);
     }
-    model.outbox.sendNext();
-    model.uploads.sendNext();
+    model.sendWaiting();
   }
 
   private void keysChecked(KeyStatus status) {
@@ -134,7 +124,7 @@ final class LiveFeed {
     boolean isKnown = model.chats.find(arrived.chat()).isPresent();
     Chat chat = model.chats.with(arrived.chat());
     chat.arrived(Entry.of(arrived));
-    chat.noteRequest(arrived);
+
     model.typists.arrived(arrived);
     chat.encrypted = !(arrived.protection() instanceof Protection.None);
     loader.learnNames(arrived.users());

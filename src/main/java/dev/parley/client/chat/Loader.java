@@ -1,6 +1,5 @@
 package dev.parley.client.chat;
 
-import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.MessageFilter;
@@ -12,7 +11,6 @@ import dev.parley.client.e2ee.Protection;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.InboxFilter;
-import dev.parley.protocol.Message;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -204,6 +202,7 @@ final class Loader {
     chat.updates = group.updates();
     chat.joined = group.joined();
     chat.timer = group.timer();
+    chat.hasHistory = group.hasHistory();
     model.use(client.reader().facts(chat.recipient), chat.changes::setFacts);
     if (chat.firstNew != null && chat.firstNew.hlc() < chat.joined) {
       chat.firstNew = chat.firstAfter(0, model.self);
@@ -234,10 +233,6 @@ final class Loader {
           chat.newestListed = page.readPosition();
           add(chat, page);
           loadTimer(chat);
-          if (page.all().stream()
-              .anyMatch(message -> message.content() instanceof Content.GivesKeys)) {
-            decryptAgain(chat);
-          }
           if (chat == model.chats.open()) {
             read(chat);
           }
@@ -285,16 +280,25 @@ final class Loader {
 
   /** Decrypts the loaded messages whose key was missing, after new keys have arrived. */
   void decryptAgain(Chat chat) {
-    List<Message> locked = chat.locked();
+
+    long oldest =
+        chat.entries.stream()
+            .filter(entry -> !entry.isPending())
+            .mapToLong(Entry::hlc)
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
     model.use(
-        client.reader().openEarlier(chat.recipient, locked),
-        read -> chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList()));
+        client.reader().openEarlier(chat.recipient, chat.locked(), oldest),
+        read -> {
+          chat.add(read.stream().map(Entry::of).filter(chat.entries::contains).toList());
+          loadTimer(chat);
+        });
   }
 
   private void add(Chat chat, ChatPage page) {
     List<ChatMessage> shown = page.messages();
     chat.add(shown.stream().map(Entry::of).toList());
-    shown.forEach(chat::noteRequest);
+
     if (chat.encrypted == null && !shown.isEmpty()) {
       chat.encrypted = !(shown.get(0).protection() instanceof Protection.None);
     }

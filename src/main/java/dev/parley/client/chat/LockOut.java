@@ -170,8 +170,8 @@ final class LockOut {
               }
               Change add = Change.add(next.address(), Role.ADMIN);
               Change leave = Change.remove(old.address(), Role.MEMBER);
-              // In one request: with one member more, a full group would not be encrypted.
-              return KeyChangeClient.isFull(state)
+              // In one request: a full group has no room for both keys.
+              return GroupClient.isFull(state)
                   ? groups
                       .sender()
                       .sendAll(chat, List.of(add, leave))

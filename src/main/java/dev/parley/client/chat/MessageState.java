@@ -6,12 +6,9 @@ import dev.parley.client.conversation.ChatFacts;
 import dev.parley.client.conversation.Gaps;
 import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
-import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.history.ChangeIndex;
 import dev.parley.protocol.Address;
-import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Membership;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -109,12 +106,7 @@ public final class MessageState {
 
   /** What the user can do with the message. */
   public Actions actions() {
-    GroupState group = facts.group();
-    boolean encrypts =
-        group == null
-            || group.users().values().stream().filter(Membership::isMember).count()
-                <= EncryptedClient.MAX_MEMBERS;
-    return Actions.of(message, view, facts, encrypts);
+    return Actions.of(message, view, facts);
   }
 
   /** The signed time of the user's latest change of this message; 0 if there is none. */

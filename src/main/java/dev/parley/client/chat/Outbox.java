@@ -9,12 +9,14 @@ import dev.parley.client.UnreachableException;
 import dev.parley.client.chat.ChatModel.Connection;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.files.FileProgress;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -27,11 +29,15 @@ final class Outbox {
   private static final int MAX_FILES = 10;
 
   private static final Set<String> BUSY =
-      Set.of("rate_limited", "overloaded", "unavailable", "store_timeout");
+      Set.of("rate_limited", "overloaded", "unavailable", "store_timeout", "moved_on");
 
   private final ChatModel model;
-  private final Queue<Letter> letters = new ArrayDeque<>();
+  private final Deque<Letter> letters = new ArrayDeque<>();
 
+  /** Those whose peer has no key. They wait apart, so that they hold up no other chat. */
+  private final List<Letter> parked = new ArrayList<>();
+
+  private boolean retriesParked;
   private boolean sending;
 
   /** The id of the first queued message if it may already be stored, otherwise null. */
@@ -46,7 +52,8 @@ final class Outbox {
   /**
    * @param files to withdraw first
    */
-  private record Change(Chat chat, Posted change, long replacedTs, List<Attachment> files)
+  private record Change(
+      Chat chat, Posted change, List<MessageState> targets, List<Attachment> files)
       implements Letter {}
 
   Outbox(ChatModel model) {
@@ -56,7 +63,7 @@ final class Outbox {
   /** Sends a message; returns false if too many are waiting already. */
   boolean send(Chat chat, Outgoing message) {
     boolean isFull =
-        letters.size() >= MAX_WAITING
+        letters.size() + parked.size() >= MAX_WAITING
             || !message.files().isEmpty()
                 && letters.stream()
                         .filter(
@@ -67,7 +74,7 @@ final class Outbox {
       return false;
     }
     letters.add(new Text(chat, chat.send(message.content()), message));
-    sendNext();
+    retry();
     return true;
   }
 
@@ -75,26 +82,39 @@ final class Outbox {
    * Sends a reaction, edit, delete or timer; returns false if too many messages are waiting
    * already.
    *
-   * @param replacedTs the signed time of the user's last change of its target, or 0
+   * @param targets the messages that it changes
    */
-  boolean change(Chat chat, Content content, long replacedTs) {
-    return change(chat, content, replacedTs, List.of());
+  boolean change(Chat chat, Content content, List<MessageState> targets) {
+    return change(chat, content, targets, List.of());
   }
 
   /** The same for a delete, with the user's files to withdraw. */
-  boolean change(Chat chat, Content content, long replacedTs, List<Attachment> files) {
-    if (letters.size() >= MAX_WAITING) {
+  boolean change(Chat chat, Content content, List<MessageState> targets, List<Attachment> files) {
+    if (letters.size() + parked.size() >= MAX_WAITING) {
       return false;
     }
-    Posted change = chat.changes.unsent(content, replacedTs);
+    Posted change =
+        chat.changes.unsent(
+            content, targets.stream().mapToLong(MessageState::lastOwnChange).max().orElse(0));
     chat.changes.addPending(change);
-    letters.add(new Change(chat, change, replacedTs, files));
-    sendNext();
+    letters.add(new Change(chat, change, targets, files));
+    retry();
     return true;
   }
 
-  /** Sends the next queued message. */
-  void sendNext() {
+  /** Sends what is queued. Those who had no key may have one now, and their messages come first. */
+  void retry() {
+    retriesParked = true;
+    sendNext();
+  }
+
+  private void sendNext() {
+    if (retriesParked && !sending && unconfirmed == null) {
+      retriesParked = false;
+      while (!parked.isEmpty()) {
+        letters.addFirst(parked.remove(parked.size() - 1));
+      }
+    }
     if (sending || letters.isEmpty()) {
       return;
     }
@@ -146,7 +166,7 @@ final class Outbox {
     } else if (letter instanceof Change it) {
       Content content = it.change.content();
       model.use(
-          writer.withdraw(to, it.files).compose(done -> writer.change(to, content, it.replacedTs)),
+          writer.withdraw(to, it.files).compose(done -> writer.change(to, content, it.targets)),
           sent -> sent(it, writer.posted(sent, content)),
           this::failed);
     }
@@ -173,9 +193,10 @@ final class Outbox {
     }
   }
 
-  /** Cancels a chat's messages with files; returns false if there are none. */
-  boolean cancelUploads(Chat chat) {
-    boolean found = false;
+  /** See {@link ChatModel#cancel}. */
+  boolean cancel(Chat chat) {
+    parked.stream().filter(letter -> letter.chat() == chat).forEach(this::withdraw);
+    boolean found = parked.removeIf(letter -> letter.chat() == chat);
     for (Letter letter : List.copyOf(letters)) {
       if (letter instanceof Text text && text.chat == chat && !text.message.files().isEmpty()) {
         found = true;
@@ -204,8 +225,7 @@ final class Outbox {
     model.client.reader().ledger(chat.recipient).addText(stored);
     chat.encrypted = sent.isEncrypted();
     chat.remove(letter.entry);
-    chat.arrived(
-        Entry.stored(chat.changes.stateOf(stored), null, !sent.isEncrypted() && !chat.isChannel()));
+    chat.arrived(Entry.stored(chat.changes.stateOf(stored), null, !sent.isEncrypted()));
     if (written.content().replyTo() != null) {
       chat.changes.apply(List.of(written.content().replyTo()));
     }
@@ -229,6 +249,9 @@ final class Outbox {
         || failure instanceof UnconfirmedException
         || failure instanceof UnreachableException) {
       wait(failure);
+    } else if (failure instanceof NoEncryptionException) {
+      park(letters.remove());
+      finishAndSendNext();
     } else {
       Letter letter = letters.remove();
       withdraw(letter);
@@ -239,6 +262,14 @@ final class Outbox {
       }
       finishAndSendNext();
     }
+  }
+
+  private void park(Letter letter) {
+    parked.add(letter);
+    if (letter instanceof Text text) {
+      text.chat.remark(text.entry, "waits until they have a key");
+    }
+    model.listener.waitsForKey(letter.chat());
   }
 
   private void wait(Throwable failure) {

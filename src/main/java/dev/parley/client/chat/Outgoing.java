@@ -6,7 +6,6 @@ import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.conversation.Markdown;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Hash;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
  * @param replyTo the id of the message that it answers, or null
  * @param files at most 32, which readers see as an album
  * @param forwarded whether it is marked as taken from another chat
+ * @param isEncrypted false if every node may read it
  */
 @Stable
 public record Outgoing(
@@ -30,20 +30,19 @@ public record Outgoing(
     Markup markup,
     boolean forwarded,
     WriteConcern concern,
-    Fallback fallback) {
+    boolean isEncrypted) {
 
   public Outgoing {
     files = List.copyOf(files);
   }
 
-  public Outgoing(
-      String text, Hash replyTo, List<FileUpload> files, WriteConcern concern, Fallback fallback) {
-    this(text, replyTo, files, Markup.NONE, false, concern, fallback);
+  public Outgoing(String text, Hash replyTo, List<FileUpload> files, WriteConcern concern) {
+    this(text, replyTo, files, Markup.NONE, false, concern, true);
   }
 
-  /** A text that is sent only if it can be encrypted, except in channels and very large groups. */
+  /** A text that is sent only if it can be encrypted. */
   public static Outgoing of(String text) {
-    return new Outgoing(text, null, List.of(), WriteConcern.ACCEPTED, Fallback.NONE);
+    return new Outgoing(text, null, List.of(), WriteConcern.ACCEPTED);
   }
 
   /**
@@ -67,29 +66,30 @@ public record Outgoing(
         new Markup(text.markup().markdown(), List.of()),
         true,
         WriteConcern.COMMITTED,
-        Fallback.NONE);
+        true);
   }
 
   public Outgoing withReplyTo(Hash id) {
-    return new Outgoing(text, id, files, markup, forwarded, concern, fallback);
+    return new Outgoing(text, id, files, markup, forwarded, concern, isEncrypted);
   }
 
   /** Adds a file after those that it has. */
   public Outgoing withFile(FileUpload upload) {
     List<FileUpload> all = Stream.concat(files.stream(), Stream.of(upload)).toList();
-    return new Outgoing(text, replyTo, all, markup, forwarded, concern, fallback);
+    return new Outgoing(text, replyTo, all, markup, forwarded, concern, isEncrypted);
   }
 
   public Outgoing withMarkup(Markup other) {
-    return new Outgoing(text, replyTo, files, other, forwarded, concern, fallback);
+    return new Outgoing(text, replyTo, files, other, forwarded, concern, isEncrypted);
   }
 
   public Outgoing withConcern(WriteConcern other) {
-    return new Outgoing(text, replyTo, files, markup, forwarded, other, fallback);
+    return new Outgoing(text, replyTo, files, markup, forwarded, other, isEncrypted);
   }
 
-  public Outgoing withFallback(Fallback other) {
-    return new Outgoing(text, replyTo, files, markup, forwarded, concern, other);
+  /** Sends it so that every node can read it, such as to a client without encryption. */
+  public Outgoing unencrypted() {
+    return new Outgoing(text, replyTo, files, markup, forwarded, concern, false);
   }
 
   Content.Text content() {

@@ -41,7 +41,7 @@ final class PageFetch {
   private final int requests;
   private final int resets;
 
-  /** Gets the changes that are read outside the page. It blocks. */
+  /** Gets the changes and the undecrypted messages that are read outside the page. It blocks. */
   private final Consumer<List<ReadMessage>> changeSink;
 
   private final List<ReadMessage> messages = new ArrayList<>();
@@ -129,7 +129,9 @@ final class PageFetch {
         }
       }
     }
-    return limit - counted.size() - rejected.size() - strangers.size();
+    // A newcomer need not read a long past of which nothing was meant for them.
+    boolean isAllLeftOut = all.isEmpty() && page.page().messages().size() >= PAGE;
+    return isAllLeftOut ? 0 : limit - counted.size() - rejected.size() - strangers.size();
   }
 
   private Cursor lastCursor() {
@@ -208,7 +210,10 @@ final class PageFetch {
                           ledger.add(page.messages(), client.plain().nowMs());
                           changeSink.accept(
                               page.messages().stream()
-                                  .filter(read -> Content.Type.of(read.message().type()).isChange())
+                                  .filter(
+                                      read ->
+                                          Content.Type.of(read.message().type()).isChange()
+                                              || read.awaitsKey())
                                   .toList());
                           if (!page.page().messages().isEmpty()) {
                             progress.accept(stamps(page));

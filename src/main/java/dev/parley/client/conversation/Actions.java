@@ -8,17 +8,14 @@ public record Actions(boolean react, boolean edit, boolean delete, boolean forwa
   /** A stamp after all others. */
   private static final long NOW = Long.MAX_VALUE;
 
-  /**
-   * @param encrypts whether the reader's next message in this chat would be encrypted
-   */
-  public static Actions of(Posted message, MessageView view, ChatFacts facts, boolean encrypts) {
+  public static Actions of(Posted message, MessageView view, ChatFacts facts) {
     boolean isShown = message.isText() && view.state() == MessageView.State.SHOWN;
     boolean isReadable = isShown && view.content() instanceof Content.Text;
     boolean mayWrite = facts.mayWrite(facts.self(), NOW);
     boolean isOwn = message.author().equals(facts.self());
     return new Actions(
-        mayWrite && isReadable,
-        mayWrite && isReadable && isOwn && (encrypts || !message.isEncrypted()),
+        facts.mayRespond(facts.self(), NOW) && isReadable,
+        mayWrite && isReadable && isOwn,
         mayWrite && isShown && (isOwn || facts.isAdminSince(facts.self(), NOW)),
         isReadable);
   }

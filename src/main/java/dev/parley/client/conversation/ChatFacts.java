@@ -1,7 +1,6 @@
 package dev.parley.client.conversation;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Role;
@@ -46,15 +45,19 @@ public record ChatFacts(Address self, Address peer, GroupState group, Predicate<
 
   /** Whether a user may write now, or might at a stamp. */
   boolean mayWrite(Address user, long hlc) {
-    if (group == null) {
-      return peer == null || isInDialog(user);
-    }
-    Membership membership = group.membership(user);
-    return mayWrite(membership.role()) || mayWrite(membership.roleAt(hlc));
+    return group == null
+        ? peer == null || isInDialog(user)
+        : hadRole(user, hlc, group.group()::mayWrite);
   }
 
-  private boolean mayWrite(Role role) {
-    return role == Role.ADMIN || role == Role.MEMBER && group.group().kind() == ChatKind.GROUP;
+  /** The same for reactions, which the readers of a channel may send too. */
+  boolean mayRespond(Address user, long hlc) {
+    return group == null ? mayWrite(user, hlc) : hadRole(user, hlc, group.group()::maySend);
+  }
+
+  private boolean hadRole(Address user, long hlc, Predicate<Role> role) {
+    Membership membership = group.membership(user);
+    return role.test(membership.role()) || role.test(membership.roleAt(hlc));
   }
 
   /** Blocking hides what a user writes in groups. A dialog keeps what it has. */

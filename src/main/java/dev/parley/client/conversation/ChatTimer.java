@@ -33,7 +33,11 @@ public final class ChatTimer {
   /** The message that sets the timer of a dialog. A device keeps it, also when nodes drop it. */
   public static Optional<Posted> latest(Collection<Posted> messages, long now) {
     return messages.stream()
-        .filter(one -> one.content() instanceof Content.Timer && one.ts() <= now + MAX_AHEAD_MS)
+        .filter(
+            one ->
+                one.content() instanceof Content.Timer
+                    && one.isEncrypted()
+                    && one.ts() <= now + MAX_AHEAD_MS)
         .max(Posted.BY_SIGNED_TIME);
   }
 

@@ -67,7 +67,8 @@ public record ChatView(List<Row> rows) {
   }
 
   private static boolean hasRow(Posted message, ChatFacts facts) {
-    boolean isTimer = facts.peer() != null && message.content() instanceof Content.Timer;
+    boolean isTimer =
+        facts.peer() != null && message.content() instanceof Content.Timer && message.isEncrypted();
     return (message.isText() || isTimer)
         && facts.mayWrite(message.author(), message.hlc())
         && !facts.isHidden(message.author());

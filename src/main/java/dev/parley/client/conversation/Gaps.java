@@ -40,7 +40,7 @@ public final class Gaps {
       return Optional.empty();
     }
     List<Posted> deletes =
-        MessageView.deletes(previous.id(), message.author(), changes.apply(previous.id()), facts);
+        MessageView.deletes(previous.id(), message, changes.apply(previous.id()), facts);
     return deletes.isEmpty() ? Optional.of(previous) : Optional.empty();
   }
 }

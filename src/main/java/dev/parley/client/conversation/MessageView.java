@@ -60,7 +60,7 @@ public record MessageView(
     if (message.hasDisappeared(now)) {
       return gone(State.DISAPPEARED, null, disappearsAt, 0);
     }
-    List<Posted> deletes = deletes(message.id(), message.author(), changes, facts);
+    List<Posted> deletes = deletes(message.id(), message, changes, facts);
     if (deletes.isEmpty() && erased == null) {
       return shown(message, changes, facts, disappearsAt);
     }
@@ -91,9 +91,12 @@ public record MessageView(
         : null;
   }
 
-  /** The deletes that count for a text. */
-  static List<Posted> deletes(
-      Hash id, Address author, Collection<Posted> changes, ChatFacts facts) {
+  /**
+   * The deletes that count for the text with an id.
+   *
+   * @param text that text or, if the device lacks it, the next one of its author
+   */
+  static List<Posted> deletes(Hash id, Posted text, Collection<Posted> changes, ChatFacts facts) {
     if (changes.isEmpty()) {
       return List.of();
     }
@@ -103,7 +106,11 @@ public record MessageView(
                 change.content() instanceof Content.Delete delete && delete.targets().contains(id))
         .filter(
             delete ->
-                delete.author().equals(author) || facts.isAdminSince(delete.author(), delete.hlc()))
+                delete.author().equals(text.author())
+                    ? delete.erases() || delete.mayChange(text)
+                    : !delete.erases()
+                        && delete.mayChange(text)
+                        && facts.isAdminSince(delete.author(), delete.hlc()))
         .toList();
   }
 
@@ -114,7 +121,15 @@ public record MessageView(
   private static MessageView shown(
       Posted message, Collection<Posted> changes, ChatFacts facts, long disappearsAt) {
     if (!(message.content() instanceof Content.Text text)) {
-      return new MessageView(State.SHOWN, message.content(), null, 0, Reactions.NONE, false, 0, 0);
+      return new MessageView(
+          State.SHOWN,
+          message.content(),
+          null,
+          0,
+          Reactions.NONE,
+          false,
+          disappearsAt,
+          disappearsAt);
     }
     Posted edit = latestEdit(message, text, changes, facts);
     if (edit != null) {
@@ -140,7 +155,7 @@ public record MessageView(
       if (change.content() instanceof Content.Edit edit
           && edit.target().equals(message.id())
           && change.author().equals(message.author())
-          && (change.isEncrypted() || !message.isEncrypted())
+          && change.mayChange(message)
           && (!edit.text().isEmpty() || !text.files().isEmpty())
           && facts.mayWrite(change.author(), change.hlc())
           && (latest == null || Posted.BY_SIGNED_TIME.compare(change, latest) > 0)) {

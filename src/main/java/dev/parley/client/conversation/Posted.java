@@ -2,6 +2,7 @@ package dev.parley.client.conversation;
 
 import dev.parley.client.Content;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.Comparator;
@@ -14,6 +15,8 @@ import java.util.Comparator;
  * @param isText whether its type is 0, also if it is unreadable or erased
  * @param receivedAt when this device got it; only an admin's delete needs it
  * @param erased null unless the device has erased its content
+ * @param isShared whether later members may get its key
+ * @param directive its signed field for nodes
  */
 public record Posted(
     Hash id,
@@ -24,7 +27,34 @@ public record Posted(
     boolean isEncrypted,
     Content content,
     long receivedAt,
-    Erased erased) {
+    Erased erased,
+    boolean isShared,
+    Directive directive) {
+
+  /** A message that is not shared, and has no directive. */
+  public Posted(
+      Hash id,
+      Address author,
+      long ts,
+      long hlc,
+      boolean isText,
+      boolean isEncrypted,
+      Content content,
+      long receivedAt,
+      Erased erased) {
+    this(
+        id,
+        author,
+        ts,
+        hlc,
+        isText,
+        isEncrypted,
+        content,
+        receivedAt,
+        erased,
+        false,
+        Directive.NONE);
+  }
 
   /** Of two changes, the later one in this order wins. */
   public static final Comparator<Posted> BY_SIGNED_TIME =
@@ -42,7 +72,8 @@ public record Posted(
   /**
    * @param message after decryption, if that was possible
    */
-  public static Posted of(Message message, Content content, boolean isEncrypted, long receivedAt) {
+  public static Posted of(
+      Message message, Content content, boolean isEncrypted, boolean isShared, long receivedAt) {
     boolean isText = message.type() == Content.Type.TEXT.number();
     return new Posted(
         message.key(),
@@ -53,17 +84,32 @@ public record Posted(
         isEncrypted,
         content,
         receivedAt,
-        null);
+        null,
+        isShared,
+        message.directive());
   }
 
-  /** When the timer of this text runs out; 0 for never. */
+  /** When the timer of this text runs out or its {@code until} comes; 0 for never. */
   long disappearsAt() {
     if (erased != null) {
       return erased.disappearsAt();
     }
-    return content instanceof Content.Text text && !text.timer().isZero()
-        ? ts + text.timer().toMillis()
-        : 0;
+    long byTimer =
+        content instanceof Content.Text text && !text.timer().isZero()
+            ? ts + text.timer().toMillis()
+            : 0;
+    long until = directive.until();
+    return byTimer == 0 || until == 0 ? byTimer + until : Math.min(byTimer, until);
+  }
+
+  /** Whether this is an author's delete, by which nodes erase the messages too. */
+  public boolean erases() {
+    return !directive.erases().isEmpty();
+  }
+
+  /** Whether this change may count for a text: a plain one never does for an encrypted text. */
+  boolean mayChange(Posted text) {
+    return isEncrypted || !text.isEncrypted;
   }
 
   /** Whether this is a text whose timer has run out. No change of it can alter that. */
@@ -75,6 +121,16 @@ public record Posted(
   /** The same message without its content. */
   public Posted erase(Erased rest) {
     return new Posted(
-        id, author, ts, hlc, isText, isEncrypted, Content.Text.of(""), receivedAt, rest);
+        id,
+        author,
+        ts,
+        hlc,
+        isText,
+        isEncrypted,
+        Content.Text.of(""),
+        receivedAt,
+        rest,
+        isShared,
+        directive);
   }
 }

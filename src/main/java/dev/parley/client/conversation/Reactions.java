@@ -42,7 +42,8 @@ public record Reactions(List<Count> counts, List<Reactor> reactors) {
     for (Posted change : changes) {
       if (change.content() instanceof Content.Reaction reaction
           && reaction.target().equals(text.id())
-          && facts.mayWrite(change.author(), change.hlc())
+          && change.mayChange(text)
+          && facts.mayRespond(change.author(), change.hlc())
           && !facts.isHidden(change.author())) {
         latest.merge(change.author(), change, BinaryOperator.maxBy(Posted.BY_SIGNED_TIME));
       }

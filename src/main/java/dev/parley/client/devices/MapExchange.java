@@ -65,7 +65,7 @@ final class MapExchange {
   }
 
   private boolean isOfOtherSecret(MapState state) {
-    return !client.presentKeys().contains(state.readWith);
+    return !client.presentKey().equals(state.readWith);
   }
 
   /** Makes the next read look far back, since events may have been missed. */
@@ -96,16 +96,14 @@ final class MapExchange {
 
   /** What was sealed with a replaced secret no longer counts, so all is read and sent again. */
   private MapState stateForPresentSecret() {
-    List<Bytes> keys = client.presentKeys();
-    if (!keys.isEmpty() && !keys.get(keys.size() - 1).equals(map.read().state.readWith)) {
+    Bytes key = client.presentKey();
+    if (!key.isEmpty() && !key.equals(map.read().state.readWith)) {
       map.change(
           state -> {
-            if (!keys.contains(state.readWith)) {
-              state.markAllUnsent();
-              state.checkedMs = 0;
-              state.readTo = 0;
-            }
-            state.readWith = keys.get(keys.size() - 1);
+            state.markAllUnsent();
+            state.checkedMs = 0;
+            state.readTo = 0;
+            state.readWith = key;
           });
     }
     return map.read().state;
@@ -223,7 +221,7 @@ final class MapExchange {
   }
 
   private Void merge(List<ReadMessage> messages) {
-    List<ReadMessage> trusted = messages.stream().filter(client::isBetweenPresentKeys).toList();
+    List<ReadMessage> trusted = messages.stream().filter(client::isUnderOwnKey).toList();
     long nowMs = plain.nowMs();
     map.change(
         state ->
@@ -298,7 +296,10 @@ final class MapExchange {
     Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(entries));
     long latest = entries.stream().mapToLong(MapEntry::time).max().orElseThrow();
     return client
-        .send(dialog, draft, WriteConcern.COMMITTED, EncryptedClient.Fallback.NONE, latest)
+        .send(
+            dialog,
+            timer -> draft,
+            new EncryptedClient.Delivery(WriteConcern.COMMITTED, latest, false))
         .map(sent -> sent.receipt().ts())
         // If the node has corrected the clock meanwhile, readers ignore the later entries.
         .compose(

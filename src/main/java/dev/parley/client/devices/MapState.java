@@ -36,7 +36,7 @@ final class MapState {
   /** The ids of the later devices of which the user was told, one after the other. */
   Bytes noticed = Bytes.EMPTY;
 
-  /** The user's public key when the own dialog was last read; empty before that. */
+  /** What stood for the user's secret when the own dialog was last read; empty before that. */
   Bytes readWith = Bytes.EMPTY;
 
   /** When the own dialog was last read with a long overlap. */

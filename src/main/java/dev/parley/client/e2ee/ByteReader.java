@@ -1,8 +1,12 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads fields one after the other. Throws {@link Malformed} where the input is cut off. */
 final class ByteReader {
@@ -26,14 +30,26 @@ final class ByteReader {
     return bytes(in.getInt());
   }
 
+  Hash hash() {
+    return Hash.of(bytes(Hash.LENGTH).view());
+  }
+
+  List<Hash> hashes(int count) {
+    require(count * Hash.LENGTH);
+    return Stream.generate(this::hash).limit(count).toList();
+  }
+
+  Address address() {
+    return Address.of(bytes(Address.LENGTH).view());
+  }
+
+  int remaining() {
+    return in.remaining();
+  }
+
   int u8() {
     require(1);
     return Byte.toUnsignedInt(in.get());
-  }
-
-  int u16() {
-    require(Short.BYTES);
-    return Short.toUnsignedInt(in.getShort());
   }
 
   long u64() {

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param digest of that identity, if {@code blob} is only its {@link #brief} form; otherwise null
  * @param ts the signed time of that identity. An older identity never replaces it.
  * @param checkedMs when it was last requested from a node, 0 if never
- * @param hasKey whether that identity has a key to which others can encrypt
- * @param hadKey whether any identity seen so far had such a key
- * @param plainAllowed whether this device's user agreed to write to this user without encryption
+ * @param hasKey whether that identity has a public key to which others can encrypt
+ * @param keyDigest of the last public key that was seen; null if there was none
+ * @param newSecretMs when the identity was signed in which that key replaced another; 0 if none did
  * @param isRecipient whether this device's user has written to this user, also in a group
  */
 record Contact(
@@ -26,52 +26,50 @@ record Contact(
     long ts,
     long checkedMs,
     boolean hasKey,
-    boolean hadKey,
-    boolean plainAllowed,
+    Hash keyDigest,
+    long newSecretMs,
     boolean isRecipient) {
 
-  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, null, 0, 0, false, false, false, false);
+  static final Contact UNKNOWN = new Contact(Bytes.EMPTY, null, 0, 0, false, null, 0, false);
 
   private static final long FRESH_MS = Duration.ofDays(1).toMillis();
-  private static final long FRESH_KEY_MS = Duration.ofMinutes(1).toMillis();
   private static final long FRESH_NAME_MS = Duration.ofDays(7).toMillis();
   private static final long FRESH_WITHOUT_NAME_MS = Duration.ofSeconds(10).toMillis();
 
   /** How far an identity may be in the future, since clocks differ. */
   private static final long AHEAD_MS = Duration.ofMinutes(1).toMillis();
 
-  /** The identity with a key to which others can encrypt; empty if there is none. */
-  Optional<IdentityBlob> key() {
-    return hasKey ? IdentityBlob.parse(blob) : Optional.empty();
+  /** What stands for a public key, which is too long to keep for every contact. */
+  static Hash digestOf(Bytes publicKey) {
+    return new ByteWriter().bytes(publicKey).hash();
+  }
+
+  /** Whether the identity has this public key. */
+  boolean announces(Bytes publicKey) {
+    return hasKey && publicKey != null && digestOf(publicKey).equals(keyDigest);
+  }
+
+  boolean announces(UserSecret secret) {
+    return hasKey && secret != null && secret.keyDigest().equals(keyDigest);
   }
 
   Identity.Version version() {
     return digest == null ? Identity.Version.of(blob, ts) : new Identity.Version(ts, digest);
   }
 
-  /**
-   * Without the picture and other large items: a device keeps thousands of contacts in one file.
-   */
+  /** With the name alone: a device keeps thousands of contacts in one file. */
   Contact brief() {
     if (blob.length() <= Limits.SMALL_BLOB_BYTES) {
       return this;
     }
     Bytes brief = IdentityBlob.parse(blob).map(it -> it.brief().encode()).orElse(Bytes.EMPTY);
     return new Contact(
-        brief, version().digest(), ts, checkedMs, hasKey, hadKey, plainAllowed, isRecipient);
+        brief, version().digest(), ts, checkedMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 
   /** Whether the user's own identity was checked recently enough. */
   boolean isFresh(long nowMs) {
     return Math.abs(nowMs - checkedMs) < FRESH_MS;
-  }
-
-  /**
-   * Whether to encrypt to the cached key without asking. It may have been reset after a theft, and
-   * a missing key may be published at any moment.
-   */
-  boolean hasFreshKey(long nowMs) {
-    return hasKey && Math.abs(nowMs - checkedMs) < FRESH_KEY_MS;
   }
 
   /**
@@ -90,33 +88,37 @@ record Contact(
 
   Contact learn(Identity identity, long nowMs) {
     boolean counts =
-        identity.version().compareTo(version()) > 0 && !isFromTheFuture(identity, nowMs);
+        identity.version().compareTo(version()) > 0
+            && identity.signed().originTs() <= nowMs + AHEAD_MS;
     return counts ? learn(identity.blob(), identity.signed().originTs()) : this;
-  }
-
-  static boolean isFromTheFuture(Identity identity, long nowMs) {
-    return identity.signed().originTs() > nowMs + AHEAD_MS;
   }
 
   /** Replaces the identity by a newer one. */
   Contact learn(Bytes newBlob, long newTs) {
-    boolean isUsable =
-        IdentityBlob.parse(newBlob)
-            .filter(identity -> identity.epoch() > 0 && InboxKey.isUsable(identity.key()))
-            .isPresent();
+    Optional<Hash> key =
+        IdentityBlob.parse(newBlob).flatMap(IdentityBlob::key).map(Contact::digestOf);
+    boolean isNewSecret = keyDigest != null && !key.orElse(keyDigest).equals(keyDigest);
     return new Contact(
-        newBlob, null, newTs, checkedMs, isUsable, hadKey || isUsable, plainAllowed, isRecipient);
+        newBlob,
+        null,
+        newTs,
+        checkedMs,
+        key.isPresent(),
+        key.orElse(keyDigest),
+        isNewSecret ? newTs : newSecretMs,
+        isRecipient);
   }
 
   Contact checked(long nowMs) {
-    return new Contact(blob, digest, ts, nowMs, hasKey, hadKey, plainAllowed, isRecipient);
+    return new Contact(blob, digest, ts, nowMs, hasKey, keyDigest, newSecretMs, isRecipient);
   }
 
-  Contact allowPlain() {
-    return new Contact(blob, digest, ts, checkedMs, hasKey, hadKey, true, isRecipient);
+  /** The same after HPKE has refused its public key. */
+  Contact withoutKey() {
+    return new Contact(blob, digest, ts, checkedMs, false, keyDigest, newSecretMs, isRecipient);
   }
 
   Contact asRecipient() {
-    return new Contact(blob, digest, ts, checkedMs, hasKey, hadKey, plainAllowed, true);
+    return new Contact(blob, digest, ts, checkedMs, hasKey, keyDigest, newSecretMs, true);
   }
 }

@@ -1,77 +1,144 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
-import dev.parley.client.UntrustedAnswerException;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import io.vertx.core.Future;
+import java.io.UncheckedIOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
-/** Looks up the keys of other users, and remembers the newest ones. */
+/** Looks up the identities of other users, and remembers the newest ones. */
 final class Contacts {
+
+  /** How many public keys are kept in memory. */
+  private static final int MAX_PUBLIC_KEYS = 2 * EncryptedClient.MAX_READERS;
 
   private final ParleyClient client;
   private final Device device;
+  private final DeviceStore store;
 
-  Contacts(ParleyClient client, Device device) {
+  /** One counts only while its user's {@link Contact} announces it. */
+  private final Map<Address, Bytes> publicKeys =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_PUBLIC_KEYS));
+
+  Contacts(ParleyClient client, Device device, DeviceStore store) {
     this.client = client;
     this.device = device;
+    this.store = store;
   }
 
-  /**
-   * Fetches the identities that have no key or are older than a minute; returns the updated state.
-   */
-  Future<DeviceState> refresh(Collection<Address> users) {
-    return client
-        .compute(() -> markRecipients(users))
-        .compose(
-            state -> {
-              List<Address> old =
-                  users.stream()
-                      .filter(user -> !user.equals(client.address()))
-                      .filter(user -> !state.contact(user).hasFreshKey(client.nowMs()))
-                      .toList();
-              return old.isEmpty() ? Future.succeededFuture(state) : fetch(old);
-            });
-  }
-
-  /**
-   * Like {@link #refresh}, for the other user of a dialog. A missing key can lead to plain text, so
-   * it is never taken from the cache, nor from an answer that may be wrong.
-   */
-  Future<DeviceState> refreshPeer(Address peer) {
-    return client
-        .compute(() -> markRecipients(List.of(peer)))
-        .compose(
-            state ->
-                state.contact(peer).hasKey() || peer.equals(client.address())
-                    ? refresh(List.of(peer))
-                    : client.identity(peer).compose(found -> learnPeer(peer, found)));
-  }
-
-  private DeviceState markRecipients(Collection<Address> users) {
-    DeviceState known = device.state();
-    List<Address> unmarked =
-        users.stream()
-            .filter(user -> !user.equals(client.address()) && !known.contact(user).isRecipient())
-            .toList();
-    return unmarked.isEmpty()
-        ? known
-        : device.update(state -> state.withContacts(unmarked, (user, it) -> it.asRecipient()));
-  }
-
-  private Future<DeviceState> learnPeer(Address peer, Optional<Identity> found) {
-    if (found.isPresent() && Contact.isFromTheFuture(found.get(), client.nowMs())) {
-      throw new UntrustedAnswerException("the identity of " + peer + " is dated in the future");
+  /** The public keys that the device has of some users of a chat. It asks no node, and blocks. */
+  Map<Address, Bytes> knownKeys(Hash chat, Collection<Address> users) {
+    DeviceState state = device.state();
+    Map<Address, Bytes> known = announced(state, users, publicKeys);
+    if (users.stream().anyMatch(user -> state.contact(user).hasKey() && !known.containsKey(user))) {
+      known.putAll(announced(state, users, read(chat)));
+      publicKeys.putAll(known);
     }
-    Map<Address, Identity> identities = found.map(it -> Map.of(peer, it)).orElse(Map.of());
-    return client.compute(() -> device.update(state -> learn(state, List.of(peer), identities)));
+    if (users.contains(client.address())) {
+      IdentityBlob.parse(state.own().blob())
+          .flatMap(IdentityBlob::key)
+          .or(() -> state.presentSecret().map(UserSecret::publicKey))
+          .ifPresent(own -> known.put(client.address(), own));
+    }
+    return known;
+  }
+
+  private static Map<Address, Bytes> announced(
+      DeviceState state, Collection<Address> users, Map<Address, Bytes> candidates) {
+    Map<Address, Bytes> found = new TreeMap<>();
+    for (Address user : users) {
+      Bytes key = candidates.get(user);
+      if (state.contact(user).announces(key)) {
+        found.put(user, key);
+      }
+    }
+    return found;
+  }
+
+  /** Asks the node for newer identities of all readers of a chat, and stores their public keys. */
+  Future<Map<Address, Bytes>> refreshReaders(Hash chat, Collection<Address> readers) {
+    return refreshKeys(chat, readers).compose(keys -> client.compute(() -> write(chat, keys)));
+  }
+
+  /** The same for some of them, whose keys are not stored. */
+  Future<Map<Address, Bytes>> refreshKeys(Hash chat, Collection<Address> users) {
+    List<Address> others = users.stream().filter(user -> !user.equals(client.address())).toList();
+    return client
+        .compute(
+            () -> {
+              Map<Address, Bytes> known = knownKeys(chat, others);
+              DeviceState state = device.state();
+              return versions(
+                  state,
+                  others.stream()
+                      .filter(user -> known.containsKey(user) || !state.contact(user).hasKey())
+                      .toList());
+            })
+        .compose(versions -> client.identities(others, versions))
+        .compose(
+            found ->
+                client.compute(
+                    () -> {
+                      learn(others, found, Contact::asRecipient);
+                      return knownKeys(chat, users);
+                    }));
+  }
+
+  /** Notes that HPKE refuses the public keys of these users. It blocks. */
+  void markKeyless(Collection<Address> users) {
+    if (!users.isEmpty()) {
+      device.update(state -> state.withContacts(users, (user, known) -> known.withoutKey()));
+    }
+  }
+
+  /** Those who had no public key when the device last asked. It blocks. */
+  List<Address> keyless(Collection<Address> users) {
+    DeviceState state = device.state();
+    return users.stream()
+        .filter(user -> state.contact(user).checkedMs() > 0 && !state.contact(user).hasKey())
+        .toList();
+  }
+
+  /** What cannot be read or written here is fetched again. */
+  private Map<Address, Bytes> read(Hash chat) {
+    Map<Address, Bytes> keys = new HashMap<>();
+    try {
+      for (ByteReader in = new ByteReader(storeOf(chat).read()); in.remaining() > 0; ) {
+        keys.put(in.address(), in.bytes(IdentityBlob.KEY_BYTES));
+      }
+      return keys;
+    } catch (UncheckedIOException | Malformed e) {
+      return Map.of();
+    }
+  }
+
+  private Map<Address, Bytes> write(Hash chat, Map<Address, Bytes> keys) {
+    ByteWriter out = new ByteWriter();
+    keys.forEach((user, key) -> out.bytes(user).bytes(key));
+    Bytes content = out.toBytes();
+    try {
+      storeOf(chat).update(stored -> stored.equals(content) ? stored : content);
+    } catch (UncheckedIOException | Malformed e) {
+      // The keys are in memory, and a later run fetches them again.
+    }
+    return keys;
+  }
+
+  private DeviceStore storeOf(Hash chat) {
+    return store.child("readers " + chat);
   }
 
   /**
@@ -108,11 +175,11 @@ final class Contacts {
   }
 
   /** Fetches the identities of these users, even if they are cached. */
-  Future<DeviceState> fetch(List<Address> users) {
+  private Future<DeviceState> fetch(List<Address> users) {
     return client
         .compute(() -> versions(device.state(), users))
         .compose(known -> client.identities(users, known))
-        .compose(found -> client.compute(() -> device.update(state -> learn(state, users, found))));
+        .compose(found -> client.compute(() -> learn(users, found, contact -> contact)));
   }
 
   private static Map<Address, Identity.Version> versions(DeviceState state, List<Address> users) {
@@ -122,19 +189,33 @@ final class Contacts {
     return known;
   }
 
-  private DeviceState learn(DeviceState state, List<Address> asked, Map<Address, Identity> found) {
+  private DeviceState learn(
+      List<Address> asked, Map<Address, Identity> found, UnaryOperator<Contact> change) {
     long nowMs = client.nowMs();
-    return state.withContacts(
-        asked,
-        (user, known) ->
-            (found.containsKey(user) ? known.learn(found.get(user), nowMs).brief() : known)
-                .checked(nowMs));
+    DeviceState learned =
+        device.update(
+            state ->
+                state.withContacts(
+                    asked,
+                    (user, known) ->
+                        change
+                            .apply(
+                                found.containsKey(user)
+                                    ? known.learn(found.get(user), nowMs).brief()
+                                    : known)
+                            .checked(nowMs)));
+    found.forEach(
+        (user, identity) ->
+            IdentityBlob.parse(identity.blob())
+                .flatMap(IdentityBlob::key)
+                .filter(learned.contact(user)::announces)
+                .ifPresent(key -> publicKeys.put(user, key)));
+    return learned;
   }
 
   /** Stores an identity from a live event. */
   Future<DeviceState> learn(Identity identity) {
     Address user = identity.author();
-    return client.compute(
-        () -> device.update(state -> learn(state, List.of(user), Map.of(user, identity))));
+    return client.compute(() -> learn(List.of(user), Map.of(user, identity), contact -> contact));
   }
 }

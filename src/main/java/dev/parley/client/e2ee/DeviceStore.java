@@ -2,6 +2,8 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Stable;
 import dev.parley.protocol.Bytes;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,10 +24,22 @@ public interface DeviceStore {
    */
   Bytes update(UnaryOperator<Bytes> change);
 
+  /**
+   * A further store that belongs to this one, such as that for the keys of one chat. It is
+   * initially empty. The same name always leads to the same content.
+   */
+  DeviceStore child(String name);
+
   /** A store in memory, whose content is lost when the program ends. */
   static DeviceStore inMemory() {
     return new DeviceStore() {
+      private final Map<String, DeviceStore> children = new ConcurrentHashMap<>();
       private Bytes content = Bytes.EMPTY;
+
+      @Override
+      public DeviceStore child(String name) {
+        return children.computeIfAbsent(name, absent -> inMemory());
+      }
 
       @Override
       public synchronized Bytes read() {

@@ -3,6 +3,7 @@ package dev.parley.client.e2ee;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.Content;
 import dev.parley.client.ConversationPage;
 import dev.parley.client.Draft;
 import dev.parley.client.LiveEvent;
@@ -24,24 +25,36 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * A client with end-to-end encryption, on top of a {@link ParleyClient}. Thread-safe.
  *
- * <p>Channels and groups of more than {@link #MAX_MEMBERS} are not encrypted. In all other chats it
- * sends plain text only if the user agrees.
+ * <p>It sends plain text only by {@link #sendUnencrypted}. While it reads and writes, it also asks
+ * for missing keys and answers the key requests of others. Call {@link #settleKeys} before a
+ * program ends.
  */
 @Stable
 public final class EncryptedClient {
 
-  /** Larger groups are not encrypted. Ask the user before a group grows beyond that. */
-  public static final int MAX_MEMBERS = KeySource.Slots.MAX;
+  /**
+   * Messages are encrypted for so many readers: more than a group may have, since joins can be
+   * concurrent.
+   */
+  public static final int MAX_READERS = 1_200;
 
   private static final int MEMBERS_PER_PAGE = 500;
+  private static final int CHATS_PER_PAGE = 500;
+  private static final int MAX_PAGES = 40;
+  private static final long NEW_SECRET_MS = Duration.ofDays(30).toMillis();
 
   private final ParleyClient client;
   private final Device device;
@@ -49,24 +62,30 @@ public final class EncryptedClient {
   private final Contacts contacts;
   private final VerifiedGroups groups;
   private final VerifiedRoster roster;
-  private final Opener opener;
+  private final Audiences audiences;
+  private final KeyExchange exchange;
   private final MessageReader reader;
   private final MessageSender sender;
   private final Previews previews;
-  private final OldKeys oldKeys;
 
-  private EncryptedClient(ParleyClient given, DeviceStore store, GroupCache groupCache) {
-    groups = new VerifiedGroups(given, groupCache);
+  private EncryptedClient(
+      ParleyClient given,
+      DeviceStore store,
+      GroupCache groupCache,
+      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
+    groups = new VerifiedGroups(given, groupCache, this::added);
     client = groups.client();
     roster = new VerifiedRoster(client, groups, groupCache);
     device = new Device(store);
     keys = new OwnKeys(client, device);
-    contacts = new Contacts(client, device);
-    opener = new Opener(client.address(), device, user -> roster.known().isOut(user));
-    reader = new MessageReader(client, device, keys, groups, opener);
-    sender = new MessageSender(client, device, contacts, groups, roster);
-    previews = new Previews(client, groups, opener, reader);
-    oldKeys = new OldKeys(client, groups, opener, reader, sender);
+    contacts = new Contacts(client, device, store);
+    audiences = new Audiences(client, device, keys, contacts, groups, roster);
+    exchange =
+        new KeyExchange(
+            client, device, store, keys, contacts, audiences, chat -> isAccepted.apply(this, chat));
+    reader = new MessageReader(client, groups, audiences, exchange);
+    sender = new MessageSender(client, device, contacts, audiences, exchange, reader);
+    previews = new Previews(client, groups, reader);
   }
 
   /** Creates a client for one device. */
@@ -76,24 +95,41 @@ public final class EncryptedClient {
 
   /** Creates a client that need not download the ops of its groups again at each start. */
   public static EncryptedClient of(ParleyClient client, DeviceStore store, GroupCache groups) {
-    return new EncryptedClient(client, store, groups);
+    return of(client, store, groups, EncryptedClient::isAccepted);
   }
 
-  /** What is sent when a message cannot be encrypted for all its readers. */
-  public enum Fallback {
-    /** In a dialog, sending fails. A group gets the message encrypted; some can't read it. */
-    NONE,
-    /** Sends plain text. In a dialog with a user who never had a key, the choice is remembered. */
-    PLAIN_TEXT
+  /**
+   * @param isAccepted whether a chat is no message request, so that keys are asked for and given
+   *     there
+   */
+  @Internal
+  public static EncryptedClient of(
+      ParleyClient client,
+      DeviceStore store,
+      GroupCache groups,
+      BiFunction<EncryptedClient, Recipient, Future<Boolean>> isAccepted) {
+    return new EncryptedClient(client, store, groups, isAccepted);
   }
 
   /**
    * A message that was sent.
    *
-   * @param isEncrypted whether it was encrypted
-   * @param excluded members who cannot read it, because they have no key
+   * @param isShared whether later members of the group may get its key
+   * @param excluded members who cannot read it yet, because they have no key
    */
-  public record Sent(Receipt receipt, boolean isEncrypted, List<Address> excluded) {}
+  public record Sent(
+      Receipt receipt, boolean isEncrypted, boolean isShared, List<Address> excluded) {}
+
+  /**
+   * How a message is sent.
+   *
+   * @param replacedTs the signed time of a message that it replaces, so that it is signed later; 0
+   *     for none
+   * @param isTargetShared for a reaction, edit or delete: whether the message that it changes is
+   *     shared
+   */
+  @Internal
+  public record Delivery(WriteConcern concern, long replacedTs, boolean isTargetShared) {}
 
   /**
    * The client for everything that is not encrypted. Change groups with this one: it keeps the
@@ -140,44 +176,139 @@ public final class EncryptedClient {
             });
   }
 
-  /** Whether adding a user takes a group above {@link #MAX_MEMBERS}, which ends its encryption. */
-  public Future<Boolean> wouldEndEncryption(Hash group, Address user) {
-    return groups
-        .readComplete(group)
-        .map(
-            it ->
-                it.isEncrypted()
-                    && it.members().size() == MAX_MEMBERS
-                    && !it.members().contains(user));
+  /**
+   * Encrypts and sends a message. A text with a timer is deleted by the nodes too.
+   *
+   * @return fails with {@link NoEncryptionException} in a dialog with somebody who has no key, and
+   *     with {@link MissingKeysException} if this device lacks the user's keys
+   */
+  public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern) {
+    return send(to, timer -> draft, new Delivery(concern, 0, false));
   }
 
   /**
-   * Sends a message.
+   * The same for a message that depends on the group's timer.
    *
-   * @return fails with {@link NoEncryptionException} if the user has to agree to plain text, and
-   *     with {@link MissingKeysException} if this device lacks the user's keys
+   * @param compose gets that timer, or zero in a dialog. It is called for each attempt, and may
+   *     block.
    */
-  public Future<Sent> send(Recipient to, Draft draft, WriteConcern concern, Fallback fallback) {
-    return send(to, draft, concern, fallback, 0);
+  @Internal
+  public Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
+    return sender.send(to, compose, delivery);
   }
 
-  /** Sends a message that replaces one with this signed time, and so must be signed later. */
-  @Internal
-  public Future<Sent> send(
-      Recipient to, Draft draft, WriteConcern concern, Fallback fallback, long replacedTs) {
-    MessageSender.Delivery delivery = new MessageSender.Delivery(concern, replacedTs);
-    return keys.status().compose(status -> sender.send(to, draft, delivery, fallback));
+  /** Sends a message that every node can read, such as one to a client without encryption. */
+  public Future<Sent> sendUnencrypted(Recipient to, Draft draft, WriteConcern concern) {
+    return roster
+        .find()
+        .compose(
+            changes -> {
+              if (to instanceof Recipient.Peer peer) {
+                audiences.requireNotOut(peer.address(), changes);
+              }
+              return client.send(to, MessageSender.withEnd(draft, client.nowMs()), concern);
+            })
+        .map(receipt -> new Sent(receipt, false, false, List.of()));
   }
 
   /** Fails if a message is too long to be encrypted, or as {@link #send} would for lack of keys. */
   @Internal
-  public Future<Void> check(Recipient to, Draft draft, Fallback fallback) {
+  public Future<Void> check(Recipient to, Draft draft) {
     int excess = PaddedContent.excess(draft);
     return excess > 0
         ? Future.failedFuture(
             new Malformed(
                 "the text is too long for these files: shorten it by " + excess + " bytes"))
-        : keys.status().compose(status -> sender.check(to, fallback));
+        : audiences.destination(to).mapEmpty();
+  }
+
+  /** Does what {@link ParleyClient#renewGroup} does, with an encrypted message to the old group. */
+  public Future<Receipt> renewGroup(Hash chat, Set<Address> without) {
+    return client
+        .groups()
+        .renew(chat, without)
+        .compose(
+            made ->
+                send(
+                        new Recipient.Group(chat),
+                        new Content.Moved(made.chat()).toDraft(),
+                        WriteConcern.COMMITTED)
+                    .map(made));
+  }
+
+  /** A newcomer asks for the history at once, and whoever adds somebody gives it. */
+  private Future<Void> added(Hash chat, Address user) {
+    Recipient group = new Recipient.Group(chat);
+    return audiences
+        .forReading(group)
+        .compose(
+            audience ->
+                !audience.hasHistory()
+                    ? Future.<Boolean>succeededFuture()
+                    : keys.status()
+                        .compose(status -> reader.readNewest(group))
+                        .compose(
+                            read ->
+                                user.equals(client.address())
+                                    ? exchange.requester.settle(group)
+                                    : exchange.giver.give(group, user)))
+        .mapEmpty();
+  }
+
+  /**
+   * Does at once what would happen within seconds: it answers the key requests that this client has
+   * seen, and asks for the keys that it has missed. It never fails.
+   *
+   * @return the chats in which the device now waits for an answer
+   */
+  public Future<List<Recipient>> settleKeys() {
+    return exchange.giver.answerEverywhere().compose(answered -> exchange.requester.settleAll());
+  }
+
+  /** Whether the user has written in a chat, or the node lists it as accepted. */
+  @Internal
+  public Future<Boolean> isAccepted(Recipient chat) {
+    return client
+        .compute(() -> exchange.known(chat).hasWriter(client.address()))
+        .compose(
+            hasWritten -> hasWritten ? Future.succeededFuture(true) : isListedAsAccepted(chat));
+  }
+
+  /** Whether the node lists a chat as accepted. */
+  @Internal
+  public Future<Boolean> isListedAsAccepted(Recipient chat) {
+    return isListed(chat, null, MAX_PAGES);
+  }
+
+  private Future<Boolean> isListed(Recipient chat, String after, int pages) {
+    return client
+        .conversations(InboxFilter.ACCEPTED, CHATS_PER_PAGE, after)
+        .compose(
+            page -> {
+              boolean found =
+                  page.conversations().stream()
+                      .anyMatch(line -> line.accepted() && line.recipient().equals(chat));
+              return found || page.next() == null || pages == 1
+                  ? Future.succeededFuture(found)
+                  : isListed(chat, page.next(), pages - 1);
+            });
+  }
+
+  /**
+   * For each chat in which a missing key has arrived, a number that grows with each further one.
+   */
+  @Internal
+  public Map<Recipient, Long> keyArrivals() {
+    return exchange.missing.lastArrivals();
+  }
+
+  /**
+   * A number that stays the same for as long as {@link #note} gets every event; 0 while it gets
+   * none.
+   */
+  @Internal
+  public long connection() {
+    return exchange.connection();
   }
 
   /** Lists and decrypts messages of a chat. */
@@ -195,7 +326,8 @@ public final class EncryptedClient {
   /**
    * Decrypts messages of a chat that arrived in another way, for example as live events. Messages
    * that wait for a key can be retried after more messages have arrived. Group messages whose
-   * author may not write there are left out.
+   * author may not write there are left out, and so are undecrypted ones that were not meant for
+   * the user.
    */
   public Future<List<ReadMessage>> open(Recipient with, List<Message> messages) {
     return keys.status()
@@ -240,22 +372,57 @@ public final class EncryptedClient {
   }
 
   /**
-   * The public keys of the user's present secret, the newest last; empty if this device lacks it.
-   * It blocks on the disk.
+   * What stands for the user's present secret; empty if this device lacks it. It blocks on the
+   * disk.
    */
   @Internal
-  public List<Bytes> presentKeys() {
-    return opener.presentKeys();
+  public Bytes presentKey() {
+    return device
+        .state()
+        .presentSecret()
+        .map(secret -> Bytes.of(secret.keyDigest().view()))
+        .orElse(Bytes.EMPTY);
   }
 
   /**
-   * Whether a message is sealed from and to such keys. Anybody can seal to a public key, and a
-   * thief may have a secret that was replaced. It blocks on the disk.
+   * Whether a message was sealed with the key that only the holders of that secret have. It blocks
+   * on the disk.
    */
   @Internal
-  public boolean isBetweenPresentKeys(ReadMessage read) {
+  public boolean isUnderOwnKey(ReadMessage read) {
     return read.protection() instanceof Protection.Encrypted
-        && opener.isBetweenPresentKeys(read.record());
+        && device
+            .state()
+            .presentSecret()
+            .map(secret -> secret.ownChatKey().id(read.record().chat()))
+            .equals(SealedControl.of(read.record()).map(SealedControl::keyId));
+  }
+
+  /**
+   * The others in a chat who have published a new public key in the last 30 days, as far as this
+   * device has seen, each with the time. Usually they have lost their secret, but a thief of their
+   * signing key could do the same. It asks no node.
+   */
+  public Future<Map<Address, Instant>> newSecrets(Recipient chat) {
+    return client.compute(
+        () -> {
+          GroupState group =
+              chat instanceof Recipient.Group it ? groups.knownState(it.chat()) : null;
+          Map<Address, Instant> found = new TreeMap<>();
+          device
+              .state()
+              .contacts()
+              .forEach(
+                  (user, contact) -> {
+                    if (client.nowMs() - contact.newSecretMs() < NEW_SECRET_MS
+                        && (group == null
+                            ? chat.equals(new Recipient.Peer(user))
+                            : group.membership(user).isMember())) {
+                      found.put(user, Instant.ofEpochMilli(contact.newSecretMs()));
+                    }
+                  });
+          return found;
+        });
   }
 
   /** The title of a group or channel, from its signed ops. */
@@ -293,6 +460,7 @@ public final class EncryptedClient {
    * to this method before passing its message to {@link #open}.
    */
   public Future<Void> note(LiveEvent event) {
+    exchange.note(event);
     if (event instanceof LiveEvent.GroupChange change) {
       groups.forget(change.op().chat());
       if (change.isOfNetwork()) {
@@ -300,6 +468,9 @@ public final class EncryptedClient {
       }
     } else if (event instanceof LiveEvent.Ready) {
       roster.forget();
+      keys.publishEventually();
+    } else if (event instanceof LiveEvent.NewMessage it && it.message().directive().isAddressed()) {
+      return exchange.arrived(it.chat(), it.message());
     } else if (event instanceof LiveEvent.NewMessage) {
       // Its author may be the new key of somebody who is blocked.
       return roster.find().mapEmpty();
@@ -337,39 +508,5 @@ public final class EncryptedClient {
    */
   public Future<Map<Address, String>> names(Collection<Address> users) {
     return contacts.names(users);
-  }
-
-  /**
-   * Prepares to give the keys of a chat's old messages to a user who lost their keys or is new in a
-   * group. Ask the user before sending the offer: it lets the receiver read all these messages,
-   * with their changes. A key that also opens a deleted or disappearing message is left out.
-   */
-  public Future<KeyOffer> offerKeys(Recipient chat, Address receiver) {
-    return offerKeys(chat, KeyRequest.ofAll(receiver));
-  }
-
-  /** Prepares to give only those keys that somebody asks for. */
-  public Future<KeyOffer> offerKeys(Recipient chat, KeyRequest request) {
-    return keys.status().compose(status -> oldKeys.offer(chat, request));
-  }
-
-  /**
-   * Asks a user for the keys of the messages in a chat that this device cannot decrypt.
-   *
-   * @return the number of such text messages; if it is 0, no request is sent
-   */
-  public Future<Integer> askForKeys(Recipient chat, Address whom) {
-    return keys.status().compose(status -> oldKeys.ask(chat, whom));
-  }
-
-  /** Gives the keys. Fails with {@link Malformed} if the receiver is not in the chat any more. */
-  public Future<Void> send(KeyOffer offer) {
-    return keys.status().compose(status -> oldKeys.give(offer));
-  }
-
-  /** The secrets that this device has now. It blocks on the disk. */
-  @Internal
-  public HeldSecrets secrets() {
-    return new HeldSecrets(device, client.nowMs());
   }
 }

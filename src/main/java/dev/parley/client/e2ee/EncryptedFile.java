@@ -11,11 +11,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.function.UnaryOperator;
 
 /**
@@ -55,6 +57,23 @@ public final class EncryptedFile implements DeviceStore {
     synchronized (EncryptedFile.class) {
       return updateLocked(change);
     }
+  }
+
+  /**
+   * A file in the directory {@code FILE.d}. Its name does not reveal the one that is given here.
+   */
+  @Override
+  public DeviceStore child(String name) {
+    byte[] hidden =
+        Hkdf.derive(
+            null,
+            key.privateKey(),
+            "file name",
+            NONCE_BYTES,
+            Bytes.of(name.getBytes(StandardCharsets.UTF_8)));
+    return new EncryptedFile(
+        file.resolveSibling(file.getFileName() + ".d").resolve(HexFormat.of().formatHex(hidden)),
+        key);
   }
 
   private Bytes updateLocked(UnaryOperator<Bytes> change) {

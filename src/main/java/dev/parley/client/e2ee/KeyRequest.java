@@ -1,42 +1,33 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.base.Malformed;
-import dev.parley.base.Stable;
-import dev.parley.client.Content;
 import dev.parley.client.Draft;
-import dev.parley.protocol.Address;
-import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Hash;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * A request for the keys of a chat's old messages.
+ * A message by which a user asks the others in a chat for missing keys. A user's newest one stands.
  *
- * @param asker the user who gets the keys if the request is granted
- * @param fromMs when the first of the messages was stamped, in Unix milliseconds
- * @param toMs when the last one was stamped
+ * @param answers how many users should answer; 0 withdraws the request
  */
-@Stable
-public record KeyRequest(Address asker, long fromMs, long toMs) {
+record KeyRequest(int answers, List<Hash> ids) {
 
-  public KeyRequest {
-    if (fromMs < 0 || fromMs > toMs || toMs > Hlc.MAX_PHYSICAL_MS) {
-      throw new Malformed("period", "must be a valid time range");
+  static final int TYPE = 18;
+  static final int MAX_IDS = 64;
+  static final int MAX_ANSWERS = 64;
+  static final KeyRequest NONE = new KeyRequest(0, List.of());
+
+  /** Empty if the message is no key request, or is malformed. */
+  static Optional<KeyRequest> of(Draft message) {
+    int length = message.control().length();
+    if (message.type() != TYPE || length % Hash.LENGTH != 1 || length / Hash.LENGTH > MAX_IDS) {
+      return Optional.empty();
     }
+    ByteReader in = new ByteReader(message.control());
+    return Optional.of(new KeyRequest(in.u8(), in.hashes(length / Hash.LENGTH)));
   }
 
-  /** Asks for all keys of a chat. */
-  public static KeyRequest ofAll(Address asker) {
-    return new KeyRequest(asker, 0, Hlc.MAX_PHYSICAL_MS);
-  }
-
-  /** Parses the key request in a message; empty if the message is not one. */
-  public static Optional<KeyRequest> of(ReadMessage read) {
-    return read.content() instanceof Content.AsksForKeys asks
-        ? Optional.of(new KeyRequest(read.message().author(), asks.fromMs(), asks.toMs()))
-        : Optional.empty();
-  }
-
-  Draft draft() {
-    return new Content.AsksForKeys(fromMs, toMs).toDraft();
+  Draft toDraft() {
+    return Draft.control(TYPE, new ByteWriter().u8(answers).all(ids).toBytes());
   }
 }

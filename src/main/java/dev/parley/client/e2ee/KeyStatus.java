@@ -10,13 +10,13 @@ public sealed interface KeyStatus {
   /**
    * This device has the keys, and the public key is published.
    *
-   * @param since when the current key was published
+   * @param since when its identity was last published
    */
-  record Ready(long epoch, Instant since) implements KeyStatus {}
+  record Ready(Instant since) implements KeyStatus {}
 
   /**
    * The keys were created or replaced on another device. This device needs their recovery words, or
-   * a new beginning (a key reset).
+   * a new secret (a key reset).
    *
    * @param since when they were published
    */

@@ -1,249 +1,248 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.IdentityBlob;
-import dev.parley.crypto.Mnemonic;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * The user's secrets on this device. They form one line (a hash chain) of epochs. After a new
- * beginning (a key reset), the previous line is also kept, to decrypt old messages.
- *
- * @param lines the newest last
+ * The keys of one chat on a device, and the rules for writing with them and for giving them. Only
+ * {@link Keyrings#update} hands out one to change.
  */
-record Keyring(List<Line> lines) {
+final class Keyring {
 
-  static final Keyring EMPTY = new Keyring(List.of());
+  /** Honest members make some hundred keys a year, but anybody in the chat can grant more. */
+  static final int MAX_KEYS = 8_192;
+
+  static final int MAX_AWAITED = 8;
+
+  private static final long MAX_AHEAD_MS = Duration.ofMinutes(2).toMillis();
+  private static final long MAX_AGE_MS = Duration.ofDays(30).toMillis();
+  private static final long GIVEN_MS = Duration.ofHours(1).toMillis();
+
+  final Hash chat;
+
+  /** By id, in the order of arrival. */
+  final Map<Hash, StoredKey> keys = new LinkedHashMap<>();
+
+  /** The users that the keys name, by their numbers. */
+  final List<Address> users = new ArrayList<>();
+
+  /** When the hour began in which the device has given keys to a user. */
+  final Map<Address, Long> givenMs = new LinkedHashMap<>();
+
+  /** The stamp of each user's newest key request that needs no further answer from this device. */
+  final Map<Address, Long> answered = new LinkedHashMap<>();
+
+  OwnRequest request = OwnRequest.NONE;
+
+  private final Map<Address, Integer> numbers = new HashMap<>();
+
+  /** A message that was written or opened with a key. */
+  record Use(Hash keyId, Address author, long timeMs) {}
+
+  Keyring(Hash chat) {
+    this.chat = chat;
+  }
+
+  /** Gives a user a number if necessary. */
+  int number(Address user) {
+    return numbers.computeIfAbsent(
+        user,
+        absent -> {
+          users.add(user);
+          return users.size() - 1;
+        });
+  }
+
+  private boolean contains(BitSet set, Address user) {
+    Integer number = numbers.get(user);
+    return number != null && set.get(number);
+  }
+
+  List<Address> usersOf(BitSet set) {
+    return set.stream().mapToObj(users::get).toList();
+  }
+
+  boolean has(Hash id) {
+    return keys.containsKey(id);
+  }
+
+  Optional<ChatKey> key(Hash id) {
+    return Optional.ofNullable(keys.get(id)).map(stored -> stored.key);
+  }
+
+  /** Whether a user has written in the chat with one of the keys. */
+  boolean hasWriter(Address user) {
+    return keys.values().stream().anyMatch(stored -> contains(stored.writers, user));
+  }
 
   /**
-   * How long an old secret is needed: messages are kept for 30 days plus the rest of a day, and a
-   * sender may be offline for a week.
-   */
-  static final long NEEDED_MS = Duration.ofDays(30 + 1 + 7).toMillis();
-
-  private static final int MAX_STEPS = 1_000;
-
-  /**
-   * Consecutive epochs. Only the oldest secret is kept, since the later ones derive from it.
+   * Stores a key, or learns more about one that is there.
    *
-   * @param latest the newest epoch that was announced; 0 for a line from recovery words, until the
-   *     device has seen the user's identity
-   * @param replaced the times at which epochs were replaced; an entry covers its own epoch and all
-   *     epochs since the previous entry
-   * @param endedMs when another line replaced this one, 0 while it is in use
+   * @param grant null if none has brought it
+   * @param awaits see {@link StoredKey#awaits}; null for none
    */
-  record Line(UserSecret oldest, long latest, NavigableMap<Long, Long> replaced, long endedMs) {
-
-    static Line of(UserSecret secret, long latest) {
-      return new Line(secret, latest, new TreeMap<>(), 0);
+  StoredKey add(ChatKey key, Address source, Hash grant, List<Hash> awaits, long nowMs) {
+    StoredKey stored =
+        keys.computeIfAbsent(
+            key.id(chat),
+            id -> {
+              StoredKey added = new StoredKey(key, source, nowMs);
+              added.grant = grant;
+              return added;
+            });
+    if (awaits != null
+        && awaits.size() <= (stored.awaits == null ? MAX_AWAITED : stored.awaits.size() - 1)) {
+      stored.awaits = awaits;
     }
+    return stored;
+  }
 
-    /** The secret of an epoch, empty if it was deleted or is too far in the future. */
-    Optional<UserSecret> secret(long epoch) {
-      if (epoch < oldest.epoch() || epoch > oldest.epoch() + MAX_STEPS) {
-        return Optional.empty();
-      }
-      UserSecret secret = oldest;
-      while (secret.epoch() < epoch) {
-        secret = secret.next();
-      }
-      return Optional.of(secret);
+  /** Notes who has written with a key and, if it fits, the present readers. */
+  void note(Use use, Audience audience) {
+    StoredKey stored = keys.get(use.keyId);
+    if (stored == null) {
+      return;
     }
-
-    private Optional<UserSecret> secret(IdentityBlob announced) {
-      return secret(announced.epoch())
-          .filter(secret -> secret.inboxKey().publicKey().equals(announced.key()));
-    }
-
-    /** Records that an epoch of this line was announced, which replaces all earlier epochs. */
-    private Line announced(long epoch, long ts) {
-      NavigableMap<Long, Long> times = new TreeMap<>(replaced.headMap(epoch, false));
-      if (epoch > oldest.epoch()) {
-        times.putIfAbsent(epoch - 1, ts);
-      }
-      return new Line(oldest, epoch, times, 0);
-    }
-
-    private boolean isInUse() {
-      return endedMs == 0;
-    }
-
-    /** Whether this is a new line that follows the identity, and may not have reached the node. */
-    private boolean isWaitingAfter(IdentityBlob announced) {
-      return latest == oldest.epoch() && announced.epoch() < latest;
-    }
-
-    private Line resumed() {
-      return new Line(oldest, latest, replaced, 0);
-    }
-
-    private boolean isUnconfirmed() {
-      return latest == 0;
-    }
-
-    /** A line from recovery words may have had any epoch before that of the identity. */
-    private Line ended(IdentityBlob by, long ts) {
-      long last = isUnconfirmed() ? Math.max(1, Math.min(by.epoch() - 1, MAX_STEPS)) : latest;
-      return isInUse() ? new Line(oldest, last, replaced, ts) : this;
-    }
-
-    private Line withoutOld(long nowMs) {
-      NavigableMap<Long, Long> times = new TreeMap<>(replaced);
-      UserSecret needed = oldest;
-      while (!times.isEmpty() && times.firstEntry().getValue() + NEEDED_MS < nowMs) {
-        needed = secret(times.pollFirstEntry().getKey() + 1).orElse(needed);
-      }
-      return new Line(needed, latest, times, endedMs);
+    stored.writers.set(number(use.author));
+    stored.usedMs = Math.max(stored.usedMs, use.timeMs);
+    if (audience.fits(stored.key)) {
+      audience.readers().forEach(reader -> stored.readers.set(number(reader)));
     }
   }
 
-  /** The key of an epoch. */
-  record OwnKey(InboxKey key, Line line) {
-
-    /** When a new beginning replaced its line, 0 if none did. */
-    long endedMs() {
-      return line.endedMs;
-    }
-  }
-
-  Keyring {
-    lines = List.copyOf(lines);
-  }
-
-  /** The keyring of a device that has only the user's recovery words. */
-  static Keyring recovered(UserSecret first) {
-    return new Keyring(List.of(Line.of(first, 0)));
-  }
-
-  /** Whether it came from recovery words, and no identity has shown yet that they are right. */
-  boolean isUnconfirmed() {
-    return lines.size() == 1 && lines.get(0).isUnconfirmed();
-  }
-
-  /** Adds a new line that is not published yet. */
-  Keyring with(UserSecret secret) {
-    return new Keyring(
-        Stream.concat(lines.stream(), Stream.of(Line.of(secret, secret.epoch()))).toList());
-  }
-
-  /** The oldest secret of the newest line, empty if the device has none. */
-  Optional<UserSecret> newest() {
-    return lines.isEmpty() ? Optional.empty() : Optional.of(lines.get(lines.size() - 1).oldest);
-  }
-
-  /** The line to which an identity belongs, empty if this device has no such line in use. */
-  Optional<Line> line(IdentityBlob announced) {
-    return lines.stream()
-        .filter(Line::isInUse)
-        .filter(line -> line.secret(announced).isPresent())
-        .findFirst();
-  }
-
-  /** The secret to which an identity belongs, empty if this device has no such line in use. */
-  Optional<UserSecret> secret(IdentityBlob announced) {
-    return lines.stream()
-        .filter(Line::isInUse)
-        .flatMap(line -> line.secret(announced).stream())
-        .findFirst();
-  }
-
-  /** Puts the line of an identity into use again, because this device has published it. */
-  Keyring resumed(IdentityBlob published) {
-    return new Keyring(
-        lines.stream()
-            .map(line -> line.secret(published).isPresent() ? line.resumed() : line)
-            .toList());
+  /** Whether {@link #note} would add nothing that is worth a write to the disk. */
+  boolean knows(Use use, Audience audience) {
+    StoredKey stored = keys.get(use.keyId);
+    return stored != null
+        && contains(stored.writers, use.author)
+        && use.timeMs < stored.usedMs + Hlc.DAY_MS
+        && (!audience.fits(stored.key)
+            || audience.readers().stream().allMatch(reader -> contains(stored.readers, reader)));
   }
 
   /**
-   * Updates the lines after the user's identity has changed. A line that has ended stays so, even
-   * if a device that missed the reset announces it again: its secret may be stolen.
+   * The newest key with which a user may write. A grant alone proves nothing, since anybody can
+   * make one: somebody who is still a reader must have written with the key.
    *
-   * @param ts its signed time
+   * @param keptMs how long nodes keep a message, and so the key's grants
    */
-  Keyring announced(IdentityBlob identity, long ts) {
-    List<Line> changed = new ArrayList<>();
-    Line current = null;
-    for (Line line : lines) {
-      if (current == null && line.isInUse() && line.secret(identity).isPresent()) {
-        current = line.announced(identity.epoch(), ts);
-      } else {
-        changed.add(line.isWaitingAfter(identity) ? line : line.ended(identity, ts));
-      }
+  Optional<StoredKey> toWrite(
+      Address user, Audience audience, boolean isShared, long nowMs, long keptMs) {
+    return keys.values().stream()
+        .filter(
+            stored ->
+                stored.grant != null && isCurrent(stored.key, audience, isShared, nowMs, keptMs))
+        .filter(
+            stored ->
+                usersOf(stored.writers).stream().anyMatch(author -> audience.trusts(user, author)))
+        .max(Comparator.comparingLong(stored -> stored.key.madeMs()));
+  }
+
+  /** Whether a key fits, is of the right kind, and is neither too old nor from the future. */
+  static boolean isCurrent(
+      ChatKey key, Audience audience, boolean isShared, long nowMs, long keptMs) {
+    long ageMs = nowMs - key.madeMs();
+    return key.isShared() == isShared
+        && audience.fits(key)
+        && ageMs >= -MAX_AHEAD_MS
+        && ageMs <= Math.min(keptMs / 12, MAX_AGE_MS);
+  }
+
+  /**
+   * The keys that a user may get, by id, without those that this device gave in the last hour.
+   *
+   * @param newSecretMs when the user's public key last changed; 0 for never
+   */
+  Map<Hash, ChatKey> toGive(Address user, long newSecretMs, Audience audience, long nowMs) {
+    Map<Hash, ChatKey> found = new LinkedHashMap<>();
+    boolean gave = hasGivenLately(user, nowMs);
+    keys.forEach(
+        (id, stored) -> {
+          if (mayGive(stored, user, newSecretMs, audience)
+              && !(gave && contains(stored.given, user))) {
+            found.put(id, stored.key);
+          }
+        });
+    return found;
+  }
+
+  boolean mayGive(StoredKey stored, Address user, long newSecretMs, Audience audience) {
+    if (!audience.readers().contains(user) || stored.writers.isEmpty()) {
+      return false;
     }
-    if (current != null) {
-      changed.add(current);
+    // A device that knows less than the key's writers may have missed the user's removal.
+    boolean knowsEnough =
+        !stored.readers.isEmpty()
+            || stored.awaits != null && audience.unknown(stored.awaits).isEmpty();
+    return isNoted(stored, user, newSecretMs)
+        || stored.key.isShared() && audience.hasHistory() && knowsEnough;
+  }
+
+  /** Whoever publishes a new public key for a user gets only the keys of the 30 days before. */
+  boolean isNoted(StoredKey stored, Address user, long newSecretMs) {
+    return contains(stored.readers, user) && stored.key.madeMs() >= newSecretMs - MAX_AGE_MS;
+  }
+
+  private boolean hasGivenLately(Address user, long nowMs) {
+    return Math.abs(nowMs - givenMs.getOrDefault(user, 0L)) < GIVEN_MS;
+  }
+
+  void gave(Address user, Collection<Hash> ids, long nowMs) {
+    int number = number(user);
+    if (!hasGivenLately(user, nowMs)) {
+      keys.values().forEach(stored -> stored.given.clear(number));
+      givenMs.put(user, nowMs);
     }
-    return new Keyring(changed);
+    ids.stream().filter(this::has).forEach(id -> keys.get(id).given.set(number));
   }
 
-  /** Deletes the secrets whose messages have all expired. The clock must be right. */
-  Keyring withoutOld(long nowMs) {
-    return new Keyring(
-        lines.stream()
-            .filter(line -> line.isInUse() || line.endedMs + NEEDED_MS >= nowMs)
-            .map(line -> line.withoutOld(nowMs))
-            .toList());
+  /**
+   * Whether a key's messages are all older than this. A day's margin each is for the node and for
+   * {@link StoredKey#usedMs}.
+   */
+  private static boolean isOlder(StoredKey stored, long ageMs, long nowMs) {
+    return nowMs - stored.usedMs - 2 * Hlc.DAY_MS > ageMs;
   }
 
-  /** When the newest of the secrets that {@link #withoutOld} drops was replaced; 0 for none. */
-  long lastOldMs(long nowMs) {
-    return lines.stream()
-        .flatMap(line -> Stream.concat(Stream.of(line.endedMs), line.replaced.values().stream()))
-        .filter(time -> time + NEEDED_MS < nowMs)
-        .reduce(0L, Math::max);
+  boolean hasExpired(long nowMs, long keptMs) {
+    return keys.values().stream().anyMatch(stored -> isOlder(stored, keptMs, nowMs));
   }
 
-  /** Whether {@link #withoutOld} may drop something. */
-  boolean hasOld(long nowMs) {
-    return lines.stream()
-        .anyMatch(
-            line ->
-                !line.isInUse() && line.endedMs + NEEDED_MS < nowMs
-                    || line.replaced.values().stream().anyMatch(time -> time + NEEDED_MS < nowMs));
+  /** Drops the keys whose messages have expired on the nodes. */
+  void removeExpired(long nowMs, long keptMs) {
+    keys.values().removeIf(stored -> isOlder(stored, keptMs, nowMs));
   }
 
-  /** Adds the secret of recovery words, if the announced key derives from it. */
-  Optional<Keyring> join(Mnemonic words, IdentityBlob announced) {
-    UserSecret secret = UserSecret.first(0, words);
-    for (int steps = 0; steps <= MAX_STEPS && steps < announced.epoch(); steps++) {
-      if (secret.inboxKey().publicKey().equals(announced.key())) {
-        UserSecret oldest = UserSecret.first(announced.epoch() - steps, words);
-        return Optional.of(replaceCurrent(Line.of(oldest, announced.epoch()), announced));
-      }
-      secret = secret.next();
+  /** Above the limit, the source of the most keys loses some: first those that opened nothing. */
+  void limit() {
+    if (keys.size() <= MAX_KEYS) {
+      return;
     }
-    return Optional.empty();
-  }
-
-  /** Adds a line. If the device already has it, keeps the copy that starts at the earlier epoch. */
-  private Keyring replaceCurrent(Line line, IdentityBlob announced) {
-    List<Line> others = new ArrayList<>();
-    Line longest = line;
-    for (Line old : lines) {
-      if (old.secret(announced).isEmpty()) {
-        others.add(old);
-      } else if (old.oldest.epoch() <= longest.oldest.epoch()) {
-        longest = old;
-      }
+    Map<Address, Deque<Hash>> bySource = new HashMap<>();
+    keys.entrySet().stream()
+        .sorted(Comparator.comparing(entry -> !entry.getValue().writers.isEmpty()))
+        .forEach(
+            entry ->
+                bySource
+                    .computeIfAbsent(entry.getValue().source, any -> new ArrayDeque<>())
+                    .add(entry.getKey()));
+    while (keys.size() > MAX_KEYS) {
+      keys.remove(
+          Collections.max(bySource.values(), Comparator.comparingInt(Deque::size)).remove());
     }
-    others.add(longest.resumed());
-    return new Keyring(others);
-  }
-
-  /** The keys to which somebody may have encrypted a message. */
-  List<OwnKey> ownKeys() {
-    List<OwnKey> keys = new ArrayList<>();
-    for (Line line : lines) {
-      for (UserSecret s = line.oldest; s.epoch() <= line.latest; s = s.next()) {
-        keys.add(new OwnKey(s.inboxKey(), line));
-      }
-    }
-    return keys;
   }
 }

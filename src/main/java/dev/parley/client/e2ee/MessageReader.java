@@ -1,50 +1,43 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.MessageFilter;
-import dev.parley.client.MessagePage.Rejected;
-import dev.parley.client.ParleyClient;
-import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.KeySource.Earlier;
-import dev.parley.client.e2ee.Protection.Reason;
-import dev.parley.protocol.Address;
+import java.util.stream.Collectors;
+import dev.parley.client.Content;
+import dev.parley.client.ConversationPage.Conversation;
+import dev.parley.client.Draft;
+import java.time.Duration;
+import io.vertx.core.Future;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Limits;
-import dev.parley.protocol.Message;
-import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Membership;
+import dev.parley.protocol.Message;
+import dev.parley.client.MessageFilter;
 import java.util.Optional;
-
-/** Reads and decrypts messages. Looks for the keys that are in other messages. */
+import dev.parley.client.ParleyClient;
+import dev.parley.client.ConversationPage.Preview;
+import dev.parley.client.Recipient;
+import dev.parley.client.MessagePage.Rejected;
+import java.util.Set;
+import dev.parley.protocol.Utf8;
+/** Verifies and decrypts messages, with the keys that the device has or finds in grants. Thread-safe. */
 final class MessageReader {
 
-  private static final int PAGE = 100;
-
-  /** The limit of key lookups per page, so that a hostile author cannot cause many requests. */
-  private static final int MAX_LOOKUPS = 32;
-
-  /** The most pages to search for one key, since a hostile node could send pages forever. */
-  private static final int MAX_PAGES = 50;
-
-  private static final long USUAL_DELAY_MS = 2_000;
+  private static final int NEWEST_PAGE = 50;
+  private static final long WAITING_MS = Duration.ofDays(7).toMillis();
 
   private final ParleyClient client;
-  private final Device device;
-  private final OwnKeys keys;
+  
   private final VerifiedGroups groups;
-  private final Opener opener;
+  private final Audiences audiences;
+  private final KeyExchange exchange;
 
-  MessageReader(
-      ParleyClient client, Device device, OwnKeys keys, VerifiedGroups groups, Opener opener) {
+  MessageReader(ParleyClient client,  VerifiedGroups groups, Audiences audiences, KeyExchange exchange) {
     this.client = client;
-    this.device = device;
-    this.keys = keys;
+    
     this.groups = groups;
-    this.opener = opener;
+    this.audiences = audiences;
+    this.exchange = exchange;
   }
 
   /**
@@ -54,153 +47,121 @@ final class MessageReader {
    */
   record Opened(List<ReadMessage> messages, List<Rejected> strangers) {}
 
-  Future<Opened> read(Recipient with, List<Message> messages) {
+  /** Reads a chat's newest page for its keys and its key requests. */
+  Future<Opened> readNewest(Recipient with) {
+    return client.messages(with, MessageFilter.latest(NEWEST_PAGE)).compose(page -> read(with, page.messages()));
+  }
+
+  Future<Opened> read(Recipient with, List<Message> all) {
+    List<Message> messages = all.stream().filter(message -> !message.directive().isAddressed()).toList();
     return with instanceof Recipient.Group group && !messages.isEmpty()
         ? groupOf(group.chat(), messages).compose(verified -> read(with, messages, verified))
-        : open(with, messages, null).map(all -> new Opened(all, List.of()));
+        : open(with, messages, null).map(opened -> new Opened(opened, List.of()));
   }
 
   private Future<Opened> read(Recipient with, List<Message> messages, VerifiedGroup group) {
-    List<Rejected> strangers =
-        messages.stream()
-            .filter(message -> !group.allows(message))
-            .map(MessageReader::reject)
-            .toList();
-    List<Message> others = messages.stream().filter(group::allows).toList();
-    return open(with, others, group).map(all -> new Opened(all, strangers));
+    List<Rejected> strangers = messages.stream().filter(message -> !group.takes(message)).map(MessageReader::reject).toList();
+    return open(with, messages.stream().filter(group::takes).toList(), group).map(opened -> new Opened(opened, strangers));
   }
 
   private static Rejected reject(Message message) {
-    return new Rejected(
-        message.key().toHex(), "its author " + message.author() + " may not write here");
+    return new Rejected(message.key().toHex(), "its author " + message.author() + " may not write here");
   }
 
-  /** Returns the group from the cache, or reloads it if it does not allow a message. */
+  /** Returns the group from the cache, or reloads it if it does not take a message. */
   private Future<VerifiedGroup> groupOf(Hash chat, List<Message> messages) {
-    return groups
-        .find(chat)
-        .compose(
-            known ->
-                messages.stream().allMatch(known::allows)
-                    ? Future.succeededFuture(known)
-                    : groups.read(chat));
-  }
-
-  private Future<List<ReadMessage>> open(
-      Recipient with, List<Message> messages, VerifiedGroup group) {
-    // The user's keys are checked last: a lookup may show that one of them is missing.
-    return decrypt(with, messages, group)
-        .compose(
-            all ->
-                mayLackOwnKey(all)
-                    .compose(
-                        lacks ->
-                            lacks
-                                ? keys.check().compose(status -> decrypt(with, messages, group))
-                                : Future.succeededFuture(all)));
-  }
-
-  private Future<List<ReadMessage>> decrypt(
-      Recipient with, List<Message> messages, VerifiedGroup group) {
-    return openAll(messages, group)
-        .compose(all -> useGivenKeys(all, group))
-        .compose(all -> lookUpKeys(with, all, group, USUAL_DELAY_MS))
-        .compose(all -> lookUpKeys(with, all, group, Limits.MAX_STAMP_DISTANCE_MS));
-  }
-
-  /** Decrypts in chronological order, since earlier messages may hold the keys of later ones. */
-  private Future<List<ReadMessage>> openAll(List<Message> messages, VerifiedGroup group) {
-    return client.compute(
-        () -> {
-          List<Message> chronological = new ArrayList<>(messages);
-          chronological.sort(Comparator.comparingLong(Message::hlc));
-          Map<Hash, ReadMessage> opened = new HashMap<>();
-          chronological.forEach(message -> opened.put(message.key(), opener.open(message, group)));
-          return messages.stream().map(message -> opened.get(message.key())).toList();
-        });
-  }
-
-  private Future<List<ReadMessage>> openAgain(List<ReadMessage> all, VerifiedGroup group) {
-    return openAll(all.stream().map(ReadMessage::record).toList(), group);
-  }
-
-  /** Decrypts again if one of the messages gives keys for older messages. */
-  private Future<List<ReadMessage>> useGivenKeys(List<ReadMessage> all, VerifiedGroup group) {
-    boolean isUseful =
-        all.stream().anyMatch(ReadMessage::givesKeys)
-            && all.stream().anyMatch(ReadMessage::lacksKey);
-    return isUseful ? openAgain(all, group) : Future.succeededFuture(all);
-  }
-
-  /** Whether a message may be for a key that another device has renewed since the last check. */
-  private Future<Boolean> mayLackOwnKey(List<ReadMessage> all) {
-    return client
-        .compute(() -> device.state().own().checkedMs())
-        .map(
-            checkedMs ->
-                all.stream()
-                    .filter(read -> read.isUnreadable(Reason.NO_KEY))
-                    .anyMatch(read -> read.record().signed().originTs() > checkedMs));
+    return groups.find(chat).compose(known -> messages.stream().allMatch(known::takes) ? Future.succeededFuture(known) : groups.read(chat));
   }
 
   /**
-   * Looks for the messages that hold missing keys.
-   *
-   * @param distanceMs how far their stamps may be from their signed time
+   * @param group null in a dialog
    */
-  private Future<List<ReadMessage>> lookUpKeys(
-      Recipient with, List<ReadMessage> all, VerifiedGroup group, long distanceMs) {
-    List<KeyPlace> places =
-        all.stream()
-            .filter(read -> read.isUnreadable(Reason.WAITING))
-            .flatMap(read -> KeyPlace.of(read.record()).stream())
-            .distinct()
-            .limit(MAX_LOOKUPS)
-            .toList();
-    Future<List<ReadMessage>> found = Future.succeededFuture(List.of());
-    for (KeyPlace place : places) {
-      found = found.compose(before -> open(with, place, group, distanceMs));
+  private Future<List<ReadMessage>> open(Recipient with, List<Message> messages, VerifiedGroup group) {
+    if (messages.stream().noneMatch(message -> SealedControl.isIn(message) || message.type() == KeyRequest.TYPE)) {
+      return Future.succeededFuture(messages.stream().map(MessageReader::plain).filter(read -> counts(read, group)).toList());
     }
-    return places.isEmpty()
-        ? Future.succeededFuture(all)
-        : found.compose(last -> openAgain(all, group));
+    Set<Hash> keyIds = messages.stream().filter(message -> mayCount(message, group))
+        .flatMap(message -> SealedControl.of(message).stream()).map(SealedControl::keyId).collect(Collectors.toSet());
+    return audiences.forReading(with).compose(audience ->
+        exchange.keys(with, audience, keyIds)
+            .compose(ring -> client.compute(() -> openAll(messages, group, audience, ring)))
+            .compose(opened -> exchange.afterReading(with, audience, opened).map(opened)));
   }
 
-  private Future<List<ReadMessage>> open(
-      Recipient with, KeyPlace place, VerifiedGroup group, long distanceMs) {
-    MessageFilter around =
-        new MessageFilter(PAGE, null, place.ts - distanceMs, place.ts + distanceMs, true);
-    return find(with, place, around, MAX_PAGES).compose(found -> openAll(found, group));
+  private List<ReadMessage> openAll( List<Message> messages, VerifiedGroup group, Audience audience, Keyring ring) {
+    Membership own = group == null ? null : group.state().membership(client.address());
+    return messages.stream()
+        .map(message -> open(message, ring, own == null ? 0 : own.since()))
+        .filter(read -> counts(read, group))
+        .filter(read -> own == null || !read.lacksKey() || own.roleAt(read.record().hlc()) != null || read.isShared() && audience.hasHistory())
+        .toList();
   }
 
-  private Future<List<Message>> find(
-      Recipient with, KeyPlace place, MessageFilter filter, int pages) {
-    return client
-        .messages(with, filter)
-        .compose(
-            page -> {
-              List<Message> found = page.messages().stream().filter(place::isPlaceOf).toList();
-              return found.isEmpty() && page.next() != null && pages > 1
-                  ? find(with, place, filter.next(page.next()), pages - 1)
-                  : Future.succeededFuture(found);
-            });
+  /** Of somebody who only reads a channel, a text counts for nothing, also if it stays undecrypted. */
+  private static boolean mayCount(Message message, VerifiedGroup group) {
+    return message.type() != Content.Type.TEXT.number() || isByWriter(message, group);
   }
 
-  /** The author and signed time of a message that holds a key. */
-  private record KeyPlace(Address author, long ts) {
+  private static boolean counts(ReadMessage read, VerifiedGroup group) {
+    Message message = read.message();
+    return isByWriter(message, group)
+        || !message.directive().erases().isEmpty()
+        || message.type() == KeyRequest.TYPE
+        || read.content() instanceof Content.Reaction
+        || read.lacksKey() && mayCount(message, group);
+  }
 
-    /** Where a message's key is; empty if that time is later, or two or more days earlier. */
-    private static Optional<KeyPlace> of(Message message) {
-      SealedControl sealed = SealedControl.parse(message.control(), MessageContext.of(message));
-      long ts = ((Earlier) sealed.source()).ts();
-      long sentMs = message.signed().originTs();
-      return ts <= sentMs && ts > sentMs - 2 * Hlc.DAY_MS
-          ? Optional.of(new KeyPlace(message.author(), ts))
-          : Optional.empty();
+  private static boolean isByWriter(Message message, VerifiedGroup group) {
+    return group == null || group.allows(message.kind(), message.author(), message.hlc());
+  }
+
+  /**
+   * @param joined the stamp at which the user became a member; 0 in a dialog
+   */
+  private ReadMessage open(Message message, Keyring ring, long joined) {
+    if (!SealedControl.isIn(message) || !message.directive().erases().isEmpty()) {
+      return plain(message);
     }
+    SealedControl sealed = SealedControl.of(message).orElse(null);
+    if (sealed == null) {
+      return unreadable(message, SealedControl.whyNotParsed(message.control()));
+    }
+    ChatKey key = ring.key(sealed.keyId()).orElse(null);
+    if (key == null) {
+      boolean isRecent = client.nowMs() - Hlc.physicalMs(Math.max(joined, message.hlc())) < WAITING_MS;
+      return unreadable(message, isRecent ? Protection.Reason.WAITING : Protection.Reason.NO_KEY);
+    }
+    try {
+      Draft content = sealed.open(key, message.chat(), message.author());
+      return new ReadMessage(with(message, content), message, new Protection.Encrypted(key.isShared()));
+    } catch (Malformed e) {
+      return unreadable(message, Protection.Reason.DAMAGED);
+    }
+  }
 
-    private boolean isPlaceOf(Message message) {
-      return message.author().equals(author) && message.signed().originTs() == ts;
+  /** A message that erases others is nothing but their delete, whatever else it says. */
+  private static ReadMessage plain(Message message) {
+    List<Hash> erased = message.directive().erases();
+    return new ReadMessage(erased.isEmpty() ? message : with(message, new Content.Delete(erased).toDraft()), message, new Protection.None());
+  }
+
+  private static ReadMessage unreadable(Message message, Protection.Reason reason) {
+    return new ReadMessage(message, message, new Protection.Unreadable(reason));
+  }
+
+  private static Message with(Message message, Draft content) {
+    return Message.stored(message.key(), message.chat(), message.kind(), message.peer(), content.type(),
+        Utf8.encode(content.text(), "text"), content.control(), message.directive(), message.signed());
+  }
+
+  /** Decrypts the preview of a conversation's newest message, if the device has its key. It blocks. */
+  Optional<Draft> open(Conversation line) {
+    Preview last = line.last();
+    try {
+      return SealedControl.parse(last.control()).flatMap(control ->
+          exchange.known(line.recipient()).key(control.keyId()).map(key -> control.open(key, line.chat(), last.author())));
+    } catch (Malformed e) {
+      return Optional.empty();
     }
   }
 }

@@ -1,237 +1,241 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
-import dev.parley.client.UntrustedAnswerException;
+import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
+import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
-import dev.parley.protocol.Address;
-import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
+import java.util.function.Function;
 
-/** Sends messages: encrypted wherever that is possible, otherwise only if the user agrees. */
+/** Encrypts messages at the moment when they are sent, with a key that fits then. Thread-safe. */
 final class MessageSender {
 
-  private static final Set<String> STORED = Set.of("accepted", "committed", "replicated");
+  private static final int MAX_CHATS = 1_024;
+
+  /** How often a client without events looks for key requests in a chat to which it writes. */
+  private static final long LOOK_MS = Duration.ofMinutes(1).toMillis();
 
   private final ParleyClient client;
   private final Device device;
   private final Contacts contacts;
-  private final VerifiedGroups groups;
-  private final VerifiedRoster roster;
-  private final Sealer sealer;
+  private final Audiences audiences;
+  private final KeyExchange exchange;
+  private final MessageReader reader;
+  private final KeyMaker maker;
+  private final Turns turns = new Turns();
+
+  /** When the newest page of a chat was last read for a message to it. */
+  private final Map<Recipient, Long> lookedMs =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_CHATS));
 
   MessageSender(
       ParleyClient client,
       Device device,
       Contacts contacts,
-      VerifiedGroups groups,
-      VerifiedRoster roster) {
-    this.roster = roster;
+      Audiences audiences,
+      KeyExchange exchange,
+      MessageReader reader) {
     this.client = client;
     this.device = device;
     this.contacts = contacts;
-    this.groups = groups;
-    this.sealer = new Sealer(client.address());
+    this.audiences = audiences;
+    this.exchange = exchange;
+    this.reader = reader;
+    this.maker = new KeyMaker(client, contacts, exchange.keyrings);
   }
 
-  /** See {@link ParleyClient#send(Recipient, Draft, WriteConcern, long)}. */
-  record Delivery(WriteConcern concern, long replacedTs) {}
-
-  private Future<Receipt> post(Recipient to, Draft draft, Delivery delivery) {
-    return client.send(to, draft, delivery.concern, delivery.replacedTs);
+  /** See {@link EncryptedClient#send(Recipient, Function, Delivery)}. */
+  Future<Sent> send(Recipient to, Function<Duration, Draft> compose, Delivery delivery) {
+    Sending sending = new Sending(compose, delivery);
+    return audiences
+        .write(to, sending::attempt)
+        .recover(failure -> Future.failedFuture(sending.lost == null ? failure : sending.lost))
+        .onSuccess(sent -> exchange.giver.answerAll(to));
   }
 
-  Future<Sent> send(Recipient to, Draft draft, Delivery delivery, Fallback fallback) {
-    if (to instanceof Recipient.Peer peer) {
-      return toPeer(peer.address(), draft, fallback)
+  /** Gives a text with a timer the time at which nodes delete it. */
+  static Draft withEnd(Draft draft, long nowMs) {
+    return draft.directive().isNone()
+            && Content.of(draft) instanceof Content.Text text
+            && !text.timer().isZero()
+        ? draft.with(Directive.until(nowMs + text.timer().toMillis()))
+        : draft;
+  }
+
+  /** One message, through all attempts. */
+  private final class Sending {
+
+    private final Function<Duration, Draft> compose;
+    private final Delivery delivery;
+    private ChatKey key;
+    private Draft sealed;
+
+    /** Not null if a node may have stored {@link #sealed}. Then no other bytes must be sent. */
+    private UnconfirmedException lost;
+
+    Sending(Function<Duration, Draft> compose, Delivery delivery) {
+      this.compose = compose;
+      this.delivery = delivery;
+    }
+
+    Future<Sent> attempt(Audiences.Destination to) {
+      Future<Receipt> posted;
+      if (lost == null) {
+        posted =
+            client
+                .compute(() -> content(to.audience()))
+                .compose(
+                    content ->
+                        keyFor(to, isShared(content, to.audience()), delivery.concern())
+                            .compose(stored -> post(to, content, stored)));
+      } else if (isOwnDialog(to.to()) || to.audience().fits(key)) {
+        posted = client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions());
+      } else {
+        posted = Future.failedFuture(new Malformed("the readers have changed"));
+      }
+      return posted.compose(receipt -> client.compute(() -> sent(to.audience(), receipt)));
+    }
+
+    /** A message that is too long fails here, before a key is made for it. */
+    private Draft content(Audience audience) {
+      Draft draft = withEnd(compose.apply(audience.timer()), client.nowMs());
+      if (!draft.directive().isErasable()) {
+        throw new Malformed("directive", "of an encrypted message can only be until");
+      }
+      PaddedContent.encode(draft);
+      return draft;
+    }
+
+    private boolean isShared(Draft content, Audience audience) {
+      return Content.Type.of(content.type()).isChange()
+          ? delivery.isTargetShared() && audience.sharedState() != null
+          : audience.hasHistory() && content.directive().until() == 0;
+    }
+
+    private Future<Receipt> post(Audiences.Destination to, Draft content, StoredKey stored) {
+      key = stored.key;
+      Hash chat = to.audience().chat();
+      return client
+          .compute(() -> sealed = SealedControl.seal(key, chat, client.address(), content))
           .compose(
-              encrypted ->
-                  post(to, encrypted.orElse(draft), delivery)
-                      .map(receipt -> new Sent(receipt, encrypted.isPresent(), List.of())));
-    }
-    Hash chat = ((Recipient.Group) to).chat();
-    // Asks before each message, since the event of a removal may be late or lost.
-    return groups
-        .readComplete(chat)
-        .compose(
-            group ->
-                group.isEncrypted()
-                    ? withoutThoseOut(group.members())
-                        .compose(
-                            members ->
-                                contacts
-                                    .refresh(members)
-                                    .compose(
-                                        state ->
-                                            toMembers(
-                                                chat, group, members, draft, delivery, fallback)))
-                    : sendPlain(to, draft, delivery));
-  }
-
-  /** A group may still list a key that was removed from the network, or was stolen. */
-  private Future<SortedSet<Address>> withoutThoseOut(SortedSet<Address> members) {
-    return roster
-        .find()
-        .map(
-            changes -> {
-              members.removeIf(user -> changes.isOut(user) && !user.equals(client.address()));
-              return members;
-            });
-  }
-
-  private Future<Void> requireNotOut(Address user) {
-    if (user.equals(client.address())) {
-      return Future.succeededFuture();
-    }
-    return roster
-        .find()
-        .compose(
-            changes -> {
-              if (!changes.isOut(user)) {
-                return Future.succeededFuture();
-              }
-              String advice =
-                  changes.newKey(user).map(it -> ", and has the new key " + it.key()).orElse("");
-              return Future.failedFuture(
-                  new Malformed(user + " is no longer in the network" + advice));
-            });
-  }
-
-  /** Fails as {@link #send} does if the user has to agree to plain text first. */
-  Future<Void> check(Recipient to, Fallback fallback) {
-    return to instanceof Recipient.Peer peer
-        ? toPeer(peer.address(), Draft.text("?"), fallback).mapEmpty()
-        : Future.succeededFuture();
-  }
-
-  /** The encrypted message; empty if the user agreed to plain text and there is no other way. */
-  private Future<Optional<Draft>> toPeer(Address peer, Draft draft, Fallback fallback) {
-    return requireNotOut(peer)
-        .compose(isIn -> contacts.refreshPeer(peer))
-        .compose(state -> client.compute(() -> toPeer(state, peer, draft, fallback)))
-        .recover(
-            failure ->
-                failure instanceof NoEncryptionException missing
+              draft ->
+                  client.send(
+                      to.to(),
+                      draft,
+                      delivery.concern(),
+                      delivery.replacedTs(),
+                      to.needing(stored.grant)))
+          .recover(
+              failure -> {
+                lost = failure instanceof UnconfirmedException it ? it : null;
+                return lost == null && Audiences.changed(failure).contains("record")
                     ? client
-                        .isCatchingUp()
-                        .compose(behind -> Future.failedFuture(reason(behind, missing)))
-                    : Future.failedFuture(failure));
-  }
-
-  /** A node that is catching up may just lack the key. That is no reason to offer plain text. */
-  private static RuntimeException reason(boolean isCatchingUp, NoEncryptionException missing) {
-    return isCatchingUp
-        ? new UntrustedAnswerException(
-            "it has no key of "
-                + missing.users().get(0)
-                + ", but is still catching up; try again later")
-        : missing;
-  }
-
-  private Optional<Draft> toPeer(DeviceState state, Address peer, Draft draft, Fallback fallback) {
-    Contact contact = state.contact(peer);
-    if (contact.hasKey() || peer.equals(client.address())) {
-      return Optional.of(sealer.toPeer(state, peer, draft));
+                        .compute(() -> retire(chat))
+                        .compose(done -> Future.failedFuture(failure))
+                    : Future.failedFuture(failure);
+              });
     }
-    if (fallback == Fallback.NONE && (contact.hadKey() || !contact.plainAllowed())) {
-      throw new NoEncryptionException(List.of(peer), contact.hadKey());
+
+    /** The node has lost the key's grants, so others could not get it. */
+    private Keyring retire(Hash chat) {
+      return exchange.keyrings.update(
+          chat,
+          ring ->
+              Optional.ofNullable(ring.keys.get(key.id(chat)))
+                  .ifPresent(stored -> stored.grant = null));
     }
-    if (!contact.plainAllowed()) {
-      device.update(newest -> newest.withContacts(List.of(peer), (user, it) -> it.allowPlain()));
+
+    private Sent sent(Audience audience, Receipt receipt) {
+      exchange.keyrings.note(
+          audience,
+          List.of(new Keyring.Use(key.id(audience.chat()), client.address(), receipt.ts())));
+      return new Sent(receipt, true, key.isShared(), contacts.keyless(audience.readers()));
     }
-    return Optional.empty();
   }
 
-  private Future<Sent> sendPlain(Recipient to, Draft draft, Delivery delivery) {
-    return post(to, draft, delivery).map(receipt -> new Sent(receipt, false, List.of()));
+  private boolean isOwnDialog(Recipient chat) {
+    return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
   }
 
-  private Future<Sent> toMembers(
-      Hash chat,
-      VerifiedGroup group,
-      SortedSet<Address> members,
-      Draft draft,
-      Delivery delivery,
-      Fallback fallback) {
-    Recipient to = new Recipient.Group(chat);
-    return client
-        .compute(() -> sealer.readers(device.state(), members))
+  private Future<StoredKey> keyFor(
+      Audiences.Destination to, boolean isShared, WriteConcern concern) {
+    if (isOwnDialog(to.to())) {
+      return client.compute(
+          () ->
+              exchange
+                  .known(to.to())
+                  .keys
+                  .get(device.state().secret().ownChatKey().id(to.audience().chat())));
+    }
+    return exchange
+        .retention
+        .find()
         .compose(
-            readers -> {
-              List<Address> excluded =
-                  members.stream().filter(user -> !readers.containsKey(user)).toList();
-              return excluded.isEmpty() || fallback == Fallback.NONE
-                  ? send(chat, group, readers, draft, delivery)
-                      .map(receipt -> new Sent(receipt, true, excluded))
-                  : sendPlain(to, draft, delivery);
-            });
-  }
-
-  private Future<Receipt> send(
-      Hash chat,
-      VerifiedGroup group,
-      SortedMap<Address, Bytes> readers,
-      Draft draft,
-      Delivery delivery) {
-    return client
-        .compute(
-            () ->
-                sealer.toGroup(device.state(), chat, group.heads(), readers, draft, client.nowMs()))
-        .compose(
-            toGroup ->
-                post(new Recipient.Group(chat), toGroup.draft(), delivery)
+            keptMs ->
+                client
+                    .compute(() -> usable(exchange.known(to.to()), to.audience(), isShared, keptMs))
                     .compose(
-                        receipt -> client.compute(() -> remember(chat, toGroup.key(), receipt))));
+                        known ->
+                            known.isPresent() && !mustLook(to.to())
+                                ? Future.succeededFuture(known.get())
+                                : turns.run(
+                                    to.audience().chat(),
+                                    () -> findOrMake(to, isShared, concern, keptMs))));
   }
 
-  /** Later messages refer to the key only if the node has the message that holds it. */
-  private Receipt remember(Hash chat, SentKey key, Receipt receipt) {
-    if (STORED.contains(receipt.status())) {
-      device.update(state -> state.withSentKey(chat, key.sentAt(receipt.ts())));
+  /** Events bring the key requests. Without them, the newest page does. */
+  private boolean mustLook(Recipient chat) {
+    Long lastMs = lookedMs.get(chat);
+    return lastMs == null
+        || exchange.connection() == 0 && Math.abs(client.nowMs() - lastMs) >= LOOK_MS;
+  }
+
+  /** Another member may have made a key already, and written with it. */
+  private Future<StoredKey> findOrMake(
+      Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
+    lookedMs.put(to.to(), client.nowMs());
+    return reader
+        .readNewest(to.to())
+        .compose(
+            read ->
+                client.compute(
+                    () ->
+                        usable(
+                            exchange.keyrings.reload(to.audience().chat()),
+                            to.audience(),
+                            isShared,
+                            keptMs)))
+        .compose(
+            found ->
+                found
+                    .map(Future::succeededFuture)
+                    .orElseGet(() -> maker.make(to, isShared, concern, keptMs)));
+  }
+
+  private Optional<StoredKey> usable(
+      Keyring ring, Audience audience, boolean isShared, long keptMs) {
+    int readers = audience.readers().size();
+    if (readers > EncryptedClient.MAX_READERS) {
+      throw new Malformed(
+          "this group has "
+              + readers
+              + " members, and messages can be encrypted for at most "
+              + EncryptedClient.MAX_READERS);
     }
-    return receipt;
-  }
-
-  /** Sends a message that only the user and one current participant of the chat can read. */
-  Future<Void> sendTo(Recipient chat, Address reader, Draft draft) {
-    return requireNotOut(reader)
-        .compose(isIn -> requireInChat(chat, reader))
-        // Bypass the cache: a reader who lost their keys may have just published new ones.
-        .compose(isThere -> contacts.fetch(List.of(reader)))
-        .compose(state -> client.compute(() -> sealTo(state, chat, reader, draft)))
-        .compose(encrypted -> client.send(chat, encrypted, WriteConcern.COMMITTED))
-        .mapEmpty();
-  }
-
-  private Future<Void> requireInChat(Recipient chat, Address user) {
-    Future<Boolean> isThere =
-        chat instanceof Recipient.Group group
-            ? groups.readComplete(group.chat()).map(found -> found.members().contains(user))
-            : Future.succeededFuture(chat.equals(new Recipient.Peer(user)));
-    return isThere.compose(
-        there ->
-            there
-                ? Future.succeededFuture()
-                : Future.failedFuture(new Malformed(user + " is not in this chat")));
-  }
-
-  private Draft sealTo(DeviceState state, Recipient chat, Address reader, Draft draft) {
-    if (!state.contact(reader).hasKey()) {
-      throw new NoEncryptionException(List.of(reader), state.contact(reader).hadKey());
-    }
-    return chat instanceof Recipient.Group group
-        ? sealer.toMember(state, group.chat(), reader, draft)
-        : sealer.toPeer(state, reader, draft);
+    return ring.toWrite(client.address(), audience, isShared, client.nowMs(), keptMs);
   }
 }

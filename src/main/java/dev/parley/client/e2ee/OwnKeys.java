@@ -5,34 +5,33 @@ import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.Retries;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Identity;
-import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The user's own keys for encrypted messages, shared by all of the user's devices. The public key
- * is published in the user's identity and rotated every week.
+ * The user's one secret for encrypted messages, which all of the user's devices hold. Its public
+ * key is published in the user's identity.
  */
 @Stable
 public final class OwnKeys {
 
-  private static final long RENEWED_AFTER_MS = Duration.ofDays(7).toMillis();
+  private static final long FIRST_RETRY_MS = 1_000;
+  private static final long LAST_RETRY_MS = 60_000;
 
   private final ParleyClient client;
   private final Device device;
+  private final AtomicBoolean isRetrying = new AtomicBoolean();
 
   OwnKeys(ParleyClient client, Device device) {
     this.client = client;
@@ -44,42 +43,59 @@ public final class OwnKeys {
    * They are published without asking, since no other device can have keys.
    */
   public static void create(DeviceStore store, Mnemonic words) {
-    start(store, Keyring.EMPTY.with(UserSecret.first(1, words)));
+    new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), false));
   }
 
   /** Creates random first keys for a new user who has no recovery words, such as a bot. */
   public static void create(DeviceStore store, SecureRandom random) {
-    start(store, Keyring.EMPTY.with(UserSecret.random(1, random)));
+    new Device(store).update(state -> state.withFirstSecret(UserSecret.random(random), false));
   }
 
   /**
-   * Gives a new device the keys of all epochs, from the words of an existing user. If the node does
-   * not know that user, nothing is published, and the status is {@link KeyStatus.Unpublished}.
+   * Gives a new device the secret, from the words of an existing user. If the node does not know
+   * that user, nothing is published, and the status is {@link KeyStatus.Unpublished}.
    */
   public static void recover(DeviceStore store, Mnemonic words) {
-    start(store, Keyring.recovered(UserSecret.first(1, words)));
+    new Device(store).update(state -> state.withFirstSecret(UserSecret.of(words), true));
   }
 
-  private static void start(DeviceStore store, Keyring first) {
-    new Device(store)
-        .update(state -> state.keyring().lines().isEmpty() ? state.withKeyring(first) : state);
-  }
-
-  /** The status, cached for at most a day. */
+  /**
+   * The status, cached for at most a day. As long as the first key is not published, it tries that.
+   */
   public Future<KeyStatus> status() {
     return client
         .compute(device::state)
         .compose(
             state ->
-                state.own().isFresh(client.nowMs())
-                    ? client.compute(() -> status(state))
+                state.own().isFresh(client.nowMs()) && due(state).isEmpty()
+                    ? Future.succeededFuture(status(state))
                     : check());
   }
 
+  /** Asks for the {@link #status} in the background, until a node has answered it. */
+  void publishEventually() {
+    if (isRetrying.compareAndSet(false, true)) {
+      retryStatus(FIRST_RETRY_MS).onComplete(done -> isRetrying.set(false));
+    }
+  }
+
+  private Future<?> retryStatus(long pauseMs) {
+    return client
+        .requests()
+        .pause(pauseMs)
+        .compose(paused -> status())
+        .transform(
+            answer ->
+                (answer.failed()
+                        ? Retries.isTemporary(answer.cause())
+                        : answer.result() instanceof KeyStatus.Unknown)
+                    ? retryStatus(Math.min(2 * pauseMs, LAST_RETRY_MS))
+                    : Future.succeededFuture());
+  }
+
   /**
-   * Asks the node for the user's identity. Publishes the first keys, the next ones when it is time,
-   * and the present ones again if the node has an older identity; never replaces keys that were
-   * made elsewhere.
+   * Asks the node for the user's identity. Publishes the public key if the identity has none, and
+   * again if the node has an older identity; never replaces a key that was made elsewhere.
    */
   public Future<KeyStatus> check() {
     return client
@@ -117,25 +133,10 @@ public final class OwnKeys {
 
   private Future<DeviceState> note(Identity identity) {
     long nowMs = client.nowMs();
-    return client
-        .compute(() -> device.update(state -> noted(state, state.own().learn(identity, nowMs))))
-        .compose(state -> state.hasOld(nowMs) ? forgetOld(nowMs) : Future.succeededFuture(state));
-  }
-
-  /** Deletes old secrets; later by as many days as the node keeps messages longer than usual. */
-  private Future<DeviceState> forgetOld(long nowMs) {
-    long usualDays = Limits.RETENTION.toDays();
-    return client
-        .status()
-        // A node of Parley leaves the days out while it does not know them. Then nothing is
-        // deleted.
-        .map(node -> node.getLong("message_days", node.containsKey("access") ? 0 : usualDays))
-        .compose(
-            days -> {
-              boolean isForEver = days <= 0 || days > nowMs / Hlc.DAY_MS;
-              long thenMs = isForEver ? 0 : nowMs - Math.max(0, days - usualDays) * Hlc.DAY_MS;
-              return client.compute(() -> device.update(state -> state.withoutOld(thenMs)));
-            });
+    return client.compute(
+        () ->
+            device.update(
+                state -> state.withOwn(state.own().learn(identity, nowMs).checked(nowMs))));
   }
 
   /** Learns the user's identity from the node, and publishes nothing. */
@@ -153,17 +154,10 @@ public final class OwnKeys {
             catchingUp ->
                 publishIfPresent(
                     state,
-                    () ->
-                        catchingUp
-                            ? Optional.empty()
-                            : due(state)
-                                .or(() -> state.own().key().flatMap(state.keyring()::secret))));
-  }
-
-  private DeviceState noted(DeviceState state, Contact own) {
-    Keyring keyring =
-        own.key().map(key -> state.keyring().announced(key, own.ts())).orElse(state.keyring());
-    return state.withOwn(own.checked(client.nowMs())).withKeyring(keyring);
+                    catchingUp
+                        ? Optional.empty()
+                        : due(state)
+                            .or(() -> state.presentSecret().filter(state.own()::announces))));
   }
 
   private Future<KeyStatus> checkAbsence(boolean catchingUp) {
@@ -174,76 +168,61 @@ public final class OwnKeys {
         .compute(device::state)
         .compose(
             state ->
-                state.own().ts() == 0
+                state.own().keyDigest() == null
                     ? publishIfDue(state)
                     : Future.succeededFuture(new KeyStatus.Unpublished(true)));
   }
 
   private Future<KeyStatus> publishIfDue(DeviceState state) {
-    return publishIfPresent(state, () -> due(state));
+    return publishIfPresent(state, due(state));
   }
 
-  private Future<KeyStatus> publishIfPresent(
-      DeviceState state, Callable<Optional<UserSecret>> secret) {
-    return client
-        .compute(secret)
-        .compose(
-            due -> due.isPresent() ? announce(due.get()) : client.compute(() -> status(state)));
+  private Future<KeyStatus> publishIfPresent(DeviceState state, Optional<UserSecret> secret) {
+    return secret.map(this::announce).orElseGet(() -> Future.succeededFuture(status(state)));
   }
 
-  /** The secret whose key should be published now without asking the user, if any. */
-  private Optional<UserSecret> due(DeviceState state) {
-    Contact own = state.own();
-    if (own.key().isEmpty()) {
-      // A blob of another format was published on purpose.
-      boolean isFree = own.blob().isEmpty() || IdentityBlob.parse(own.blob()).isPresent();
-      return own.hadKey() || !isFree || state.keyring().isUnconfirmed()
-          ? Optional.empty()
-          : state.keyring().newest();
-    }
-    return own.ts() + RENEWED_AFTER_MS < client.nowMs()
-        ? state.keyring().secret(own.key().get()).map(UserSecret::next)
-        : Optional.empty();
+  /** The secret whose public key should be published now without asking the user, if any. */
+  private static Optional<UserSecret> due(DeviceState state) {
+    Bytes blob = state.own().blob();
+    // A blob of another format was published on purpose.
+    boolean isFree = blob.isEmpty() || IdentityBlob.parse(blob).isPresent();
+    boolean isFirst = state.own().keyDigest() == null && isFree && !state.isRecovered();
+    return Optional.ofNullable(state.secret())
+        .filter(secret -> isFirst || IdentityBlob.isEarlierForm(blob));
   }
 
   static KeyStatus status(DeviceState state) {
     Contact own = state.own();
-    if (own.key().isEmpty()) {
-      return new KeyStatus.Unpublished(own.hadKey());
+    if (!own.hasKey()) {
+      return new KeyStatus.Unpublished(own.keyDigest() != null);
     }
     Instant since = Instant.ofEpochMilli(own.ts());
-    return state.keyring().secret(own.key().get()).isPresent()
-        ? new KeyStatus.Ready(own.key().get().epoch(), since)
+    return own.announces(state.secret())
+        ? new KeyStatus.Ready(since)
         : new KeyStatus.Elsewhere(since);
   }
 
   private Future<KeyStatus> announce(UserSecret secret) {
-    return publish(
+    return replaceIdentity(
         own ->
-            IdentityBlob.parse(own.blob())
-                .orElse(IdentityBlob.EMPTY)
-                .withKey(secret.epoch(), secret.inboxKey().publicKey()),
-        Keyring::resumed);
+            IdentityBlob.parse(own.blob()).orElse(IdentityBlob.EMPTY).withKey(secret.publicKey()));
   }
 
   /**
    * @param change makes the new identity from the known one
-   * @param keys changes the keyring once the node has the new identity
    */
-  private Future<KeyStatus> publish(
-      Function<Contact, IdentityBlob> change, BiFunction<Keyring, IdentityBlob, Keyring> keys) {
+  private Future<KeyStatus> replaceIdentity(Function<Contact, IdentityBlob> change) {
     return client
         .compute(() -> device.state().own())
         .compose(
             own ->
                 client
-                    .compute(() -> change.apply(own))
-                    .compose(next -> put(next, own.ts(), keyring -> keys.apply(keyring, next))))
-        .compose(state -> client.compute(() -> status(state)));
+                    .compute(() -> change.apply(own).encode())
+                    .compose(blob -> put(blob, own.ts())))
+        .map(OwnKeys::status);
   }
 
-  private Future<DeviceState> put(IdentityBlob next, long replacedTs, UnaryOperator<Keyring> keys) {
-    Bytes blob = next.encode();
+  private Future<DeviceState> put(Bytes blob, long replacedTs) {
     return client
         .putIdentity(blob, replacedTs)
         .compose(
@@ -251,16 +230,21 @@ public final class OwnKeys {
                 // "known" may mean that the node keeps a newer identity from another device.
                 receipt.status().equals("known")
                     ? fetch()
-                    : client.compute(() -> published(blob, receipt.ts(), keys)));
+                    : client.compute(
+                        () ->
+                            device.update(
+                                state ->
+                                    state.withOwn(
+                                        state
+                                            .own()
+                                            .learn(blob, receipt.ts())
+                                            .checked(client.nowMs())))));
   }
 
   /** Changes the name or the picture in the identity, keeping the key. */
   Future<KeyStatus> publishProfile(UnaryOperator<IdentityBlob> edit) {
     return check()
-        .compose(
-            status ->
-                publish(
-                    own -> edit.apply(editable(own.blob(), status)), (keyring, next) -> keyring));
+        .compose(status -> replaceIdentity(own -> edit.apply(editable(own.blob(), status))));
   }
 
   private static IdentityBlob editable(Bytes blob, KeyStatus status) {
@@ -271,12 +255,6 @@ public final class OwnKeys {
     return IdentityBlob.parse(blob)
         .or(() -> blob.isEmpty() ? Optional.of(IdentityBlob.EMPTY) : Optional.empty())
         .orElseThrow(() -> new Malformed("identity", "has a format that this client doesn't know"));
-  }
-
-  private DeviceState published(Bytes blob, long ts, UnaryOperator<Keyring> keys) {
-    return device.update(
-        state ->
-            noted(state.withKeyring(keys.apply(state.keyring())), state.own().learn(blob, ts)));
   }
 
   /**
@@ -292,16 +270,7 @@ public final class OwnKeys {
    */
   public Future<KeyStatus> publish(Consumer<Mnemonic> show) {
     return client
-        .compute(
-            () -> {
-              DeviceState state = device.state();
-              return state.own().key().isEmpty()
-                  ? state.keyring().newest().orElseGet(() -> begin(state, show))
-                  : state
-                      .keyring()
-                      .secret(state.own().key().get())
-                      .orElseGet(() -> begin(state, show));
-            })
+        .compute(() -> device.state().presentSecret().orElseGet(() -> begin(show)))
         .compose(this::announce);
   }
 
@@ -312,24 +281,22 @@ public final class OwnKeys {
 
   /**
    * Replaces the user's keys with ones from a second set of twelve words. The user's other devices
-   * need these words, which cannot decrypt old messages.
+   * need these words. It repairs a lost secret, and is no remedy for a theft. Others give the keys
+   * of recent messages again.
    *
    * @param show gets the words, which are not stored. It may block. If it throws, the keys stay as
    *     they are.
    */
   public Future<KeyStatus> reset(Consumer<Mnemonic> show) {
-    return fetch()
-        .compose(state -> client.compute(() -> begin(state, show)))
-        .compose(this::announce);
+    return fetch().compose(state -> client.compute(() -> begin(show))).compose(this::announce);
   }
 
   /** Creates a new secret, and stores it before anybody can encrypt to it. */
-  private UserSecret begin(DeviceState before, Consumer<Mnemonic> show) {
-    long epoch = before.own().key().map(IdentityBlob::epoch).orElse(0L);
+  private UserSecret begin(Consumer<Mnemonic> show) {
     Mnemonic words = Mnemonic.random(12, SharedRandom.INSTANCE);
     show.accept(words);
-    UserSecret secret = UserSecret.first(epoch + 1, words);
-    device.update(state -> state.withKeyring(state.keyring().with(secret)));
+    UserSecret secret = UserSecret.of(words);
+    device.update(state -> state.withNext(secret));
     return secret;
   }
 
@@ -340,22 +307,15 @@ public final class OwnKeys {
    */
   public Future<KeyStatus> enterWords(Mnemonic words) {
     return check()
-        .compose(
-            status ->
-                client.compute(
-                    () ->
-                        status(
-                            device.update(
-                                state ->
-                                    state
-                                        .own()
-                                        .key()
-                                        .flatMap(key -> state.keyring().join(words, key))
-                                        .map(state::withKeyring)
-                                        .orElseThrow(
-                                            () ->
-                                                new Malformed(
-                                                    "words",
-                                                    "do not lead to your present keys"))))));
+        .compose(status -> client.compute(() -> device.update(state -> withSecretOf(words, state))))
+        .map(OwnKeys::status);
+  }
+
+  private static DeviceState withSecretOf(Mnemonic words, DeviceState state) {
+    UserSecret secret = UserSecret.of(words);
+    if (!state.own().announces(secret)) {
+      throw new Malformed("words", "do not lead to your present keys");
+    }
+    return state.withSecret(secret, false);
   }
 }

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 /** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */
 final class PaddedContent {
 
-  /** With the slots of the largest group, this still fits into a record. */
+  /** The longest content, without its padding. */
   static final int MAX_BYTES = 44 * 1024;
 
   private static final int HEAD = 1 + 4 + 4;

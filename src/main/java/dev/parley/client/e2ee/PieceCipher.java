@@ -15,12 +15,14 @@ import java.util.Arrays;
  */
 public record PieceCipher(Bytes key, Hash chat, Address author) {
 
+  private static final int KEY_BYTES = 32;
   private static final byte[] NO_HEADER = new byte[0];
 
   /** A cipher with a new key. */
   public static PieceCipher random(Hash chat, Address author) {
-    return new PieceCipher(
-        Bytes.of(MessageKey.random(SharedRandom.INSTANCE).bytes()), chat, author);
+    byte[] key = new byte[KEY_BYTES];
+    SharedRandom.INSTANCE.nextBytes(key);
+    return new PieceCipher(Bytes.of(key), chat, author);
   }
 
   /** Pads and encrypts a slice. */

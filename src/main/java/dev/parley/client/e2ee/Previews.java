@@ -16,17 +16,17 @@ import java.util.function.Predicate;
 final class Previews {
 
   /** The limit of conversations for which an extra request gets a long message or a key. */
-  private static final int MAX_REQUESTS = 8;
+  private static final int MAX_REQUESTS = 32;
 
   private final ParleyClient client;
   private final VerifiedGroups groups;
-  private final Opener opener;
+
   private final MessageReader reader;
 
-  Previews(ParleyClient client, VerifiedGroups groups, Opener opener, MessageReader reader) {
+  Previews(ParleyClient client, VerifiedGroups groups, MessageReader reader) {
     this.client = client;
     this.groups = groups;
-    this.opener = opener;
+
     this.reader = reader;
   }
 
@@ -95,7 +95,7 @@ final class Previews {
 
   private Conversation open(Conversation line) {
     return isSealed(line)
-        ? opener
+        ? reader
             .open(line)
             .map(
                 clear ->
@@ -104,7 +104,7 @@ final class Previews {
         : line;
   }
 
-  /** Fetches the newest message and, if necessary, the message that holds its key. */
+  /** Fetches the newest message and, if necessary, the grant with its key. */
   private Future<Conversation> read(Conversation line) {
     return client
         .messages(line.recipient(), MessageFilter.latest(1))

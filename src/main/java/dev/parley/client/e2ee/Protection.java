@@ -1,8 +1,6 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Stable;
-import dev.parley.protocol.Address;
-import java.util.Set;
 
 /** The encryption state of a message. */
 @Stable
@@ -14,21 +12,19 @@ public sealed interface Protection {
   /**
    * It was encrypted, and this device could open it.
    *
-   * @param outsiders users who could also read it, but were not members of the group
-   * @param excluded members who could not read it
-   * @param toReplacedKey whether it was encrypted for a key that a new beginning had replaced: its
-   *     author was shown an old identity, and whoever has the old keys can read it
+   * @param isShared whether later members of its group may get its key, while history is on
    */
-  record Encrypted(Set<Address> outsiders, Set<Address> excluded, boolean toReplacedKey)
-      implements Protection {}
+  record Encrypted(boolean isShared) implements Protection {}
 
   /** It is encrypted, and this device cannot open it. */
   record Unreadable(Reason reason) implements Protection {}
 
   /** Why a message cannot be opened. */
   enum Reason {
-    WAITING("waiting for the key"),
-    NO_KEY("encrypted for a key that this device does not have"),
+    /** Its key is missing. It opens when a device that may give the key sees the request for it. */
+    WAITING("waiting for another member to come online"),
+    /** Its key has been missing for a week, or an earlier version has encrypted it. */
+    NO_KEY("not available"),
     NEWER("sent by a newer version"),
     DAMAGED("damaged, or copied from another chat or author");
 

@@ -21,7 +21,21 @@ public record ReadMessage(Message message, Message record, Protection protection
   /** The {@code msg_type} of the messages by which a device is linked and gets the history. */
   public static final int LINKING = 9;
 
-  /** Whether it has that type, in any chat. Neither people nor bots get such a message. */
+  /** The {@code msg_type} of the messages by which a device asks for keys. */
+  public static final int KEY_REQUEST = KeyRequest.TYPE;
+
+  /**
+   * Whether only devices use it: shared settings, or keys. Neither people nor bots get such a
+   * message.
+   */
+  @Internal
+  public boolean isForDevices() {
+    return isSharedSettings()
+        || message.type() == KeyRequest.TYPE
+        || message.type() == KeyGrant.TYPE;
+  }
+
+  /** Whether it has the type of shared settings, in any chat. */
   @Internal
   public boolean isSharedSettings() {
     return message.type() == SHARED_SETTINGS;
@@ -31,7 +45,7 @@ public record ReadMessage(Message message, Message record, Protection protection
   public Content content() {
     return protection instanceof Protection.Unreadable
         ? new Content.Unreadable()
-        : Content.of(Draft.of(message), protection instanceof Protection.Encrypted);
+        : Content.of(Draft.of(message));
   }
 
   /**
@@ -58,17 +72,27 @@ public record ReadMessage(Message message, Message record, Protection protection
         || isReserved
         || isOfOtherFormat
         || isMalformedChange
-        || isSharedSettings();
+        || type == Content.Type.TIMER && protection instanceof Protection.None
+        || isForDevices();
   }
 
-  /** Whether the message can be decrypted once its key arrives. */
+  /** Whether the message is undecrypted because the device lacks its key. */
   public boolean lacksKey() {
     return isUnreadable(Protection.Reason.NO_KEY) || isUnreadable(Protection.Reason.WAITING);
   }
 
-  /** Whether the message gives this user the keys of earlier messages. */
-  public boolean givesKeys() {
-    return content() instanceof Content.GivesKeys;
+  /** Whether its key is missing, and could still arrive. */
+  @Internal
+  public boolean awaitsKey() {
+    return lacksKey() && SealedControl.of(record).isPresent();
+  }
+
+  /** Whether its key is one that later members may get, also if it is undecrypted. */
+  @Internal
+  public boolean isShared() {
+    return protection instanceof Protection.Encrypted how
+        ? how.isShared()
+        : lacksKey() && SealedControl.of(record).filter(SealedControl::isShared).isPresent();
   }
 
   boolean isUnreadable(Protection.Reason reason) {

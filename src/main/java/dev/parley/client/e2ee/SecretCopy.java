@@ -1,7 +1,6 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
-import dev.parley.client.IdentityBlob;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;
@@ -21,15 +20,16 @@ public final class SecretCopy {
 
   private static final int SALT_BYTES = 16;
 
+  /** Earlier versions wrote other numbers, which make no difference to a reader. */
+  private static final long EPOCH = 1;
+
   private SecretCopy() {}
 
   /** The copy of a device's present secret, empty if it has none. */
   public static Optional<JsonObject> of(DeviceStore store, SigningKey key, SecureRandom random) {
-    DeviceState state = new Device(store).state();
-    Optional<IdentityBlob> announced = state.own().key();
-    return (announced.isEmpty()
-            ? state.keyring().newest()
-            : state.keyring().line(announced.get()).map(Keyring.Line::oldest))
+    return new Device(store)
+        .state()
+        .presentSecret()
         .map(
             secret -> {
               byte[] salt = new byte[SALT_BYTES];
@@ -39,22 +39,15 @@ public final class SecretCopy {
   }
 
   static JsonObject write(UserSecret secret, SigningKey key, byte[] salt) {
-    byte[] box = OneTimeCipher.seal(key(key, salt), header(key, secret.epoch()), secret.bytes());
+    byte[] box = OneTimeCipher.seal(key(key, salt), header(key, EPOCH), secret.bytes());
     byte[] sealed = ByteBuffer.allocate(salt.length + box.length).put(salt).put(box).array();
-    return new JsonObject()
-        .put("epoch", secret.epoch())
-        .put("secret", HexFormat.of().formatHex(sealed));
+    return new JsonObject().put("epoch", EPOCH).put("secret", HexFormat.of().formatHex(sealed));
   }
 
   /** Gives the secret to a device that has none; throws {@link Malformed} if it is damaged. */
   public static void restore(JsonObject copy, SigningKey key, DeviceStore store) {
     UserSecret secret = read(copy, key);
-    new Device(store)
-        .update(
-            state ->
-                state.keyring().lines().isEmpty()
-                    ? state.withKeyring(state.keyring().with(secret))
-                    : state);
+    new Device(store).update(state -> state.withFirstSecret(secret, false));
   }
 
   static UserSecret read(JsonObject copy, SigningKey key) {
@@ -63,7 +56,7 @@ public final class SecretCopy {
       ByteReader in = new ByteReader(Bytes.of(HexFormat.of().parseHex(copy.getString("secret"))));
       byte[] salt = in.bytes(SALT_BYTES).view();
       return UserSecret.of(
-          epoch, OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
+          OneTimeCipher.open(key(key, salt), header(key, epoch), in.rest().view()));
     } catch (ClassCastException | IllegalArgumentException | NullPointerException | Malformed e) {
       throw new Malformed("the key file's copy of the secret for encrypted messages is damaged");
     }

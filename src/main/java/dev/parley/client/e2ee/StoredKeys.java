@@ -1,69 +1,62 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
-/** The secrets and identities in a device's store, as an archive has them. The methods block. */
+/**
+ * The secret, the identities and the chat keys in a device's store, as an archive has them. The
+ * methods block.
+ */
 public final class StoredKeys {
 
-  /**
-   * Consecutive secrets.
-   *
-   * @param announced when each epoch after the first was announced
-   * @param replacedMs when a new beginning ended the chain; 0 if none did
-   */
-  public record Chain(long epoch, Bytes secret, List<Long> announced, long replacedMs) {}
-
   /** The newest identity of a user that the device has seen. */
-  public record Person(Address address, Bytes blob, long ts, boolean hadKey) {}
+  public record Person(Address address, Bytes blob, long ts) {}
 
-  /** The key of old messages. */
-  public record GivenKey(Bytes key, long untilMs) {}
+  /**
+   * A chat key with what the device knows about it; see {@link StoredKey}.
+   *
+   * @param grant may be null
+   * @param awaits may be null
+   */
+  public record Key(
+      Bytes key,
+      long usedMs,
+      Hash grant,
+      List<Address> readers,
+      List<Address> writers,
+      List<Hash> awaits) {
+
+    public Key {
+      if (key.length() != ChatKey.BYTES) {
+        throw new Malformed("key", "must be " + ChatKey.BYTES + " bytes");
+      }
+    }
+  }
 
   private final Device device;
+  private final Keyrings keyrings;
   private final Address self;
 
   public StoredKeys(DeviceStore store, Address self) {
     this.device = new Device(store);
+    this.keyrings = new Keyrings(store);
     this.self = self;
   }
 
-  /** The present one is last. */
-  public List<Chain> chains() {
-    return device.state().keyring().lines().stream().map(this::chain).toList();
+  /** Null if the device has none. */
+  public Bytes secret() {
+    UserSecret secret = device.state().secret();
+    return secret == null ? null : Bytes.of(secret.bytes());
   }
 
-  private Chain chain(Keyring.Line line) {
-    List<Long> announced = new ArrayList<>();
-    for (long epoch = line.oldest().epoch(); epoch < line.latest(); epoch++) {
-      Map.Entry<Long, Long> replaced = line.replaced().ceilingEntry(epoch);
-      announced.add(replaced == null ? device.state().own().ts() : replaced.getValue());
-    }
-    return new Chain(
-        line.oldest().epoch(), Bytes.of(line.oldest().bytes()), announced, line.endedMs());
-  }
-
-  /** Gives secrets to a device that has none. */
-  public void addChains(List<Chain> chains) {
-    Keyring keyring = new Keyring(chains.stream().map(StoredKeys::line).toList());
-    device.update(state -> state.keyring().lines().isEmpty() ? state.withKeyring(keyring) : state);
-  }
-
-  private static Keyring.Line line(Chain chain) {
-    NavigableMap<Long, Long> replaced = new TreeMap<>();
-    chain.announced.forEach(time -> replaced.put(chain.epoch + replaced.size(), time));
-    return new Keyring.Line(
-        UserSecret.of(chain.epoch, chain.secret.view()),
-        chain.epoch + replaced.size(),
-        replaced,
-        chain.replacedMs);
+  /** Gives the secret to a device that has none. */
+  public void addSecret(Bytes secret) {
+    device.update(state -> state.withFirstSecret(UserSecret.of(secret.view()), false));
   }
 
   /** The user, and the others. */
@@ -76,10 +69,9 @@ public final class StoredKeys {
         .toList();
   }
 
-  /** An identity without its picture is dated earlier, so that the whole one replaces it. */
+  /** An identity with the name alone is dated earlier, so that the whole one replaces it. */
   private static Person person(Address user, Contact contact) {
-    return new Person(
-        user, contact.blob(), contact.ts() - (contact.digest() == null ? 0 : 1), contact.hadKey());
+    return new Person(user, contact.blob(), contact.ts() - (contact.digest() == null ? 0 : 1));
   }
 
   /** Takes the identities that are newer than the device's. */
@@ -96,48 +88,43 @@ public final class StoredKeys {
   }
 
   private static Contact newer(Contact known, Person person) {
-    if (person.ts <= known.ts()) {
-      return known;
-    }
-    Contact it = known.learn(person.blob, person.ts);
-    return new Contact(
-        it.blob(),
-        null,
-        it.ts(),
-        0,
-        it.hasKey(),
-        it.hadKey() || person.hadKey,
-        it.plainAllowed(),
-        it.isRecipient());
+    return person.ts <= known.ts() ? known : known.learn(person.blob, person.ts).checked(0);
   }
 
-  public List<GivenKey> givenKeys(Hash chat) {
-    DeviceState.GivenKeys given = device.state().givenKeys().get(chat);
-    return given == null
-        ? List.of()
-        : given.keys().stream()
-            .map(key -> new GivenKey(Bytes.of(key.bytes()), given.untilMs()))
-            .toList();
+  public List<Key> keys(Hash chat) {
+    Keyring ring = keyrings.reload(chat);
+    DeviceState state = device.state();
+    return ring.keys.values().stream()
+        .map(
+            stored ->
+                new Key(
+                    stored.key.bytes(),
+                    stored.usedMs,
+                    stored.grant,
+                    ring.usersOf(stored.readers).stream()
+                        .filter(
+                            user -> ring.isNoted(stored, user, state.contact(user).newSecretMs()))
+                        .sorted()
+                        .toList(),
+                    ring.usersOf(stored.writers).stream().sorted().toList(),
+                    stored.awaits))
+        .toList();
   }
 
-  public void addGivenKeys(Hash chat, List<GivenKey> given) {
-    List<MessageKey> keys = given.stream().map(one -> MessageKey.of(one.key.view())).toList();
-    given.stream()
-        .mapToLong(GivenKey::untilMs)
-        .max()
-        .ifPresent(
-            untilMs ->
-                device.update(
-                    state ->
-                        state.withGivenKeys(chat, keys, untilMs - DeviceState.GivenKeys.KEPT_MS)));
-  }
-
-  /** Whether the user has agreed to write to somebody without encryption. */
-  public boolean allowsPlain(Address peer) {
-    return device.state().contact(peer).plainAllowed();
-  }
-
-  public void allowPlain(Address peer) {
-    device.update(state -> state.withContacts(List.of(peer), (user, it) -> it.allowPlain()));
+  public void addKeys(Hash chat, List<Key> keys) {
+    keyrings.save(
+        chat,
+        ring ->
+            keys.forEach(
+                one ->
+                    ChatKey.parse(one.key)
+                        .ifPresent(
+                            key -> {
+                              StoredKey stored =
+                                  ring.add(key, self, one.grant, one.awaits, one.usedMs);
+                              stored.usedMs = Math.max(stored.usedMs, one.usedMs);
+                              one.readers.forEach(user -> stored.readers.set(ring.number(user)));
+                              one.writers.forEach(user -> stored.writers.set(ring.number(user)));
+                            })));
   }
 }

@@ -2,71 +2,83 @@ package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Mnemonic;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
 
-/**
- * The secret that all devices of a user hold, for one epoch. The secrets form a hash chain: each
- * derives from the previous one, and cannot be computed backwards. This gives forward secrecy:
- * after a device deletes the secrets of past epochs, neither it nor a thief can read their
- * messages.
- */
+/** The one secret that all devices of a user hold. It opens the grants to the user. */
 final class UserSecret {
 
   static final int BYTES = 32;
 
-  private final long epoch;
   private final byte[] secret;
 
-  private UserSecret(long epoch, byte[] secret) {
-    this.epoch = epoch;
-    this.secret = secret;
-  }
+  /** Computed when they are needed: most commands need neither, and would start more slowly. */
+  private AsymmetricCipherKeyPair keyPair;
 
-  /**
-   * The secret of an epoch.
-   *
-   * @param epoch from 1
-   */
-  static UserSecret of(long epoch, byte[] secret) {
+  private Hash keyDigest;
+
+  private UserSecret(byte[] secret, Hash keyDigest) {
     if (secret.length != BYTES) {
       throw new Malformed("secret", "must be " + BYTES + " bytes");
     }
-    return new UserSecret(epoch, secret.clone());
+    this.secret = secret.clone();
+    this.keyDigest = keyDigest;
   }
 
-  /** The first secret of recovery words: of epoch 1, or of a later one after a new beginning. */
-  static UserSecret first(long epoch, Mnemonic words) {
-    return new UserSecret(epoch, Hkdf.derive(null, words.entropy(), "first", BYTES));
+  static UserSecret of(byte[] secret) {
+    return new UserSecret(secret, null);
   }
 
-  static UserSecret random(long epoch, SecureRandom random) {
+  /** A secret whose {@link #keyDigest} was stored with it. */
+  static UserSecret of(byte[] secret, Hash keyDigest) {
+    return new UserSecret(secret, keyDigest);
+  }
+
+  static UserSecret of(Mnemonic words) {
+    return of(Hkdf.derive(null, words.entropy(), "first", BYTES));
+  }
+
+  static UserSecret random(SecureRandom random) {
     byte[] secret = new byte[BYTES];
     random.nextBytes(secret);
-    return new UserSecret(epoch, secret);
-  }
-
-  long epoch() {
-    return epoch;
+    return of(secret);
   }
 
   byte[] bytes() {
     return secret.clone();
   }
 
-  UserSecret next() {
-    return new UserSecret(epoch + 1, Hkdf.derive(null, secret, "next", BYTES));
+  synchronized AsymmetricCipherKeyPair keyPair() {
+    if (keyPair == null) {
+      keyPair = Box.keyPair(Hkdf.derive(null, secret, "kem", BYTES));
+    }
+    return keyPair;
   }
 
-  InboxKey inboxKey() {
-    return InboxKey.of(Hkdf.derive(null, secret, "inbox", InboxKey.BYTES));
+  Bytes publicKey() {
+    return Box.publicKey(keyPair());
+  }
+
+  /** See {@link Contact#digestOf}. */
+  synchronized Hash keyDigest() {
+    if (keyDigest == null) {
+      keyDigest = Contact.digestOf(publicKey());
+    }
+    return keyDigest;
+  }
+
+  /** The key of the user's own dialog, which needs no grant. */
+  ChatKey ownChatKey() {
+    return ChatKey.of(
+        Hash.of(new byte[Hash.LENGTH]), 0, false, Hkdf.derive(null, secret, "self", BYTES));
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof UserSecret that
-        && epoch == that.epoch
-        && Arrays.equals(secret, that.secret);
+    return other instanceof UserSecret that && Arrays.equals(secret, that.secret);
   }
 
   @Override
@@ -77,6 +89,6 @@ final class UserSecret {
   /** Hides the secret, so that a log never contains it. */
   @Override
   public String toString() {
-    return "UserSecret[" + epoch + "]";
+    return "UserSecret";
   }
 }

@@ -11,7 +11,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Membership;
-import dev.parley.protocol.Membership.Standing;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
@@ -76,11 +75,6 @@ record VerifiedGroup(GroupState state, History history) {
     return state.group().title();
   }
 
-  /** Whether its messages are encrypted: it is not a channel, and not too large. */
-  boolean isEncrypted() {
-    return kind() == ChatKind.GROUP && members().size() <= EncryptedClient.MAX_MEMBERS;
-  }
-
   List<Hash> heads() {
     return state.heads();
   }
@@ -119,41 +113,25 @@ record VerifiedGroup(GroupState state, History history) {
     return new Member(user, its.role(), its.since(), origin.by(), inviter, rank, read);
   }
 
-  /** The members at the time of a stamp. */
-  SortedSet<Address> membersAt(long hlc) {
-    SortedSet<Address> members = new TreeSet<>();
-    state.users().forEach((user, membership) -> addIf(wasMember(membership, hlc), user, members));
-    return members;
-  }
-
   private static void addIf(boolean condition, Address user, SortedSet<Address> members) {
     if (condition) {
       members.add(user);
     }
   }
 
-  private static boolean wasMember(Membership membership, long hlc) {
-    boolean member = false;
-    for (Standing standing : membership.standings()) {
-      member = standing.from() <= hlc ? standing.role() != null : member;
-    }
-    return member;
+  /** Whether a user has such a role now, or had it at a stamp. */
+  private boolean had(Address user, long hlc, Predicate<Role> role) {
+    Membership membership = state.membership(user);
+    return role.test(membership.role()) || role.test(membership.roleAt(hlc));
   }
 
-  /**
-   * Whether readers may see a message: its author is a member (in a channel: an admin) now, or was
-   * one at the time of its stamp.
-   */
-  boolean allows(Message message) {
-    return allows(message.kind(), message.author(), message.hlc());
+  /** Whether readers take a message at all: its author may write, or respond in a channel. */
+  boolean takes(Message message) {
+    return message.kind() == kind() && had(message.author(), message.hlc(), state.group()::maySend);
   }
 
+  /** Whether an author is a member (in a channel: an admin) now, or was one at a stamp. */
   boolean allows(ChatKind kind, Address author, long hlc) {
-    Membership membership = state.membership(author);
-    return kind == kind() && (mayWrite(membership.role()) || mayWrite(membership.roleAt(hlc)));
-  }
-
-  private boolean mayWrite(Role role) {
-    return role == Role.ADMIN || (role == Role.MEMBER && kind() == ChatKind.GROUP);
+    return kind == kind() && had(author, hlc, state.group()::mayWrite);
   }
 }

@@ -4,6 +4,7 @@ import dev.parley.base.BoundedMap;
 import dev.parley.client.GroupClient.History;
 import dev.parley.client.GroupClient.OpStore;
 import dev.parley.client.ParleyClient;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** A cache of {@link VerifiedGroup}s. After a minute, the node is asked for newer ops. */
 final class VerifiedGroups {
@@ -21,19 +23,31 @@ final class VerifiedGroups {
 
   private final ParleyClient client;
   private final GroupCache disk;
+  private final BiFunction<Hash, Address, Future<Void>> added;
   private final Map<Hash, Entry> memory = Collections.synchronizedMap(new BoundedMap<>(MAX));
 
   /**
    * @param readMs when the node was asked; 0 if the group has changed since
    */
-  private record Entry(VerifiedGroup group, long readMs) {}
+  private record Entry(VerifiedGroup group, long readMs, boolean isComplete) {}
 
-  VerifiedGroups(ParleyClient client, GroupCache disk) {
+  /**
+   * @param added see {@link OpStore#added}
+   */
+  VerifiedGroups(
+      ParleyClient client, GroupCache disk, BiFunction<Hash, Address, Future<Void>> added) {
+    this.added = added;
     this.client = client.keeping(new Kept());
     this.disk = disk;
   }
 
   private final class Kept implements OpStore {
+
+    @Override
+    public Future<Void> added(Hash chat, Address user) {
+      forget(chat);
+      return added.apply(chat, user).otherwiseEmpty();
+    }
 
     @Override
     public Future<History> read(Hash chat) {
@@ -58,6 +72,17 @@ final class VerifiedGroups {
     return entry != null && Math.abs(client.nowMs() - entry.readMs) < FRESH_MS
         ? Future.succeededFuture(entry.group)
         : read(chat);
+  }
+
+  /**
+   * The group for a message whose conditions name its cursor, so that its age does not matter. It
+   * fails if the node withholds ops.
+   */
+  Future<VerifiedGroup> forWriting(Hash chat) {
+    Entry entry = memory.get(chat);
+    return entry != null && entry.readMs != 0 && entry.isComplete
+        ? Future.succeededFuture(entry.group)
+        : readComplete(chat);
   }
 
   /** Asks the node for the ops that this device lacks. */
@@ -123,7 +148,7 @@ final class VerifiedGroups {
         before != null && before.group.history().equals(history)
             ? before.group
             : VerifiedGroup.of(history);
-    memory.put(chat, new Entry(group, readMs));
+    memory.put(chat, new Entry(group, readMs, group.history().isComplete()));
     if (!history.cursor().equals(known.cursor()) || history.ops().size() != known.ops().size()) {
       disk.write(chat, group.history());
     }
@@ -132,6 +157,6 @@ final class VerifiedGroups {
 
   /** Makes the next {@link #find} ask the node. */
   void forget(Hash chat) {
-    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.group, 0));
+    memory.computeIfPresent(chat, (key, entry) -> new Entry(entry.group, 0, entry.isComplete));
   }
 }

@@ -8,6 +8,7 @@ import dev.parley.client.network.Network;
 import dev.parley.client.network.NetworkClient;
 import dev.parley.client.network.NotPrivateException;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
@@ -27,7 +28,13 @@ final class VerifiedRoster {
   private final VerifiedGroups groups;
   private final GroupCache disk;
 
-  private record Known(Hash network, VerifiedGroup roster, KeyChanges changes) {}
+  /** The roster has a form for the network's own nodes, and one for all others. */
+  private record Known(Hash network, VerifiedGroup group, Roster roster, Roster elsewhere) {
+
+    Known(Hash network, VerifiedGroup group, Roster roster) {
+      this(network, group, roster, roster.elsewhere());
+    }
+  }
 
   /** Null until the disk has been read. */
   private Known known;
@@ -48,20 +55,41 @@ final class VerifiedRoster {
 
   /** What this device knows. It asks no node, and blocks on the disk. */
   KeyChanges known() {
-    KeyChanges kept = load().changes();
-    return isElsewhere ? kept.elsewhere() : kept;
+    return view().changes();
+  }
+
+  /** The same with the ops. It returns the same object until something changes. */
+  Roster view() {
+    Known now = load();
+    return isElsewhere ? now.elsewhere() : now.roster();
   }
 
   private synchronized Known load() {
     if (known == null) {
       Hash network = disk.network();
-      known =
-          new Known(
-              network,
-              null,
-              network == null ? KeyChanges.NONE : KeyChanges.of(disk.read(network).ops()));
+      List<MemberOp> ops = network == null ? List.of() : disk.read(network).ops();
+      known = new Known(network, null, Roster.of(ops, GroupState.of(ops)));
     }
     return known;
+  }
+
+  /** The roster for a message whose conditions name its cursor, so that its age does not matter. */
+  Future<Roster> forWriting() {
+    return client
+        .compute(this::view)
+        .compose(
+            view ->
+                view.cursor() != null && askedMs != 0
+                    ? Future.succeededFuture(view)
+                    : find().compose(found -> client.compute(this::view)));
+  }
+
+  /** A roster that cannot be read must not end all chats, so messages no longer name its cursor. */
+  private synchronized Void unfollow() {
+    if (load().roster().cursor() != null) {
+      known = new Known(known.network(), null, known.roster().at(null));
+    }
+    return null;
   }
 
   /**
@@ -105,6 +133,13 @@ final class VerifiedRoster {
               isElsewhere = own.isEmpty();
               return own.isEmpty() ? Future.<Void>succeededFuture() : update(network, own.get());
             })
+        .recover(
+            failure ->
+                Retries.isTemporary(failure)
+                    ? Future.failedFuture(failure)
+                    : client
+                        .compute(this::unfollow)
+                        .compose(done -> Future.<Void>failedFuture(failure)))
         .andThen(
             done -> {
               // After an outage, ask again at once: this may have been the moment of a lock-out.
@@ -134,8 +169,8 @@ final class VerifiedRoster {
     if (known.network() == null) {
       disk.setNetwork(id);
     }
-    if (known.roster() != roster) {
-      known = new Known(id, roster, KeyChanges.of(ops, roster.state()));
+    if (known.group() != roster) {
+      known = new Known(id, roster, Roster.of(ops, roster.state()).at(roster.history().cursor()));
     }
     return known;
   }

@@ -11,7 +11,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.PieceReader.Chunk;
@@ -68,17 +67,13 @@ public final class FileClient {
    * @return also fails as {@link EncryptedClient#send} does
    */
   public Future<Sent> send(
-      Recipient to,
-      List<FileUpload> files,
-      Content.Text text,
-      WriteConcern concern,
-      Fallback fallback) {
+      Recipient to, List<FileUpload> files, Content.Text text, WriteConcern concern) {
     return send(
         to,
         files,
         text,
-        fallback,
-        items -> encrypted.send(to, text.withFiles(items).toDraft(), concern, fallback));
+        true,
+        items -> encrypted.send(to, text.withFiles(items).toDraft(), concern));
   }
 
   /** The same for a caller who sends the message, and may add a timer and the previous text. */
@@ -87,12 +82,12 @@ public final class FileClient {
       Recipient to,
       List<FileUpload> files,
       Content.Text text,
-      Fallback fallback,
+      boolean isEncrypted,
       Function<List<Attachment>, Future<T>> message) {
     List<FileUpload> all = List.copyOf(files);
     return client
         .compute(() -> longest(to, all, text).toDraft())
-        .compose(draft -> encrypted.check(to, draft, fallback))
+        .compose(draft -> isEncrypted ? encrypted.check(to, draft) : Future.<Void>succeededFuture())
         .compose(allowed -> client.signedStatus())
         .map(node -> requireAllowed(all, node))
         .compose(allowed -> uploader.send(to, all, message));

@@ -24,17 +24,11 @@ import java.util.stream.Stream;
  * @param waiting where the edits and reactions are whose message is not fetched yet. Only memory
  *     has their words, so they are fetched again after an interruption.
  * @param locked where the messages are that the device has no key for
- * @param givenAt the stamp of the newest message that gave keys
  */
 public record Backlog(
-    long top,
-    long comparedMs,
-    List<Range> ranges,
-    List<Range> waiting,
-    List<Range> locked,
-    long givenAt) {
+    long top, long comparedMs, List<Range> ranges, List<Range> waiting, List<Range> locked) {
 
-  public static final Backlog NEW = new Backlog(0, 0, List.of(), List.of(), List.of(), 0);
+  public static final Backlog NEW = new Backlog(0, 0, List.of(), List.of(), List.of());
 
   private static final int MAX_RANGES = 16;
 
@@ -64,10 +58,14 @@ public record Backlog(
     return ranges.isEmpty();
   }
 
-  /** Adds what was written since the last plan, and what an interruption has lost. */
+  /**
+   * Adds what was written since the last plan, what an interruption has lost, and what was
+   * undecrypted.
+   */
   public Backlog planned(long lastHlc, long nowMs) {
     boolean compares = Math.abs(nowMs - comparedMs) >= COMPARE_EVERY_MS;
     List<Range> more = new ArrayList<>(waiting);
+    more.addAll(locked);
     if (lastHlc > top) {
       more.add(Range.of(Hlc.physicalMs(top) - Limits.MAX_STAMP_DISTANCE_MS, lastHlc));
     }
@@ -75,12 +73,7 @@ public record Backlog(
       more.add(Range.of(comparedMs - OVERLAP_MS, lastHlc));
     }
     return new Backlog(
-        lastHlc, compares ? nowMs : comparedMs, join(ranges, more), List.of(), locked, givenAt);
-  }
-
-  /** Plans the locked messages again, because the device has got keys. */
-  public Backlog unlocked() {
-    return new Backlog(top, comparedMs, join(ranges, locked), waiting, List.of(), givenAt);
+        lastHlc, compares ? nowMs : comparedMs, join(ranges, more), List.of(), List.of());
   }
 
   /**
@@ -99,15 +92,8 @@ public record Backlog(
             ? List.of()
             : changes.stream().map(kept -> Range.of(kept.read().message())).toList();
     List<Range> closed =
-        page.stream().filter(ReadMessage::lacksKey).map(read -> Range.of(read.record())).toList();
-    long given =
-        page.stream()
-            .filter(ReadMessage::givesKeys)
-            .mapToLong(read -> read.record().hlc())
-            .reduce(givenAt, Math::max);
-    Backlog after =
-        new Backlog(top, comparedMs, left, join(unplaced, List.of()), join(locked, closed), given);
-    return given > givenAt ? after.unlocked() : after;
+        page.stream().filter(ReadMessage::awaitsKey).map(read -> Range.of(read.record())).toList();
+    return new Backlog(top, comparedMs, left, join(unplaced, List.of()), join(locked, closed));
   }
 
   /** Joins ranges that overlap. Beyond the limit, the oldest are joined too. */
@@ -140,12 +126,10 @@ public record Backlog(
                   .uint(range.before.hlc())
                   .uint(Integer.toUnsignedLong(range.before.id())));
     }
-    out.uint(givenAt);
   }
 
   static Backlog read(CborReader in) {
-    return new Backlog(
-        in.uint(), in.uint(), readRanges(in), readRanges(in), readRanges(in), in.uint());
+    return new Backlog(in.uint(), in.uint(), readRanges(in), readRanges(in), readRanges(in));
   }
 
   private static List<Range> readRanges(CborReader in) {

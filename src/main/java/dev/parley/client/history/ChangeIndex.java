@@ -29,10 +29,9 @@ public final class ChangeIndex {
   private final Map<Hash, Map<Slot, Kept>> byTarget = new LinkedHashMap<>();
   private long bytes;
 
-  /**
-   * The changes of one target that replace each other. An edit that may not count replaces none.
-   */
-  private record Slot(Address author, Content.Type type, boolean isEncrypted, boolean isEmpty) {
+  /** The changes of one target that replace each other. One that may not count replaces none. */
+  private record Slot(
+      Address author, Content.Type type, boolean isEncrypted, boolean isEmpty, boolean erases) {
 
     static Slot of(Posted change) {
       Content content = change.content();
@@ -40,8 +39,9 @@ public final class ChangeIndex {
       return new Slot(
           change.author(),
           content.type(),
-          isEdit && change.isEncrypted(),
-          isEdit && content.text().isEmpty());
+          change.isEncrypted(),
+          isEdit && content.text().isEmpty(),
+          change.erases());
     }
 
     // Not generated: a short command would spend 20 ms on linking the generated methods.
@@ -51,7 +51,8 @@ public final class ChangeIndex {
           && author.equals(that.author)
           && type == that.type
           && isEncrypted == that.isEncrypted
-          && isEmpty == that.isEmpty;
+          && isEmpty == that.isEmpty
+          && erases == that.erases;
     }
 
     @Override

@@ -34,8 +34,7 @@ public final class FetchNotes {
     final Map<Hash, Backlog> chats = new LinkedHashMap<>();
     final List<Period> covered = new ArrayList<>();
     long listedMs;
-    long firstEpoch;
-    long forgottenMs;
+
     long toldMs;
   }
 
@@ -43,24 +42,18 @@ public final class FetchNotes {
     this.store = store;
   }
 
-  /**
-   * Plans these chats, and drops the plans of all others.
-   *
-   * @param firstEpoch of the device's secrets; an earlier one than before opens more messages
-   */
-  public Map<Hash, Backlog> plan(List<Conversation> listed, long firstEpoch, long nowMs) {
+  /** Plans these chats, and drops the plans of all others. */
+  public Map<Hash, Backlog> plan(List<Conversation> listed, long nowMs) {
     return change(
             state -> {
               Map<Hash, Backlog> before = Map.copyOf(state.chats);
-              boolean opensMore = firstEpoch < state.firstEpoch;
+
               state.chats.clear();
               for (Conversation line : listed) {
                 Backlog planned =
                     before.getOrDefault(line.chat(), Backlog.NEW).planned(line.lastHlc(), nowMs);
-                state.chats.put(line.chat(), opensMore ? planned.unlocked() : planned);
+                state.chats.put(line.chat(), planned);
               }
-              state.forgottenMs = opensMore ? 0 : state.forgottenMs;
-              state.firstEpoch = firstEpoch;
               state.listedMs = nowMs;
             })
         .chats;
@@ -137,15 +130,6 @@ public final class FetchNotes {
     return untold;
   }
 
-  /** When the newest secret that was forgotten after a fetch had been replaced; 0 for none. */
-  public long forgottenMs() {
-    return read().forgottenMs;
-  }
-
-  public void setForgotten(long replacedMs) {
-    change(state -> state.forgottenMs = replacedMs);
-  }
-
   void forget(Hash chat) {
     if (chats().contains(chat)) {
       change(
@@ -181,7 +165,7 @@ public final class FetchNotes {
 
   private static Bytes encode(State state) {
     CborOutput out = new CborOutput(512);
-    out.uint(state.listedMs).uint(state.firstEpoch).uint(state.forgottenMs).uint(state.toldMs);
+    out.uint(state.listedMs).uint(state.toldMs);
     out.uint(state.covered.size());
     state.covered.forEach(one -> out.uint(one.from().toEpochMilli()).uint(one.to().toEpochMilli()));
     state.chats.forEach((chat, backlog) -> backlog.write(out.bytes(chat)));
@@ -195,8 +179,7 @@ public final class FetchNotes {
     }
     CborReader in = new CborReader(stored.view());
     state.listedMs = in.uint();
-    state.firstEpoch = in.uint();
-    state.forgottenMs = in.uint();
+
     state.toldMs = in.uint();
     for (long left = in.uint(); left > 0; left--) {
       state.covered.add(

@@ -16,6 +16,9 @@ import java.util.List;
 /** The files of a history: one for each partition. Together they stay below a limit. */
 final class HistoryFiles {
 
+  /** The store of {@link UndecryptedMessages}. */
+  static final String UNDECRYPTED = "undecrypted";
+
   private final Path directory;
   private final StorageKey key;
   private final long maxBytes;
@@ -88,19 +91,19 @@ final class HistoryFiles {
     }
   }
 
-  /** Deletes the partitions, and temporary files left by a crash. */
+  /** Deletes the partitions, temporary files left by a crash, and the undecrypted messages. */
   void deleteAll() throws IOException {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "{.,}[0-9]*-*")) {
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
-    }
+    delete(directory, "{.,}[0-9]*-*");
+    delete(directory.resolve(UNDECRYPTED + ".d"), "*");
   }
 
-  /** Whether the files are so far below their limits that none has dropped a message. */
-  boolean hasRoom() {
-    List<SealedLog> logs = partitions().stream().map(this::log).toList();
-    return logs.stream().noneMatch(SealedLog::isHalfFull)
-        && logs.stream().mapToLong(SealedLog::bytes).sum() <= maxBytes / 2;
+  private static void delete(Path from, String glob) throws IOException {
+    if (Files.isDirectory(from)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(from, glob)) {
+        for (Path file : files) {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
   }
 }

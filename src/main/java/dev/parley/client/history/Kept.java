@@ -5,7 +5,6 @@ import dev.parley.client.conversation.Posted;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Message;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class Kept {
     this.erased = erased;
   }
 
-  /** A message that has just arrived. Its ciphertext is not kept. */
+  /** A message that has just arrived. Its ciphertext is kept only if it is undecrypted. */
   public static Kept of(ReadMessage read, long nowMs) {
     return new Kept(
         new ReadMessage(read.message(), read.message(), read.protection()), nowMs, null);
@@ -44,7 +43,7 @@ public final class Kept {
             old.type(),
             new byte[0],
             Bytes.EMPTY,
-            Directive.NONE,
+            old.directive(),
             old.signed());
     return new ReadMessage(empty, empty, read.protection());
   }
@@ -61,7 +60,8 @@ public final class Kept {
   public Posted posted() {
     if (posted == null) {
       boolean isEncrypted = !(read.protection() instanceof Protection.None);
-      Posted whole = Posted.of(read.message(), read.content(), isEncrypted, receivedAt);
+      Posted whole =
+          Posted.of(read.message(), read.content(), isEncrypted, read.isShared(), receivedAt);
       posted = erased == null ? whole : whole.erase(erased);
     }
     return posted;

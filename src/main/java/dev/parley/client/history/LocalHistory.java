@@ -14,6 +14,7 @@ import dev.parley.client.conversation.MessageView;
 import dev.parley.client.conversation.Posted;
 import dev.parley.client.devices.DeviceMap;
 import dev.parley.client.devices.SharedSettings;
+import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedFile;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
@@ -65,6 +66,7 @@ public final class LocalHistory {
   private final StoredChats chats;
   private final Deadlines deadlines;
   private final FetchNotes fetchNotes;
+  private final DeviceStore undecrypted;
   private final LongSupplier clock;
 
   /** The deletions of chats that were applied, so that their messages are not stored again. */
@@ -77,7 +79,9 @@ public final class LocalHistory {
       Deadlines deadlines,
       FetchNotes fetchNotes,
       DeviceMap deleted,
+      DeviceStore undecrypted,
       LongSupplier clock) {
+    this.undecrypted = undecrypted;
     this.self = self;
     this.files = files;
     this.chats = chats;
@@ -98,15 +102,16 @@ public final class LocalHistory {
         new HistoryFiles(directory.toAbsolutePath(), StorageKey.of(user), maxBytes),
         new StoredChats(new EncryptedFile(directory.resolve("chats"), user)),
         new Deadlines(new EncryptedFile(directory.resolve("deadlines"), user)),
-        new FetchNotes(new EncryptedFile(directory.resolve("fetched"), user)),
+        new FetchNotes(new EncryptedFile(directory.resolve("backlog"), user)),
         new DeviceMap(new EncryptedFile(directory.resolve("deleted"), user)),
+        new EncryptedFile(directory.resolve(HistoryFiles.UNDECRYPTED), user),
         System::currentTimeMillis);
   }
 
   /** The same history with another clock, in Unix milliseconds. */
   @Internal
   public LocalHistory withClock(LongSupplier other) {
-    return new LocalHistory(self, files, chats, deadlines, fetchNotes, deleted, other);
+    return new LocalHistory(self, files, chats, deadlines, fetchNotes, deleted, undecrypted, other);
   }
 
   public Address user() {
@@ -124,6 +129,11 @@ public final class LocalHistory {
   }
 
   @Internal
+  public UndecryptedMessages undecrypted() {
+    return new UndecryptedMessages(undecrypted, clock);
+  }
+
+  @Internal
   public WholeHistory whole() {
     return new WholeHistory(this, files, chats);
   }
@@ -134,8 +144,9 @@ public final class LocalHistory {
   }
 
   /**
-   * Adds messages, and the changes of those that it has. Skips duplicates, and messages that could
-   * not be decrypted, are hidden from the user, or have a time far in the future.
+   * Adds messages, and the changes of those that it has. Skips duplicates, and messages that are
+   * hidden from the user or have a time far in the future. Those whose key is missing are kept
+   * apart, and are not listed.
    */
   public void add(Collection<ReadMessage> messages) {
     addKept(messages.stream().map(read -> Kept.of(read, nowMs())).toList());
@@ -143,6 +154,7 @@ public final class LocalHistory {
 
   void addKept(Collection<Kept> messages) {
     eraseExpired();
+    addUndecrypted(messages);
     int next = Partition.periodOf(nowMs()) + 1;
     Map<Hash, List<Kept>> byChat =
         messages.stream()
@@ -162,6 +174,16 @@ public final class LocalHistory {
               }
             }
           });
+    }
+  }
+
+  private void addUndecrypted(Collection<Kept> messages) {
+    Map<Hash, List<Kept>> byChat =
+        messages.stream()
+            .filter(kept -> kept.read().awaitsKey() || kept.isDelete())
+            .collect(Collectors.groupingBy(Kept::chat));
+    if (!byChat.isEmpty()) {
+      files.change(() -> byChat.forEach(undecrypted()::add));
     }
   }
 
@@ -468,6 +490,7 @@ public final class LocalHistory {
             files.file(part).remove(chat);
           }
           deadlines.removeIf(chat::equals);
+          undecrypted().removeIf(chat, any -> true);
         });
     chats.remove(chat);
     eraseExpiredIfPossible();
@@ -484,6 +507,7 @@ public final class LocalHistory {
               files.file(part).remove(chat, kept -> isDeleted(kept, settings));
             }
             chats.remove(chat);
+            undecrypted().removeIf(chat, one -> settings.isDeleted(with, one.hlc(), one.author()));
             deleted.copyDeletion(with, settings);
           });
     }

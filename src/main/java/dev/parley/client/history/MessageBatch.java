@@ -20,7 +20,6 @@ import dev.parley.protocol.Signed;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -193,14 +192,8 @@ final class MessageBatch {
     out.uint(message.type()).text(message.textUtf8()).bytes(message.control());
     out.bytes(signed.author()).uint(signed.originTs()).bytes(signed.origin());
     out.uint(signed.version()).bytes(signed.signature()).uint(signed.hlc());
-    if (read.protection() instanceof Protection.Encrypted encrypted) {
-      out.bool(true);
-      write(out, encrypted.outsiders());
-      write(out, encrypted.excluded());
-      out.bool(encrypted.toReplacedKey());
-    } else {
-      out.bool(false);
-    }
+    out.nil().bool(read.protection() instanceof Protection.Encrypted).bool(read.isShared());
+    out.bytes(message.directive().encode());
   }
 
   private static ReadMessage read(Hash chat, CborReader in) {
@@ -219,24 +212,19 @@ final class MessageBatch {
             in.uint(255),
             Signature.of(in.bytes(Signature.LENGTH)),
             in.uint());
-    Message message =
-        Message.stored(id, chat, kind, peer, type, text, control, Directive.NONE, signed);
-    Protection protection =
-        in.bool()
-            ? new Protection.Encrypted(addresses(in), addresses(in), in.bool())
-            : new Protection.None();
-    return new ReadMessage(message, message, protection);
-  }
-
-  private static void write(CborOutput out, Set<Address> addresses) {
-    out.array(addresses, out::bytes);
-  }
-
-  private static Set<Address> addresses(CborReader in) {
-    Set<Address> addresses = new LinkedHashSet<>();
-    for (int left = in.array(); left > 0; left--) {
-      addresses.add(Address.of(in.bytes(Address.LENGTH)));
+    boolean isCurrentForm = in.nil();
+    boolean isEncrypted = in.bool();
+    boolean isShared = isCurrentForm && in.bool();
+    Directive directive =
+        isCurrentForm ? Directive.decode(in.bytes(Limits.CONTROL_BYTES)) : Directive.NONE;
+    if (isEncrypted && !isCurrentForm) {
+      // An earlier version stored three remarks about the readers here.
+      in.skip();
+      in.skip();
+      in.skip();
     }
-    return addresses;
+    Message message = Message.stored(id, chat, kind, peer, type, text, control, directive, signed);
+    return new ReadMessage(
+        message, message, isEncrypted ? new Protection.Encrypted(isShared) : new Protection.None());
   }
 }

@@ -163,10 +163,6 @@ final class SealedLog {
     return bytes() > MAX_BYTES - 2 * Frame.MAX_PART;
   }
 
-  boolean isHalfFull() {
-    return bytes() > MAX_BYTES / 2;
-  }
-
   /** Makes what was appended survive a power failure. */
   void force() throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {

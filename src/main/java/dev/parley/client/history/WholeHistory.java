@@ -112,11 +112,6 @@ public final class WholeHistory {
         .noneMatch(SealedLog::isFull);
   }
 
-  /** Whether the history is so far below its limits that it has dropped no message. */
-  public boolean hasRoom() {
-    return files.hasRoom();
-  }
-
   /**
    * Adds the history of the user's old key. Its dialogs become those of this key, as if this key
    * had written them. It can be repeated.

@@ -155,13 +155,18 @@ final class Joining {
     return group == null || joined == 0
         ? Future.succeededFuture()
         // The user is in, whatever happens to this request.
-        : client.markRead(new Recipient.Group(group.chat()), joined).otherwiseEmpty();
+        : client
+            .markRead(new Recipient.Group(group.chat()), joined)
+            .otherwiseEmpty()
+            .compose(marked -> client.groups().added(group.chat(), client.address()));
   }
 
   private <T> Future<T> explain(Throwable failure) {
     if (failure instanceof ApiException refusal) {
       if (refusal.code().equals("not_invited")) {
         throw new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
+      } else if (refusal.code().equals("group_full")) {
+        throw new LinkRefusedException(Reason.GROUP_FULL, inviter(new JsonObject()));
       } else if (refusal.code().equals("invitation_ended")) {
         throw AnswerReader.<LinkRefusedException>read(
             refusal.problem(),

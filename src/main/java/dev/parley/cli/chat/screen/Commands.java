@@ -9,7 +9,6 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.crypto.JoinLink;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -57,8 +56,6 @@ final class Commands {
           "/unblock",
           "/newkey",
           "/name",
-          "/ask",
-          "/give",
           "/file",
           "/cancel",
           "/save",
@@ -95,6 +92,7 @@ final class Commands {
       /literal TEXT       send it without formatting and mentions
       /group create TITLE [ADDRESS…], /group channel TITLE
       /group add WHO, /group admin WHO, /group remove WHO, /group title TITLE, /group leave
+      /group history on|off   whether new members see earlier messages
       /members            who is in this group
       /link               make a link to this group; outside of a group, one to you
       /join LINK          join a group by a link
@@ -102,12 +100,10 @@ final class Commands {
       /block [WHO]        hide what somebody writes; /unblock WHO undoes it, /blocked lists them
       /newkey [ADDRESS]   who has a new key here; with the old address, accept it
       /name NAME          what others see as your name
-      /ask [WHO]          ask for the keys of messages that you can't read here
-      /give [WHO]         let somebody read earlier messages
       /file PATH [TEXT]   send a picture or another file
       /save [NUMBER]      save the latest file here, or the one with this number
-      /cancel             stop sending and saving files
-      /unencrypted TEXT   send it even if it can't be encrypted
+      /cancel             stop sending and saving files, and drop what waits for a key
+      /unencrypted TEXT   send it so that every node can read it
       /quit               leave"""
           .lines()
           .toList();
@@ -123,14 +119,12 @@ final class Commands {
 
   private final EncryptedClient client;
   private final ScreenModel model;
-  private final KeyCommands keys;
   private final FileCommands files;
   private final MessageCommands messages;
 
   Commands(EncryptedClient client, ScreenModel model, Path downloads) {
     this.client = client;
     this.model = model;
-    this.keys = new KeyCommands(client, model);
     this.files = new FileCommands(client, model, downloads);
     this.messages = new MessageCommands(model);
   }
@@ -172,13 +166,10 @@ final class Commands {
         case "/name" ->
             model.core.use(
                 client.setName(rest), done -> model.notice = "Others see it from now on.");
-        case "/ask" -> keys.ask(open(), rest.isEmpty() ? null : person(rest));
-        case "/give" -> keys.give(open(), rest.isEmpty() ? null : person(rest));
         case "/file" -> files.send(open(), LocalFile.parse(rest));
         case "/cancel" -> files.cancel(open());
         case "/save" -> files.save(open(), rest);
-        case "/unencrypted" ->
-            messages.send(open(), Outgoing.of(rest).withFallback(Fallback.PLAIN_TEXT));
+        case "/unencrypted" -> messages.send(open(), Outgoing.of(rest).unencrypted());
         case "/help" -> model.page = HELP;
         default -> {
           Outgoing message = Outgoing.of(TypedLine.message(line));
@@ -256,7 +247,8 @@ final class Commands {
     switch (order.command()) {
       case "create" -> create(ChatKind.GROUP, order.rest());
       case "channel" -> create(ChatKind.CHANNEL, order.rest());
-      default -> change(GroupChanges.run(client, order, this::openGroup, this::person));
+      default ->
+          change(GroupChanges.run(client.plain().groups(), order, this::openGroup, this::person));
     }
   }
 
@@ -277,7 +269,7 @@ final class Commands {
       throw new Malformed("give it a title");
     }
     model.core.use(
-        GroupChanges.create(client, kind, title, members),
+        client.plain().groups().create(kind, title, members),
         made -> model.open(model.core.created(made, kind, title)));
   }
 
@@ -289,6 +281,7 @@ final class Commands {
       lines.add(role + member.getKey() + "  " + model.names.of(member.getKey()));
     }
     lines.sort(null);
+    lines.add(HistorySetting.state(open().hasHistory()));
     model.page = lines;
   }
 

@@ -5,6 +5,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
+import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Quote;
 import dev.parley.client.conversation.ChatTimer;
 import dev.parley.client.conversation.Markdown;
@@ -25,18 +26,13 @@ public final class ContentText {
    * Describes content. The result is not escaped.
    *
    * @param save what follows the name of a file: how to save it
-   * @param give the command that answers a request for keys; null if the user made the request
    */
-  public static String of(Content content, String save, String give) {
+  public static String of(Content content, String save) {
     return switch (content.type()) {
       case TEXT -> {
         List<Attachment> files = ((Content.Text) content).files();
         yield files.isEmpty() ? content.text() : after(content, labels(files, save));
       }
-      case ASKS_FOR_KEYS ->
-          give == null
-              ? "[asked for the keys of earlier messages]"
-              : "[asks for the keys of earlier messages: " + give + "]";
       case MOVED -> content.text();
       case TIMER -> "[" + ChatTimer.describeChange(((Content.Timer) content).duration()) + "]";
       case UNKNOWN -> {
@@ -44,7 +40,7 @@ public final class ContentText {
         yield after(
             content, "[type " + fields.type() + ", " + fields.control().length() + " bytes]");
       }
-      case GIVES_KEYS, REACTION, EDIT, DELETE, UNREADABLE -> "";
+      case REACTION, EDIT, DELETE, UNREADABLE -> "";
     };
   }
 
@@ -87,13 +83,19 @@ public final class ContentText {
   }
 
   /**
-   * Stands for messages in a row that the user can't read because they joined the group later.
+   * Stands for texts in a row whose keys are missing.
    *
+   * @param last the last of them
    * @param hasMore whether there may be more of them, which are not loaded
    */
-  public static String beforeJoining(int count, boolean hasMore) {
-    String messages = count == 1 ? "1 message" : count + " messages";
-    return (hasMore ? "At least " : "") + messages + " from before you joined";
+  public static String undecrypted(Entry last, int count, boolean hasMore) {
+    String messages =
+        (hasMore ? "at least " : "") + (count == 1 ? "1 message" : count + " messages");
+    return Character.toUpperCase(last.remark().charAt(0))
+        + last.remark().substring(1)
+        + " ("
+        + messages
+        + ")";
   }
 
   /** Describes the message that a reply answers. The result is not escaped. */

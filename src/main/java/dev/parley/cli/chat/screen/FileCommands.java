@@ -99,10 +99,13 @@ final class FileCommands {
         });
   }
 
-  /** Cancels the files that are being sent in a chat, and all that are being saved. */
+  /**
+   * Cancels what waits for a key in a chat and the files that are being sent there, and all files
+   * that are being saved.
+   */
   void cancel(Chat chat) {
     fetching.forEach(FileDownload::cancel);
-    boolean found = model.core.cancelUploads(chat) || !fetching.isEmpty();
+    boolean found = model.core.cancel(chat) || !fetching.isEmpty();
     model.notice = found ? "Cancelled." : "No file is on its way.";
   }
 

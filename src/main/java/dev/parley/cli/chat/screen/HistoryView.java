@@ -173,10 +173,10 @@ final class HistoryView {
     return null;
   }
 
-  /** Of messages in a row from before the user joined, the last one stands for all. */
+  /** Of undecrypted texts in a row, the last one stands for all. */
   private boolean isDrawn(Entry entry) {
-    Entry next = chat.isFromBeforeJoining(entry) ? chat.entries().higher(entry) : null;
-    return next == null || !chat.isFromBeforeJoining(next);
+    Entry next = entry.isUndecrypted() ? chat.entries().higher(entry) : null;
+    return next == null || !next.isUndecrypted();
   }
 
   private List<AttributedString> lines(Entry entry) {
@@ -200,8 +200,8 @@ final class HistoryView {
     if (entry.quote() != null && entry.deletedBy() == null) {
       lines.add(aside("» " + ContentText.of(entry.quote(), model.names::of)));
     }
-    if (chat.isFromBeforeJoining(entry)) {
-      lines.add(aside("· " + beforeJoining(entry, above) + " (/ask WHO to read them)"));
+    if (entry.isUndecrypted()) {
+      lines.add(aside("· " + undecrypted(entry, above)));
     } else if (entry.content() instanceof Content.Timer timer) {
       lines.add(
           aside(
@@ -225,12 +225,12 @@ final class HistoryView {
     return lines;
   }
 
-  private String beforeJoining(Entry last, Entry above) {
+  private String undecrypted(Entry last, Entry above) {
     Set<Entry> row =
         above == null
             ? chat.entries().headSet(last, true)
             : chat.entries().subSet(above, false, last, true);
-    return ContentText.beforeJoining(row.size(), above == null && chat.hasEarlier());
+    return ContentText.undecrypted(last, row.size(), above == null && chat.hasEarlier());
   }
 
   private List<AttributedString> updates(long after, long until) {
@@ -288,8 +288,7 @@ final class HistoryView {
         view.append(ContentText.labels(text.files(), number == 0 ? "" : "  /save " + number));
       }
     } else {
-      String give = entry.author().equals(model.self) ? null : "/give";
-      view.add(ContentText.of(entry.content(), "", give), Markup.NONE);
+      view.add(ContentText.of(entry.content(), ""), Markup.NONE);
     }
     return view.note(entry.editedAt() == null ? "" : "(edited)")
         .note(entry.disappearsAt() == null ? "" : "(disappears " + disappearance(entry) + ')')

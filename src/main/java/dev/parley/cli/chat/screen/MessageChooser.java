@@ -89,7 +89,7 @@ final class MessageChooser {
   private static boolean isChoosable(Chat chat, Entry entry) {
     return !entry.isPending()
         && !(entry.content() instanceof Content.Timer)
-        && !chat.isFromBeforeJoining(entry);
+        && !entry.isUndecrypted();
   }
 
   private void act(Chat chat, String key) {

@@ -6,6 +6,7 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.shell.Printable;
+import dev.parley.shell.TimeText;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,28 @@ public final class NewKeyCommands {
       ChatClient client, Recipient open, Function<NewKey, String> command) {
     return offered(client, open)
         .compose(offers -> lines(client, offers, one -> " To accept it: " + command.apply(one)))
+        .compose(
+            offers ->
+                newSecrets(client, open)
+                    .map(secrets -> Stream.concat(offers.stream(), secrets.stream()).toList()))
         .otherwise(List.of());
+  }
+
+  /** A line for each person in a chat who has lately replaced the keys for encrypted messages. */
+  static Future<List<String>> newSecrets(ChatClient client, Recipient open) {
+    return client
+        .encrypted()
+        .newSecrets(open)
+        .map(
+            all ->
+                all.entrySet().stream()
+                    .map(
+                        one ->
+                            one.getKey()
+                                + " has replaced their keys for encrypted messages, "
+                                + TimeText.of(TimeText.DATE, one.getValue())
+                                + ". If you doubt that it was them, ask them in another way.")
+                    .toList());
   }
 
   /** The same for an interactive chat. */

@@ -1,5 +1,6 @@
 package dev.parley.cli.chat.screen;
 
+import dev.parley.base.BoundedMap;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
@@ -12,7 +13,6 @@ import dev.parley.client.chat.Entry;
 import dev.parley.client.chat.Names;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.e2ee.NoEncryptionException;
 import dev.parley.client.network.NewKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Role;
@@ -33,6 +33,8 @@ final class ScreenModel implements ChatModel.Listener {
     JUMP,
     SEARCH
   }
+
+  private static final int MAX_TOLD = 256;
 
   final ChatModel core;
 
@@ -61,6 +63,7 @@ final class ScreenModel implements ChatModel.Listener {
   String notice = "";
 
   private final Map<Chat, Pane> panes = new WeakHashMap<>();
+  private final Map<String, Boolean> told = new BoundedMap<>(MAX_TOLD);
   private final Runnable bell;
 
   /**
@@ -139,6 +142,10 @@ final class ScreenModel implements ChatModel.Listener {
           NewKeyCommands.offered(core.client(), chat.recipient()),
           offers -> tell(chat, offers),
           failure -> {});
+      core.use(
+          NewKeyCommands.newSecrets(core.client(), chat.recipient()),
+          this::tellOnce,
+          failure -> {});
     }
     Pane pane = pane(chat);
     if (pane.wanted == null || !chat.isLoaded()) {
@@ -175,6 +182,13 @@ final class ScreenModel implements ChatModel.Listener {
     if (isMuted(chat)) {
       bell.run();
     }
+  }
+
+  private void tellOnce(List<String> lines) {
+    lines.stream()
+        .filter(line -> told.put(line, true) == null)
+        .findFirst()
+        .ifPresent(line -> notice = line);
   }
 
   private void tell(Chat chat, List<NewKey> offers) {
@@ -221,7 +235,7 @@ final class ScreenModel implements ChatModel.Listener {
 
   @Override
   public void excluded(List<Address> members) {
-    notice = members.size() + " in this group have no key and can't read it.";
+    notice = members.size() + " in this group have no key and can't read it yet.";
   }
 
   /** Puts a refused message back into the input line, so that the user can edit it. */
@@ -230,12 +244,16 @@ final class ScreenModel implements ChatModel.Listener {
     if (pane(chat).input.isEmpty() && !message.forwarded()) {
       pane(chat).input.replace(message.text());
     }
-    notice =
-        failure instanceof NoEncryptionException refused
-            ? "Not sent: "
-                + names.of(refused.users().get(0))
-                + " has no key. /unencrypted before the text sends it unencrypted."
-            : "Not sent. " + Notices.of(failure);
+    notice = "Not sent. " + Notices.of(failure);
+  }
+
+  @Override
+  public void waitsForKey(Chat dialog) {
+    if (dialog == chats.open()) {
+      notice =
+          names.of(dialog)
+              + " has no key, so your message waits. /cancel drops it; /unencrypted TEXT sends plain text.";
+    }
   }
 
   @Override

@@ -175,7 +175,7 @@ final class ScreenView {
         .append(fitted, AttributedStyle.BOLD)
         .append(
             Cells.fit("  " + about, mainWidth() - Cells.width(fitted)),
-            chat.isEncrypted().orElse(true) || chat.isChannel() ? QUIET : ALARM)
+            chat.isEncrypted().orElse(true) ? QUIET : ALARM)
         .toAttributedString();
   }
 
@@ -191,11 +191,9 @@ final class ScreenView {
       parts.add(chat.members().size() == 1 ? "1 member" : chat.members().size() + " members");
       parts.add(admins == 1 ? "1 admin" : admins + " admins");
     }
-    if (chat.isChannel()) {
-      parts.add("every node can read it");
-    } else {
-      chat.isEncrypted()
-          .ifPresent(yes -> parts.add(yes ? "end-to-end encrypted" : "not encrypted"));
+    chat.isEncrypted().ifPresent(yes -> parts.add(yes ? "end-to-end encrypted" : "not encrypted"));
+    if (chat.hasHistory()) {
+      parts.add("history on");
     }
     if (!chat.timer().isZero()) {
       parts.add("timer " + ChatTimer.describe(chat.timer()));

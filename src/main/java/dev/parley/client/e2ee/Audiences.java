@@ -1,0 +1,264 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
+import dev.parley.client.ApiException;
+import dev.parley.client.Conditions;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.UnconfirmedException;
+import dev.parley.client.network.KeyChanges;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
+import dev.parley.protocol.Ids;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Finds the {@link Audience} of a chat, and follows it when a node says that it has moved on.
+ * Thread-safe.
+ */
+final class Audiences {
+
+  private static final int CACHED = 256;
+  private static final int REFUSALS_WITHOUT_PAUSE = 5;
+  private static final int MAX_REFUSALS = 10;
+  private static final long PAUSE_MS = 1_000;
+
+  private final ParleyClient client;
+  private final Device device;
+  private final OwnKeys keys;
+  private final Contacts contacts;
+  private final VerifiedGroups groups;
+  private final VerifiedRoster roster;
+  private final Map<Hash, Computed> computed =
+      Collections.synchronizedMap(new BoundedMap<>(CACHED));
+
+  /**
+   * A chat to write to.
+   *
+   * @param conditions make the node refuse a message if the audience is out of date
+   */
+  record Destination(Recipient to, Audience audience, Conditions conditions) {
+
+    /** The conditions for a message whose key came with this grant. */
+    Conditions needing(Hash grant) {
+      return new Conditions(
+          conditions.opsCursor(), conditions.rosterCursor(), conditions.identities(), grant);
+    }
+  }
+
+  private record Computed(VerifiedGroup group, Roster roster, Audience audience) {}
+
+  Audiences(
+      ParleyClient client,
+      Device device,
+      OwnKeys keys,
+      Contacts contacts,
+      VerifiedGroups groups,
+      VerifiedRoster roster) {
+    this.client = client;
+    this.device = device;
+    this.keys = keys;
+    this.contacts = contacts;
+    this.groups = groups;
+    this.roster = roster;
+  }
+
+  /** The audience, at most a minute old. It asks for the public key of a peer that is not known. */
+  Future<Audience> forReading(Recipient chat) {
+    if (chat instanceof Recipient.Peer peer) {
+      return client
+          .compute(() -> ofDialog(peer.address(), roster.view()))
+          .compose(
+              known ->
+                  known.state() != null
+                      ? Future.succeededFuture(known)
+                      : client
+                          .compute(() -> isKeyless(peer.address()))
+                          .compose(
+                              isKeyless ->
+                                  isKeyless
+                                      ? Future.succeededFuture(known)
+                                      : refreshDialog(peer.address()).otherwise(known)));
+    }
+    Hash id = chat.chat(client.address());
+    return groups
+        .find(id)
+        .compose(group -> client.compute(() -> ofGroup(id, group, roster.view())));
+  }
+
+  private boolean isKeyless(Address peer) {
+    Contact contact = device.state().contact(peer);
+    return peer.equals(client.address())
+        || !contact.hasKey() && contact.hasFreshName(client.nowMs());
+  }
+
+  /**
+   * Runs an attempt to write, and runs it again with the new audience whenever the node refuses it
+   * with {@code moved_on}. While nothing has changed, it makes no request of its own.
+   */
+  <T> Future<T> write(Recipient to, Function<Destination, Future<T>> attempt) {
+    return write(to, attempt, 0);
+  }
+
+  private <T> Future<T> write(
+      Recipient to, Function<Destination, Future<T>> attempt, int refusals) {
+    return destination(to)
+        .compose(attempt)
+        .recover(
+            failure ->
+                changed(failure).isEmpty() || refusals == MAX_REFUSALS
+                    ? Future.failedFuture(failure)
+                    : client
+                        .requests()
+                        .pause(refusals < REFUSALS_WITHOUT_PAUSE ? 0 : PAUSE_MS)
+                        .compose(paused -> catchUp(to, changed(failure)))
+                        .compose(current -> write(to, attempt, refusals + 1)));
+  }
+
+  /** The conditions that a node has found to be out of date; empty for any other failure. */
+  static List<Object> changed(Throwable failure) {
+    Throwable last = failure instanceof UnconfirmedException ? failure.getCause() : failure;
+    return last instanceof ApiException refusal
+            && refusal.code().equals("moved_on")
+            && refusal.problem().getValue("changed") instanceof JsonArray names
+        ? names.stream().toList()
+        : List.of();
+  }
+
+  private Future<?> catchUp(Recipient to, List<Object> changed) {
+    if (changed.contains("ops")) {
+      groups.forget(to.chat(client.address()));
+    }
+    if (changed.contains("roster")) {
+      roster.forget();
+    }
+    if (!changed.contains("identities")) {
+      return Future.succeededFuture();
+    }
+    return keys.check()
+        .compose(
+            status ->
+                to instanceof Recipient.Peer peer
+                    ? refreshDialog(peer.address())
+                    : Future.succeededFuture());
+  }
+
+  /** Fails unless this device has the user's secret, and the user and a dialog's peer may read. */
+  Future<Destination> destination(Recipient to) {
+    return keys.status()
+        .compose(status -> client.compute(() -> requireSecret(status)))
+        .compose(secret -> roster.forWriting())
+        .compose(
+            network ->
+                to instanceof Recipient.Peer peer ? dialog(peer, network) : group(to, network));
+  }
+
+  private UserSecret requireSecret(KeyStatus status) {
+    return device.state().presentSecret().orElseThrow(() -> new MissingKeysException(status));
+  }
+
+  private Future<Destination> group(Recipient to, Roster network) {
+    Hash chat = to.chat(client.address());
+    return groups
+        .forWriting(chat)
+        .compose(
+            group ->
+                client.compute(
+                    () -> {
+                      Audience audience = ofGroup(chat, group, network);
+                      if (!audience.readers().contains(client.address())) {
+                        throw new Malformed("you are no longer in this group");
+                      }
+                      return new Destination(
+                          to,
+                          audience,
+                          new Conditions(
+                              group.history().cursor(),
+                              network.cursor(),
+                              versions(List.of(client.address())),
+                              null));
+                    }));
+  }
+
+  private Future<Destination> dialog(Recipient.Peer to, Roster network) {
+    Address peer = to.address();
+    requireNotOut(peer, network.changes());
+    return client
+        .compute(() -> knownDialog(to, network))
+        .compose(
+            known ->
+                known.audience.state() != null
+                    ? Future.succeededFuture(known)
+                    : refreshDialog(peer)
+                        .compose(fresh -> client.compute(() -> knownDialog(to, network))))
+        .map(
+            found -> {
+              if (found.audience.state() == null) {
+                throw new NoEncryptionException(peer);
+              }
+              return found;
+            });
+  }
+
+  /**
+   * The versions are read first: if an identity arrives meanwhile, the node refuses the message.
+   */
+  private Destination knownDialog(Recipient.Peer to, Roster network) {
+    Conditions conditions =
+        new Conditions(
+            null, network.cursor(), versions(List.of(client.address(), to.address())), null);
+    return new Destination(to, ofDialog(to.address(), network), conditions);
+  }
+
+  void requireNotOut(Address peer, KeyChanges changes) {
+    if (changes.isOut(peer) && !peer.equals(client.address())) {
+      String advice =
+          changes.newKey(peer).map(it -> ", and has the new key " + it.key()).orElse("");
+      throw new Malformed(peer + " is no longer in the network" + advice);
+    }
+  }
+
+  private Map<Address, Identity.Version> versions(List<Address> users) {
+    DeviceState state = device.state();
+    Map<Address, Identity.Version> versions = new TreeMap<>();
+    users.forEach(
+        user ->
+            versions.put(
+                user,
+                (user.equals(client.address()) ? state.own() : state.contact(user)).version()));
+    return versions;
+  }
+
+  private Future<Audience> refreshDialog(Address peer) {
+    return contacts
+        .refreshReaders(Ids.dmChat(client.address(), peer), List.of(peer, client.address()))
+        .compose(found -> client.compute(() -> ofDialog(peer, roster.view())));
+  }
+
+  private Audience ofDialog(Address peer, Roster network) {
+    Address self = client.address();
+    return Audience.ofDialog(
+        self, peer, contacts.knownKeys(Ids.dmChat(self, peer), List.of(self, peer)), network);
+  }
+
+  private Audience ofGroup(Hash chat, VerifiedGroup group, Roster network) {
+    Computed known = computed.get(chat);
+    if (known == null || known.group != group || known.roster != network) {
+      known =
+          new Computed(
+              group,
+              network,
+              Audience.ofGroup(chat, group.history().ops(), group.state(), network));
+      computed.put(chat, known);
+    }
+    return known.audience;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Bytes;
+import java.util.Optional;
+import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
+import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.bouncycastle.crypto.hpke.HPKE;
+import org.bouncycastle.crypto.hpke.HPKEContextWithEncapsulation;
+
+/** Encrypts to a public key: HPKE (RFC 9180) with X-Wing, HKDF-SHA256 and ChaCha20-Poly1305. */
+final class Box {
+
+  private static final int ENCAPSULATION_BYTES = 1_120;
+  private static final byte[] NO_AAD = new byte[0];
+
+  private Box() {}
+
+  /** The key pair of a private key of 32 bytes. */
+  static AsymmetricCipherKeyPair keyPair(byte[] privateKey) {
+    return hpke().deserializePrivateKey(privateKey, null);
+  }
+
+  static Bytes publicKey(AsymmetricCipherKeyPair pair) {
+    return Bytes.of(hpke().serializePublicKey(pair.getPublic()));
+  }
+
+  /** Empty if HPKE refuses the public key. */
+  static Optional<Bytes> seal(Bytes publicKey, Bytes info, byte[] text) {
+    try {
+      HPKE hpke = hpke();
+      HPKEContextWithEncapsulation context =
+          hpke.setupBaseS(hpke.deserializePublicKey(publicKey.view()), info.view());
+      return Optional.of(
+          new ByteWriter()
+              .bytes(context.getEncapsulation())
+              .bytes(context.seal(NO_AAD, text))
+              .toBytes());
+    } catch (InvalidCipherTextException
+        | IllegalArgumentException
+        | IllegalStateException refused) {
+      return Optional.empty();
+    }
+  }
+
+  /** Throws {@link Malformed} unless the box was sealed for this key and this info. */
+  static Bytes open(AsymmetricCipherKeyPair own, Bytes info, Bytes box) {
+    ByteReader in = new ByteReader(box);
+    byte[] encapsulation = in.bytes(ENCAPSULATION_BYTES).view();
+    in.require(OneTimeCipher.TAG_BYTES);
+    try {
+      return Bytes.of(
+          hpke().setupBaseR(encapsulation, own, info.view()).open(NO_AAD, in.rest().view()));
+    } catch (InvalidCipherTextException
+        | IllegalArgumentException
+        | IllegalStateException refused) {
+      throw new Malformed("box", "was changed, or is for another key");
+    }
+  }
+
+  private static HPKE hpke() {
+    return new HPKE(
+        HPKE.mode_base, HPKE.kem_X_WING, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.crypto.SharedRandom;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.Optional;
+
+/**
+ * The key with which all members of a chat encrypt their messages, for as long as it fits. It names
+ * the {@link Audience#state} for which it was made. Its public id commits to all of it, so one
+ * message cannot decrypt to different texts for different readers.
+ */
+final class ChatKey {
+
+  static final int BYTES = 73;
+
+  private static final int RANDOM_BYTES = 32;
+
+  private final Bytes bytes;
+  private final Hash state;
+  private final long madeMs;
+  private final int shared;
+
+  private ChatKey(Bytes bytes) {
+    ByteReader in = new ByteReader(bytes);
+    this.bytes = bytes;
+    this.state = in.hash();
+    this.madeMs = in.u64();
+    this.shared = in.u8();
+  }
+
+  /** Empty if the bytes are no key. */
+  static Optional<ChatKey> parse(Bytes bytes) {
+    return Optional.of(bytes)
+        .filter(all -> all.length() == BYTES)
+        .map(ChatKey::new)
+        .filter(key -> key.shared <= 1 && key.madeMs >= 0 && key.madeMs <= Hlc.MAX_PHYSICAL_MS);
+  }
+
+  static ChatKey of(Hash state, long madeMs, boolean isShared, byte[] random) {
+    return new ChatKey(
+        new ByteWriter().bytes(state).u64(madeMs).u8(isShared ? 1 : 0).bytes(random).toBytes());
+  }
+
+  static ChatKey random(Hash state, long madeMs, boolean isShared) {
+    byte[] random = new byte[RANDOM_BYTES];
+    SharedRandom.INSTANCE.nextBytes(random);
+    return of(state, madeMs, isShared, random);
+  }
+
+  Hash id(Hash chat) {
+    return Hash.of(Hkdf.derive(null, bytes.view(), "id", Hash.LENGTH, chat));
+  }
+
+  Bytes bytes() {
+    return bytes;
+  }
+
+  Hash state() {
+    return state;
+  }
+
+  long madeMs() {
+    return madeMs;
+  }
+
+  /** Whether later members may get it, while the group's history is on. */
+  boolean isShared() {
+    return shared == 1;
+  }
+
+  /** Hides the key, so that a log never contains it. */
+  @Override
+  public String toString() {
+    return "ChatKey";
+  }
+}

@@ -1,0 +1,235 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.Draft;
+import dev.parley.client.MessageFilter;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Limits;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the grants to the user, newest first, until it has the keys that are wanted. It opens each
+ * grant once, and goes on where it has stopped, so the work is linear in what others post.
+ * Thread-safe.
+ */
+final class GrantReader {
+
+  /** How many pages a reader waits for, and how many are read before the user asks for keys. */
+  static final int FEW_PAGES = 8;
+
+  static final int MANY_PAGES = 256;
+
+  private static final int FIRST_PAGE = 4;
+  private static final int PAGE = 64;
+  private static final int MAX_CHATS = 256;
+  private static final int MAX_UNREAD_RANGES = 64;
+
+  /** A grant can reach a node long after its stamp, so a search begins anew after this time. */
+  private static final long AGAIN_MS = Duration.ofMinutes(1).toMillis();
+
+  private final ParleyClient client;
+  private final Device device;
+  private final Keyrings keyrings;
+  private final Retention retention;
+  private final Turns turns = new Turns();
+  private final Map<Hash, Search> searches = new BoundedMap<>(MAX_CHATS);
+
+  /** How far the grants of a chat were read with one secret. */
+  private static final class Search {
+
+    final UserSecret secret;
+    final Map<Hash, Boolean> opened = new BoundedMap<>(MANY_PAGES * PAGE);
+
+    /** The ranges that are not read yet, the newest first. */
+    final Deque<MessageFilter> unread = new ArrayDeque<>();
+
+    long newestMs;
+    long beganMs;
+
+    Search(UserSecret secret) {
+      this.secret = secret;
+    }
+  }
+
+  GrantReader(ParleyClient client, Device device, Keyrings keyrings, Retention retention) {
+    this.client = client;
+    this.device = device;
+    this.keyrings = keyrings;
+    this.retention = retention;
+  }
+
+  /** Returns the chat's keyring, which may still lack some of the keys. */
+  Future<Keyring> find(Recipient with, Audience audience, Collection<Hash> wanted, int pages) {
+    Hash chat = audience.chat();
+    return turns.run(
+        chat,
+        () ->
+            client
+                .compute(() -> keyrings.reload(chat))
+                .compose(
+                    ring ->
+                        hasAll(ring, wanted)
+                            ? Future.succeededFuture(ring)
+                            : client
+                                .compute(() -> search(chat).map(this::addNewest))
+                                .compose(
+                                    search ->
+                                        search.isEmpty()
+                                            ? Future.succeededFuture(ring)
+                                            : read(with, audience, search.get(), wanted, pages))));
+  }
+
+  /** Takes the keys of a grant that has arrived as an event. */
+  Future<Keyring> take(Audience audience, Message grant) {
+    Hash chat = audience.chat();
+    return turns.run(
+        chat,
+        () ->
+            client.compute(
+                () ->
+                    search(chat)
+                        .map(search -> store(audience, search, List.of(grant)))
+                        .orElseGet(() -> keyrings.get(chat))));
+  }
+
+  private static boolean hasAll(Keyring ring, Collection<Hash> wanted) {
+    return wanted.stream().allMatch(ring::has);
+  }
+
+  /** Empty if the device has no secret. */
+  private Optional<Search> search(Hash chat) {
+    UserSecret secret = device.state().secret();
+    synchronized (searches) {
+      return Optional.ofNullable(secret)
+          .map(
+              any ->
+                  searches.compute(
+                      chat,
+                      (id, old) ->
+                          old != null && old.secret.equals(secret) ? old : new Search(secret)));
+    }
+  }
+
+  private Search addNewest(Search search) {
+    if (search.unread.isEmpty() && Math.abs(client.nowMs() - search.beganMs) >= AGAIN_MS) {
+      search.beganMs = client.nowMs();
+      search.newestMs = 0;
+    }
+    search.unread.push(
+        new MessageFilter(
+            FIRST_PAGE, null, search.newestMs, Long.MAX_VALUE, false, client.address()));
+    if (search.unread.size() > MAX_UNREAD_RANGES) {
+      search.unread.removeLast();
+    }
+    return search;
+  }
+
+  private Future<Keyring> read(
+      Recipient with, Audience audience, Search search, Collection<Hash> wanted, int pages) {
+    MessageFilter range = search.unread.element();
+    return client
+        .messages(with, range)
+        .compose(
+            page ->
+                client.compute(
+                    () -> {
+                      search.unread.pop();
+                      if (page.next() != null) {
+                        search.unread.push(
+                            new MessageFilter(
+                                PAGE,
+                                page.next(),
+                                range.fromMs(),
+                                Long.MAX_VALUE,
+                                false,
+                                client.address()));
+                      }
+                      page.messages()
+                          .forEach(
+                              grant ->
+                                  search.newestMs =
+                                      Math.max(search.newestMs, Hlc.physicalMs(grant.hlc())));
+                      return store(audience, search, page.messages());
+                    }))
+        .compose(
+            ring ->
+                hasAll(ring, wanted) || search.unread.isEmpty() || pages == 1
+                    ? withoutExpired(ring)
+                    : read(with, audience, search, wanted, pages - 1));
+  }
+
+  private Future<Keyring> withoutExpired(Keyring ring) {
+    if (!ring.hasExpired(client.nowMs(), Limits.RETENTION.toMillis())) {
+      return Future.succeededFuture(ring);
+    }
+    return retention
+        .find()
+        .compose(
+            keptMs ->
+                ring.hasExpired(client.nowMs(), keptMs)
+                    ? client.compute(
+                        () ->
+                            keyrings.update(
+                                ring.chat, newest -> newest.removeExpired(client.nowMs(), keptMs)))
+                    : Future.succeededFuture(ring));
+  }
+
+  /** Takes keys from any author: a wrong key has another id, and opens nothing. */
+  private Keyring store(Audience audience, Search search, List<Message> messages) {
+    Map<Message, Optional<KeyGrant>> grants = new LinkedHashMap<>();
+    OwnRequest request = keyrings.get(audience.chat()).request;
+    for (Message message : messages) {
+      if (message.type() == KeyGrant.TYPE && search.opened.put(message.key(), true) == null) {
+        grants.put(
+            message,
+            KeyGrant.open(
+                message.chat(),
+                message.author(),
+                Draft.of(message),
+                client.address(),
+                search.secret));
+      }
+    }
+    grants
+        .entrySet()
+        .removeIf(one -> one.getValue().isEmpty() && !isFirstAnswer(one.getKey(), request));
+    return grants.isEmpty()
+        ? keyrings.get(audience.chat())
+        : keyrings.update(
+            audience.chat(),
+            ring -> grants.forEach((message, grant) -> add(ring, audience, message, grant)));
+  }
+
+  private void add(Keyring ring, Audience audience, Message message, Optional<KeyGrant> grant) {
+    if (isFirstAnswer(message, ring.request)) {
+      ring.request = new OwnRequest(ring.request.request(), ring.request.hlc(), true);
+    }
+    grant.ifPresent(
+        opened -> {
+          List<Hash> awaits = audience.unknown(opened.seen());
+          opened
+              .keys()
+              .forEach(
+                  key -> ring.add(key, message.author(), message.key(), awaits, client.nowMs()));
+        });
+  }
+
+  /** Junk counts too, since it keeps the others from answering. */
+  private boolean isFirstAnswer(Message grant, OwnRequest request) {
+    return request.stands()
+        && !request.isAnswered()
+        && KeyGiver.isAnswer(grant, client.address(), request.hlc());
+  }
+}

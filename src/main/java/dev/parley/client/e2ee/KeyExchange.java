@@ -1,0 +1,120 @@
+package dev.parley.client.e2ee;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
+import java.util.function.Function;
+import io.vertx.core.Future;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import java.util.List;
+import dev.parley.client.LiveEvent;
+import dev.parley.protocol.Message;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import java.util.Set;
+/** Gets a device the chat keys that it needs, and gives others those that they may have. Thread-safe. */
+final class KeyExchange {
+
+  /** A stream has an event at least every five minutes. */
+  private static final long LIVE_MS = Duration.ofMinutes(6).toMillis();
+
+  final Keyrings keyrings;
+  final Retention retention;
+  final MissingKeys missing = new MissingKeys();
+  final KeyRequester requester;
+  final KeyGiver giver;
+
+  private final ParleyClient client;
+  private final Device device;
+  private final Audiences audiences;
+  private final GrantReader grants;
+
+  /** The number of the present connection of the event stream, from 1; 0 while there is none. */
+  private volatile long connection;
+
+  private final AtomicLong connections = new AtomicLong();
+  private volatile long lastEventMs;
+
+  /**
+   * @param isAccepted whether a chat is no message request. In one, the device neither asks nor answers.
+   */
+  KeyExchange(ParleyClient client, Device device, DeviceStore store, OwnKeys keys, Contacts contacts, Audiences audiences,
+      Function<Recipient, Future<Boolean>> isAccepted) {
+    this.client = client;
+    this.device = device;
+    this.audiences = audiences;
+    this.keyrings = new Keyrings(store);
+    this.retention = new Retention(client);
+    this.grants = new GrantReader(client, device, keyrings, retention);
+    this.requester = new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
+    this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, isAccepted);
+  }
+
+  /** See {@link EncryptedClient#connection}. */
+  long connection() {
+    return Math.abs(client.nowMs() - lastEventMs) < LIVE_MS ? connection : 0;
+  }
+
+  void note(LiveEvent event) {
+    lastEventMs = client.nowMs();
+    if (event instanceof LiveEvent.Ready) {
+      connection = connections.incrementAndGet();
+    } else if (event instanceof LiveEvent.Interrupted || event instanceof LiveEvent.Resync) {
+      connection = 0;
+    }
+  }
+
+  /** Opens a grant that has just arrived, if keys are missing. Otherwise it waits at the node. */
+  Future<Void> arrived(Recipient chat, Message grant) {
+    return client.compute(() -> missing.isAnyIn(chat) || known(chat).request.stands()).compose(isWanted ->
+        isWanted
+            ? audiences.forReading(chat).compose(audience -> grants.take(audience, grant)).onSuccess(ring -> requester.update(chat, ring)).mapEmpty()
+            : Future.succeededFuture());
+  }
+
+  private boolean isOwnDialog(Recipient chat) {
+    return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
+  }
+
+  /** The keys that the device has for a chat. It blocks. */
+  Keyring known(Recipient chat) {
+    Keyring ring = keyrings.get(chat.chat(client.address()));
+    UserSecret secret = isOwnDialog(chat) ? device.state().secret() : null;
+    // It is stored, so that the user's notes stay readable after a new secret.
+    return secret == null || ring.has(secret.ownChatKey().id(ring.chat))
+        ? ring
+        : keyrings.update(ring.chat, newest -> newest.add(secret.ownChatKey(), client.address(), null, null, client.nowMs()));
+  }
+
+  /** The same after a short search for the grants of those that it lacks. */
+  Future<Keyring> keys(Recipient chat, Audience audience, Set<Hash> ids) {
+    return client.compute(() -> known(chat)).compose(ring ->
+        isOwnDialog(chat) || ids.stream().allMatch(ring::has)
+            ? Future.succeededFuture(ring)
+            : grants.find(chat, audience, ids, GrantReader.FEW_PAGES));
+  }
+
+  /** Notes who has used which key, which keys are missing, and who asks for some. */
+  Future<?> afterReading(Recipient chat, Audience audience, List<ReadMessage> messages) {
+    if (isOwnDialog(chat)) {
+      return Future.succeededFuture();
+    }
+    List<Keyring.Use> uses = new ArrayList<>();
+    for (ReadMessage read : messages) {
+      Message record = read.record();
+      SealedControl.of(record).ifPresent(control -> {
+        if (read.protection() instanceof Protection.Encrypted) {
+          uses.add(new Keyring.Use(control.keyId(), record.author(), Hlc.physicalMs(record.hlc())));
+        } else if (read.lacksKey()) {
+          missing.add(chat, record, control.keyId());
+        }
+      });
+    }
+    List<Message> unencrypted = messages.stream().filter(read -> read.protection() instanceof Protection.None).map(ReadMessage::message).toList();
+    return client.compute(() -> keyrings.note(audience, uses)).onSuccess(ring -> {
+      requester.update(chat, ring);
+      giver.note(chat, audience, unencrypted, connection() != 0);
+    });
+  }
+}

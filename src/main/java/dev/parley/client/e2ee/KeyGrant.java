@@ -1,0 +1,92 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.Malformed;
+import dev.parley.client.Draft;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The chat keys that a grant has for one reader. A grant is a message that is addressed to its
+ * readers, and has a {@link Box} for each of them.
+ *
+ * @param seen the first {@link Audience#removals} of the grant's author
+ */
+record KeyGrant(List<Hash> seen, List<ChatKey> keys) {
+
+  static final int TYPE = 17;
+  static final int MAX_KEYS = 256;
+  static final int MAX_SEEN = 128;
+
+  KeyGrant {
+    seen = List.copyOf(seen.subList(0, Math.min(seen.size(), MAX_SEEN)));
+  }
+
+  /**
+   * The message for up to 16 readers. It leaves out those whose public key HPKE refuses, and is
+   * empty if that leaves none.
+   */
+  Optional<Draft> seal(Hash chat, Address author, Map<Address, Bytes> publicKeys) {
+    Bytes head = new ByteWriter().u8(seen.size()).all(seen).toBytes();
+    byte[] text = new ByteWriter().all(keys.stream().map(ChatKey::bytes).toList()).toBytes().view();
+    SortedMap<Address, Bytes> boxes = new TreeMap<>();
+    publicKeys.forEach(
+        (reader, publicKey) ->
+            Box.seal(publicKey, info(chat, author, reader, head), text)
+                .ifPresent(box -> boxes.put(reader, box)));
+    ByteWriter control = new ByteWriter().bytes(head);
+    boxes.values().forEach(control::sized);
+    return boxes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Draft.control(TYPE, control.toBytes()).with(Directive.to(boxes.keySet())));
+  }
+
+  /** Empty if the message is no grant, is malformed, or its box does not open for this reader. */
+  static Optional<KeyGrant> open(
+      Hash chat, Address author, Draft message, Address reader, UserSecret secret) {
+    List<Address> readers = message.directive().to();
+    if (message.type() != TYPE || !readers.contains(reader)) {
+      return Optional.empty();
+    }
+    try {
+      ByteReader in = new ByteReader(message.control());
+      List<Hash> seen = in.hashes(in.u8());
+      List<Bytes> boxes = readers.stream().map(one -> in.sized()).toList();
+      if (seen.size() > MAX_SEEN || in.remaining() > 0) {
+        return Optional.empty();
+      }
+      Hash info = info(chat, author, reader, new ByteWriter().u8(seen.size()).all(seen).toBytes());
+      Bytes text = Box.open(secret.keyPair(), info, boxes.get(readers.indexOf(reader)));
+      return Optional.of(new KeyGrant(seen, keys(text)));
+    } catch (Malformed e) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<ChatKey> keys(Bytes text) {
+    if (text.isEmpty() || text.length() > MAX_KEYS * ChatKey.BYTES) {
+      throw new Malformed("keys", "must be 1 to " + MAX_KEYS);
+    }
+    List<ChatKey> keys = new ArrayList<>();
+    for (ByteReader in = new ByteReader(text); in.remaining() > 0; ) {
+      ChatKey.parse(in.bytes(ChatKey.BYTES)).ifPresent(keys::add);
+    }
+    return keys;
+  }
+
+  private static Hash info(Hash chat, Address author, Address reader, Bytes seen) {
+    return ByteWriter.inDomain("parley/grant/1")
+        .bytes(chat)
+        .bytes(author)
+        .bytes(reader)
+        .bytes(seen)
+        .hash();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.Draft;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Converts a {@link Keyring} from and to the bytes in a device's store. */
+final class KeyringCodec {
+
+  private KeyringCodec() {}
+
+  static Bytes write(Keyring ring) {
+    ByteWriter out = new ByteWriter().sized(new ByteWriter().all(ring.users).toBytes());
+    out.sized(ring.request.request().toDraft().control())
+        .u64(ring.request.hlc())
+        .u8(ring.request.isAnswered() ? 1 : 0);
+    write(out, ring.givenMs);
+    write(out, ring.answered);
+    ring.keys.values().forEach(stored -> write(out, stored));
+    return out.toBytes();
+  }
+
+  private static void write(ByteWriter out, Map<Address, Long> times) {
+    out.u64(times.size());
+    times.forEach((user, time) -> out.bytes(user).u64(time));
+  }
+
+  private static void write(ByteWriter out, StoredKey stored) {
+    out.bytes(stored.key.bytes()).bytes(stored.source).u64(stored.usedMs);
+    write(out, stored.grant == null ? null : List.of(stored.grant));
+    write(out, stored.awaits);
+    Stream.of(stored.readers, stored.writers, stored.given)
+        .forEach(set -> out.sized(Bytes.of(set.toByteArray())));
+  }
+
+  /** The count is one more than the size, and 0 stands for null. */
+  private static void write(ByteWriter out, List<Hash> ids) {
+    out.u8(ids == null ? 0 : ids.size() + 1).all(ids == null ? List.<Hash>of() : ids);
+  }
+
+  /** Empty content gives a keyring without keys. */
+  static Keyring read(Hash chat, Bytes content) {
+    Keyring ring = new Keyring(chat);
+    if (content.isEmpty()) {
+      return ring;
+    }
+    ByteReader in = new ByteReader(content);
+    for (ByteReader users = new ByteReader(in.sized()); users.remaining() > 0; ) {
+      ring.number(users.address());
+    }
+    KeyRequest request = KeyRequest.of(Draft.control(KeyRequest.TYPE, in.sized())).orElseThrow();
+    ring.request = new OwnRequest(request, in.u64(), in.u8() == 1);
+    readTimes(in, ring.givenMs);
+    readTimes(in, ring.answered);
+    while (in.remaining() > 0) {
+      StoredKey stored = readKey(in);
+      ring.keys.put(stored.key.id(chat), stored);
+    }
+    return ring;
+  }
+
+  private static void readTimes(ByteReader in, Map<Address, Long> times) {
+    for (long left = in.u64(); left > 0; left--) {
+      times.put(in.address(), in.u64());
+    }
+  }
+
+  private static StoredKey readKey(ByteReader in) {
+    StoredKey stored =
+        new StoredKey(ChatKey.parse(in.bytes(ChatKey.BYTES)).orElseThrow(), in.address(), in.u64());
+    List<Hash> grant = readIds(in);
+    stored.grant = grant == null ? null : grant.get(0);
+    stored.awaits = readIds(in);
+    for (BitSet set : List.of(stored.readers, stored.writers, stored.given)) {
+      set.or(BitSet.valueOf(in.sized().view()));
+    }
+    return stored;
+  }
+
+  private static List<Hash> readIds(ByteReader in) {
+    int count = in.u8();
+    return count == 0 ? null : in.hashes(count - 1);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.base.Malformed;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Hash;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link Keyring}s of a device, each in a store of its own. Several processes may use them at
+ * the same time. The methods block.
+ */
+final class Keyrings {
+
+  private static final int CACHED = 256;
+
+  private final DeviceStore store;
+  private final Map<Hash, Keyring> cache = new BoundedMap<>(CACHED);
+
+  /**
+   * The chats whose store has failed. Their keys are kept in memory, so that the user can go on.
+   */
+  private final Map<Hash, Boolean> unsaved = new BoundedMap<>(CACHED);
+
+  Keyrings(DeviceStore store) {
+    this.store = store;
+  }
+
+  synchronized Keyring get(Hash chat) {
+    Keyring cached = cache.get(chat);
+    return cached == null ? reload(chat) : cached;
+  }
+
+  /** The same with what other processes have stored meanwhile. */
+  synchronized Keyring reload(Hash chat) {
+    try {
+      if (!unsaved.containsKey(chat)) {
+        cache.put(chat, KeyringCodec.read(chat, storeOf(chat).read()));
+      }
+    } catch (UncheckedIOException | Malformed e) {
+      failed(chat, e);
+    }
+    return cache.computeIfAbsent(chat, Keyring::new);
+  }
+
+  /** Changes the newest keyring of a chat, and returns it. */
+  synchronized Keyring update(Hash chat, Consumer<Keyring> change) {
+    try {
+      if (!unsaved.containsKey(chat)) {
+        return save(chat, change);
+      }
+    } catch (UncheckedIOException | Malformed e) {
+      failed(chat, e);
+    }
+    Keyring copy = KeyringCodec.read(chat, KeyringCodec.write(get(chat)));
+    change.accept(copy);
+    copy.limit();
+    cache.put(chat, copy);
+    return copy;
+  }
+
+  /** Like {@link #update}, but it fails if the store does. */
+  synchronized Keyring save(Hash chat, Consumer<Keyring> change) {
+    AtomicReference<Keyring> changed = new AtomicReference<>();
+    storeOf(chat)
+        .update(
+            stored -> {
+              changed.set(KeyringCodec.read(chat, stored));
+              change.accept(changed.get());
+              changed.get().limit();
+              Bytes written = KeyringCodec.write(changed.get());
+              return written.equals(stored) ? stored : written;
+            });
+    cache.put(chat, changed.get());
+    return changed.get();
+  }
+
+  /** Notes that messages were written or opened. */
+  Keyring note(Audience audience, Collection<Keyring.Use> uses) {
+    Keyring known = get(audience.chat());
+    List<Keyring.Use> news = uses.stream().filter(use -> !known.knows(use, audience)).toList();
+    return news.isEmpty()
+        ? known
+        : update(audience.chat(), ring -> news.forEach(use -> ring.note(use, audience)));
+  }
+
+  private void failed(Hash chat, RuntimeException cause) {
+    unsaved.put(chat, true);
+    LoggerFactory.getLogger(EncryptedClient.class)
+        .warn("The keys of a chat are not stored: {}", cause.getMessage());
+  }
+
+  private DeviceStore storeOf(Hash chat) {
+    return store.child("keys " + chat);
+  }
+}

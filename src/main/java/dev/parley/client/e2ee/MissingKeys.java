@@ -1,0 +1,87 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.base.BoundedMap;
+import dev.parley.client.Recipient;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Message;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The keys that messages of this run have named, and that the device lacks. Thread-safe. */
+final class MissingKeys {
+
+  private static final int MAX_CHATS = 256;
+  private static final int MAX_AUTHORS = 256;
+
+  private static final Comparator<Need> NEWEST_FIRST =
+      Comparator.comparingLong(Need::hlc).reversed().thenComparing(Need::keyId);
+
+  /** By chat and author, so that one member's made-up ids crowd out no others. */
+  private final Map<Recipient, Map<Address, List<Need>>> byChat = new BoundedMap<>(MAX_CHATS);
+
+  /** For each chat, the value of {@link #arrivals} when a missing key last came. */
+  private final Map<Recipient, Long> lastArrival = new BoundedMap<>(MAX_CHATS);
+
+  private long arrivals;
+
+  private record Need(Hash keyId, long hlc) {}
+
+  synchronized void add(Recipient chat, Message message, Hash keyId) {
+    List<Need> needs =
+        byChat
+            .computeIfAbsent(chat, any -> new BoundedMap<>(MAX_AUTHORS))
+            .computeIfAbsent(message.author(), any -> new ArrayList<>());
+    if (needs.stream().noneMatch(need -> need.keyId.equals(keyId))) {
+      needs.add(new Need(keyId, message.hlc()));
+      needs.sort(NEWEST_FIRST);
+      needs.subList(Math.min(needs.size(), KeyRequest.MAX_IDS), needs.size()).clear();
+    }
+  }
+
+  /** Forgets the keys that a keyring has. */
+  synchronized void removeFound(Recipient chat, Keyring ring) {
+    Map<Address, List<Need>> byAuthor = byChat.get(chat);
+    if (byAuthor == null) {
+      return;
+    }
+    for (List<Need> needs : byAuthor.values()) {
+      if (needs.removeIf(need -> ring.has(need.keyId))) {
+        lastArrival.put(chat, ++arrivals);
+      }
+    }
+    byAuthor.values().removeIf(List::isEmpty);
+    if (byAuthor.isEmpty()) {
+      byChat.remove(chat);
+    }
+  }
+
+  synchronized boolean isAnyIn(Recipient chat) {
+    return byChat.containsKey(chat);
+  }
+
+  /** The ids to ask for: each author's newest, then each author's next, and so on. */
+  synchronized List<Hash> newest(Recipient chat) {
+    Collection<List<Need>> all = byChat.getOrDefault(chat, Map.of()).values();
+    return IntStream.range(0, KeyRequest.MAX_IDS)
+        .boxed()
+        .flatMap(
+            rank ->
+                all.stream()
+                    .filter(needs -> rank < needs.size())
+                    .map(needs -> needs.get(rank))
+                    .sorted(NEWEST_FIRST))
+        .map(Need::keyId)
+        .distinct()
+        .limit(KeyRequest.MAX_IDS)
+        .toList();
+  }
+
+  synchronized Map<Recipient, Long> lastArrivals() {
+    return Map.copyOf(lastArrival);
+  }
+}

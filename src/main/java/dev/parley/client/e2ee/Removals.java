@@ -1,0 +1,91 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.protocol.Address;
+import dev.parley.protocol.GroupOp;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Membership;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the ops that may have shut somebody out of a group. Each new one ends the group's keys. */
+final class Removals {
+
+  private static final Comparator<MemberOp> OLDEST_FIRST =
+      Comparator.<MemberOp>comparingLong(op -> op.signed().originTs()).thenComparing(MemberOp::key);
+
+  private Removals() {}
+
+  /**
+   * The heads, which stand for all ops of admins. Then the leaves and the roster's, newest first.
+   */
+  static List<Hash> of(List<MemberOp> ops, GroupState state, Roster roster) {
+    Stream<Hash> others =
+        Stream.concat(
+                firstRevokers(ops, state).stream().filter(MemberOp::isLeave),
+                roster.removals().stream())
+            .sorted(OLDEST_FIRST.reversed())
+            .map(MemberOp::key);
+    return Stream.concat(state.heads().stream().sorted(), others).distinct().toList();
+  }
+
+  /** For each add of a person that counts, the op that takes it back first. */
+  static List<MemberOp> firstRevokers(List<MemberOp> ops, GroupState state) {
+    Set<Hash> ids = new HashSet<>();
+    for (Membership membership : state.users().values()) {
+      membership.grants().forEach(add -> ids.add(state.revokers().get(add.place().op())));
+    }
+    return ops.stream().filter(op -> ids.contains(op.key())).toList();
+  }
+
+  /** For each retired key, its first leave with a successor, or else the oldest replacing link. */
+  static Collection<MemberOp> retirements(
+      List<MemberOp> ops, GroupState state, Predicate<Address> isRetired) {
+    Map<Address, MemberOp> first = new HashMap<>();
+    Map<Hash, MemberOp> replacing = new HashMap<>();
+    for (MemberOp op : ops) {
+      GroupOp it = GroupOp.of(op);
+      if (it.successor() != null) {
+        first.merge(op.author(), op, BinaryOperator.minBy(OLDEST_FIRST));
+      } else if (it.replaces() != null && !state.limitedOps().contains(op.key())) {
+        replacing.put(op.key(), op);
+      }
+    }
+    state.limited().keySet().stream()
+        .map(replacing::get)
+        .filter(Objects::nonNull)
+        .forEach(link -> first.putIfAbsent(GroupOp.of(link).replaces(), link));
+    first.keySet().removeIf(isRetired.negate());
+    return first.values();
+  }
+
+  /** The ids of those ops whose whole past is among them too. */
+  static Set<Hash> withWholePast(List<MemberOp> ops) {
+    Map<Hash, List<MemberOp>> children = new HashMap<>();
+    ops.forEach(
+        op ->
+            op.prev()
+                .forEach(id -> children.computeIfAbsent(id, any -> new ArrayList<>(1)).add(op)));
+    Set<Hash> whole = new HashSet<>();
+    for (Deque<MemberOp> open = new ArrayDeque<>(ops); !open.isEmpty(); ) {
+      MemberOp op = open.pop();
+      if (whole.containsAll(op.prev()) && whole.add(op.key())) {
+        open.addAll(children.getOrDefault(op.key(), List.of()));
+      }
+    }
+    return whole;
+  }
+}

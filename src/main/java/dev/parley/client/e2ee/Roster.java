@@ -1,0 +1,34 @@
+package dev.parley.client.e2ee;
+
+import dev.parley.client.network.KeyChanges;
+import dev.parley.protocol.GroupState;
+import dev.parley.protocol.MemberOp;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a device knows of its private network.
+ *
+ * @param removals the ops that took a person's add back first, or have retired a key
+ * @param cursor up to which the node's ops were read; null if the device does not follow them there
+ */
+record Roster(List<MemberOp> ops, KeyChanges changes, List<MemberOp> removals, String cursor) {
+
+  static final Roster NONE = of(List.of(), GroupState.of(List.of()));
+
+  static Roster of(List<MemberOp> ops, GroupState state) {
+    KeyChanges changes = KeyChanges.of(ops, state);
+    List<MemberOp> removals = new ArrayList<>(Removals.firstRevokers(ops, state));
+    removals.addAll(Removals.retirements(ops, state, changes::isRetired));
+    return new Roster(ops, changes, removals, null);
+  }
+
+  Roster at(String nodeCursor) {
+    return new Roster(ops, changes, removals, nodeCursor);
+  }
+
+  /** The same at a node of another network. */
+  Roster elsewhere() {
+    return new Roster(ops, changes.elsewhere(), removals, null);
+  }
+}
