@@ -62,6 +62,7 @@ const postedOf = (message: any): Posted => ({
   hlc: hlcAt(message.stamp ?? message.ts),
   type: message.type,
   encrypted: !message.plain,
+  isErasure: message.erases,
   content: message.unreadable ? undefined : decodeContent(encodeContent(contentOf(message))),
   receivedAt: message.received ?? message.ts,
 });
@@ -73,7 +74,10 @@ const opOf = ({ name, author, op, target, role = 'member', ts, prev, timer }: an
   target: users[target],
   hlc: hlcAt(ts),
   prev: prev.map((one: string) => hex(hash(one))),
-  terms: writeTerms({ timer: timer === undefined ? undefined : uint(timer, 4) }),
+  terms: writeTerms({
+    timer: timer === undefined ? undefined : uint(timer, 4),
+    responses: kind === 'channel' && op === 'create' ? new Uint8Array() : undefined,
+  }),
 });
 
 const knownFacts = new Map<string, ChatFacts>();
@@ -141,9 +145,10 @@ function outcome(story: any, order: any[], pause: number): object {
     }
   });
   const facts = factsOf(story, ops);
+  const counting = messages.map(one => ({ ...one, content: messageView(one, messages, facts, story.now).content }));
   return {
     view: chatView(messages, facts, story.now).map(describe),
-    timer: facts.group?.timer ?? dialogTimer(messages, story.now),
+    timer: facts.group?.timer ?? dialogTimer(counting, story.now),
     erased: [...gone].sort((a, b) => a - b),
   };
 }
