@@ -38,7 +38,7 @@ class ContentVectorsTest {
     Bytes control = Bytes.of(HexFormat.of().parseHex(vector.get("control").asText()));
     Draft fields = new Draft(vector.get("text").asText(), vector.get("type").asInt(), control);
 
-    Content content = Content.of(fields, false);
+    Content content = Content.of(fields);
 
     assertThat(content.type().name()).isEqualToIgnoringCase(vector.get("is").asText());
     if (content instanceof Content.Text text) {
@@ -85,14 +85,5 @@ class ContentVectorsTest {
   void one_emoji_is_recognized_by_its_form() throws IOException {
     assertThat(vectors().get("emoji")).isNotEmpty().allMatch(one -> Emoji.isOne(one.asText()));
     assertThat(vectors().get("not_emoji")).isNotEmpty().noneMatch(one -> Emoji.isOne(one.asText()));
-  }
-
-  @Test
-  void keys_and_requests_for_keys_count_only_if_they_were_encrypted() {
-    for (Content content :
-        List.of(new Content.GivesKeys(Bytes.of(new byte[32])), new Content.AsksForKeys(1, 2))) {
-      assertThat(Content.of(content.toDraft(), true)).isEqualTo(content);
-      assertThat(Content.of(content.toDraft(), false)).isInstanceOf(Content.Unknown.class);
-    }
   }
 }

@@ -16,9 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeceivingNameAttackTest {
 
   private static IdentityBlob signedBy(byte[] name) {
-    IdentityBlob crafted =
-        new IdentityBlob(
-            0, IdentityBlob.EMPTY.key(), List.of(new Item(IdentityBlob.NAME, Bytes.of(name))));
+    IdentityBlob crafted = new IdentityBlob(List.of(new Item(IdentityBlob.NAME, Bytes.of(name))));
     return IdentityBlob.parse(crafted.encode()).orElseThrow();
   }
 

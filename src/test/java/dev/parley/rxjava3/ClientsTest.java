@@ -22,7 +22,6 @@ import dev.parley.client.chat.ChatEvent;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileDownload;
@@ -196,11 +195,7 @@ class ClientsTest {
         .andThen(
             FileClient.of(sender, DeviceStore.inMemory())
                 .send(
-                    toBob,
-                    List.of(FileUpload.of("a.bin", bytes)),
-                    Content.Text.of(""),
-                    COMMITTED,
-                    Fallback.NONE))
+                    toBob, List.of(FileUpload.of("a.bin", bytes)), Content.Text.of(""), COMMITTED))
         .blockingGet();
 
     ReadMessage read = reader.allMessages(toAlice, MessageFilter.latest(5)).blockingSingle();

@@ -10,7 +10,6 @@ import dev.parley.client.Content;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileDownload;
 import dev.parley.client.files.FileUpload;
@@ -83,12 +82,7 @@ class FileReplicationTest {
     Recipient chat = new Recipient.Peer(network.root().address());
     Future<List<Attachment>> sent =
         client(first.node())
-            .send(
-                chat,
-                List.of(upload),
-                Content.Text.of(""),
-                Fallback.PLAIN_TEXT,
-                Future::succeededFuture);
+            .send(chat, List.of(upload), Content.Text.of(""), false, Future::succeededFuture);
     Attachment file = await(sent).get(0);
 
     long size = Pieces.sizeFor(content.length);

@@ -58,7 +58,7 @@ final class Box {
     }
   }
 
-  private static HPKE hpke() {
+  static HPKE hpke() {
     return new HPKE(
         HPKE.mode_base, HPKE.kem_X_WING, HPKE.kdf_HKDF_SHA256, HPKE.aead_CHACHA20_POLY1305);
   }

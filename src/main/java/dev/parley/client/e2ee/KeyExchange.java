@@ -1,19 +1,23 @@
 package dev.parley.client.e2ee;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.time.Duration;
-import java.util.function.Function;
-import io.vertx.core.Future;
-import dev.parley.protocol.Hash;
-import dev.parley.protocol.Hlc;
-import java.util.List;
 import dev.parley.client.LiveEvent;
-import dev.parley.protocol.Message;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Message;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-/** Gets a device the chat keys that it needs, and gives others those that they may have. Thread-safe. */
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * Gets a device the chat keys that it needs, and gives others those that they may have.
+ * Thread-safe.
+ */
 final class KeyExchange {
 
   /** A stream has an event at least every five minutes. */
@@ -37,9 +41,16 @@ final class KeyExchange {
   private volatile long lastEventMs;
 
   /**
-   * @param isAccepted whether a chat is no message request. In one, the device neither asks nor answers.
+   * @param isAccepted whether a chat is no message request. In one, the device neither asks nor
+   *     answers.
    */
-  KeyExchange(ParleyClient client, Device device, DeviceStore store, OwnKeys keys, Contacts contacts, Audiences audiences,
+  KeyExchange(
+      ParleyClient client,
+      Device device,
+      DeviceStore store,
+      OwnKeys keys,
+      Contacts contacts,
+      Audiences audiences,
       Function<Recipient, Future<Boolean>> isAccepted) {
     this.client = client;
     this.device = device;
@@ -47,7 +58,8 @@ final class KeyExchange {
     this.keyrings = new Keyrings(store);
     this.retention = new Retention(client);
     this.grants = new GrantReader(client, device, keyrings, retention);
-    this.requester = new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
+    this.requester =
+        new KeyRequester(client, keys, audiences, keyrings, grants, retention, missing, isAccepted);
     this.giver = new KeyGiver(client, device, contacts, audiences, keyrings, isAccepted);
   }
 
@@ -67,10 +79,17 @@ final class KeyExchange {
 
   /** Opens a grant that has just arrived, if keys are missing. Otherwise it waits at the node. */
   Future<Void> arrived(Recipient chat, Message grant) {
-    return client.compute(() -> missing.isAnyIn(chat) || known(chat).request.stands()).compose(isWanted ->
-        isWanted
-            ? audiences.forReading(chat).compose(audience -> grants.take(audience, grant)).onSuccess(ring -> requester.update(chat, ring)).mapEmpty()
-            : Future.succeededFuture());
+    return client
+        .compute(() -> missing.isAnyIn(chat) || known(chat).request.stands())
+        .compose(
+            isWanted ->
+                isWanted
+                    ? audiences
+                        .forReading(chat)
+                        .compose(audience -> grants.take(audience, grant))
+                        .onSuccess(ring -> requester.update(chat, ring))
+                        .mapEmpty()
+                    : Future.succeededFuture());
   }
 
   private boolean isOwnDialog(Recipient chat) {
@@ -84,15 +103,21 @@ final class KeyExchange {
     // It is stored, so that the user's notes stay readable after a new secret.
     return secret == null || ring.has(secret.ownChatKey().id(ring.chat))
         ? ring
-        : keyrings.update(ring.chat, newest -> newest.add(secret.ownChatKey(), client.address(), null, null, client.nowMs()));
+        : keyrings.update(
+            ring.chat,
+            newest ->
+                newest.add(secret.ownChatKey(), client.address(), null, null, client.nowMs()));
   }
 
   /** The same after a short search for the grants of those that it lacks. */
   Future<Keyring> keys(Recipient chat, Audience audience, Set<Hash> ids) {
-    return client.compute(() -> known(chat)).compose(ring ->
-        isOwnDialog(chat) || ids.stream().allMatch(ring::has)
-            ? Future.succeededFuture(ring)
-            : grants.find(chat, audience, ids, GrantReader.FEW_PAGES));
+    return client
+        .compute(() -> known(chat))
+        .compose(
+            ring ->
+                isOwnDialog(chat) || ids.stream().allMatch(ring::has)
+                    ? Future.succeededFuture(ring)
+                    : grants.find(chat, audience, ids, GrantReader.FEW_PAGES));
   }
 
   /** Notes who has used which key, which keys are missing, and who asks for some. */
@@ -103,18 +128,29 @@ final class KeyExchange {
     List<Keyring.Use> uses = new ArrayList<>();
     for (ReadMessage read : messages) {
       Message record = read.record();
-      SealedControl.of(record).ifPresent(control -> {
-        if (read.protection() instanceof Protection.Encrypted) {
-          uses.add(new Keyring.Use(control.keyId(), record.author(), Hlc.physicalMs(record.hlc())));
-        } else if (read.lacksKey()) {
-          missing.add(chat, record, control.keyId());
-        }
-      });
+      SealedControl.of(record)
+          .ifPresent(
+              control -> {
+                if (read.protection() instanceof Protection.Encrypted) {
+                  uses.add(
+                      new Keyring.Use(
+                          control.keyId(), record.author(), Hlc.physicalMs(record.hlc())));
+                } else if (read.lacksKey()) {
+                  missing.add(chat, record, control.keyId());
+                }
+              });
     }
-    List<Message> unencrypted = messages.stream().filter(read -> read.protection() instanceof Protection.None).map(ReadMessage::message).toList();
-    return client.compute(() -> keyrings.note(audience, uses)).onSuccess(ring -> {
-      requester.update(chat, ring);
-      giver.note(chat, audience, unencrypted, connection() != 0);
-    });
+    List<Message> unencrypted =
+        messages.stream()
+            .filter(read -> read.protection() instanceof Protection.None)
+            .map(ReadMessage::message)
+            .toList();
+    return client
+        .compute(() -> keyrings.note(audience, uses))
+        .onSuccess(
+            ring -> {
+              requester.update(chat, ring);
+              giver.note(chat, audience, unencrypted, connection() != 0);
+            });
   }
 }

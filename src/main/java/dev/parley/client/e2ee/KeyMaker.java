@@ -1,24 +1,28 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.protocol.Address;
-import java.util.ArrayList;
 import dev.parley.base.BoundedMap;
-import dev.parley.protocol.Bytes;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.parley.client.Draft;
-import io.vertx.core.Future;
+import dev.parley.client.ParleyClient;
+import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
+import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.parley.client.ParleyClient;
-import dev.parley.client.Recipient;
 import java.util.Set;
-import dev.parley.client.WriteConcern;
-/** Makes a new chat key, and grants it to every reader who has a public key. Run it in a chat's turn. */
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Makes a new chat key, and grants it to every reader who has a public key. Run it in a chat's
+ * turn.
+ */
 final class KeyMaker {
 
   private static final int GRANTS_AT_ONCE = 4;
@@ -29,7 +33,8 @@ final class KeyMaker {
   private final Keyrings keyrings;
 
   /** After a refusal or an outage, the next attempt goes on with the same key if it still fits. */
-  private final Map<Hash, Making> unfinished = Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
+  private final Map<Hash, Making> unfinished =
+      Collections.synchronizedMap(new BoundedMap<>(MAX_UNFINISHED));
 
   private static final class Making {
 
@@ -48,11 +53,19 @@ final class KeyMaker {
     this.keyrings = keyrings;
   }
 
-  Future<StoredKey> make(Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
+  Future<StoredKey> make(
+      Audiences.Destination to, boolean isShared, WriteConcern concern, long keptMs) {
     Audience audience = to.audience();
-    return contacts.refreshReaders(audience.chat(), audience.readers())
-        .compose(publicKeys -> client.compute(() -> begin(audience, isShared, keptMs)).compose(making ->
-            grantAll(to, making, publicKeys, concern).compose(done -> client.compute(() -> finish(to, making)))));
+    return contacts
+        .refreshReaders(audience.chat(), audience.readers())
+        .compose(
+            publicKeys ->
+                client
+                    .compute(() -> begin(audience, isShared, keptMs))
+                    .compose(
+                        making ->
+                            grantAll(to, making, publicKeys, concern)
+                                .compose(done -> client.compute(() -> finish(to, making)))));
   }
 
   /** The key is stored before anybody gets it. */
@@ -63,36 +76,65 @@ final class KeyMaker {
       return earlier;
     }
     Making making = new Making(ChatKey.random(audience.state(isShared), nowMs, isShared));
-    keyrings.update(audience.chat(), ring -> {
-      ring.removeExpired(nowMs, keptMs);
-      ring.add(making.key, client.address(), null, null, nowMs);
-    });
+    keyrings.update(
+        audience.chat(),
+        ring -> {
+          ring.removeExpired(nowMs, keptMs);
+          ring.add(making.key, client.address(), null, null, nowMs);
+        });
     unfinished.put(audience.chat(), making);
     return making;
   }
 
-  private Future<?> grantAll(Audiences.Destination to, Making making, Map<Address, Bytes> publicKeys, WriteConcern concern) {
-    List<Address> left = publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
+  private Future<?> grantAll(
+      Audiences.Destination to,
+      Making making,
+      Map<Address, Bytes> publicKeys,
+      WriteConcern concern) {
+    List<Address> left =
+        publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
     Future<?> done = Future.succeededFuture();
     for (List<List<Address>> some : split(split(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
-      done = done.compose(before -> Future.join(some.stream().map(readers -> grant(to, making, readers, publicKeys, concern)).toList()));
+      done =
+          done.compose(
+              before ->
+                  Future.join(
+                      some.stream()
+                          .map(readers -> grant(to, making, readers, publicKeys, concern))
+                          .toList()));
     }
     return done;
   }
 
-  private Future<?> grant(Audiences.Destination to, Making making, List<Address> readers, Map<Address, Bytes> publicKeys, WriteConcern concern) {
-    return client.compute(() -> seal(to.audience(), making.key, readers, publicKeys))
-        .compose(draft -> draft.isEmpty()
-            ? Future.succeededFuture()
-            : client.send(to.to(), draft.get(), concern, 0, to.conditions()).map(receipt -> {
-              making.lastGrant = receipt.key();
-              return making.granted.addAll(draft.get().directive().to());
-            }));
+  private Future<?> grant(
+      Audiences.Destination to,
+      Making making,
+      List<Address> readers,
+      Map<Address, Bytes> publicKeys,
+      WriteConcern concern) {
+    return client
+        .compute(() -> seal(to.audience(), making.key, readers, publicKeys))
+        .compose(
+            draft ->
+                draft.isEmpty()
+                    ? Future.succeededFuture()
+                    : client
+                        .send(to.to(), draft.get(), concern, 0, to.conditions())
+                        .map(
+                            receipt -> {
+                              making.lastGrant = receipt.key();
+                              return making.granted.addAll(draft.get().directive().to());
+                            }));
   }
 
-  private Optional<Draft> seal(Audience audience, ChatKey key, List<Address> readers, Map<Address, Bytes> publicKeys) {
-    Optional<Draft> sealed = new KeyGrant(audience.removals(), List.of(key))
-        .seal(audience.chat(), client.address(), readers.stream().collect(Collectors.toMap(user -> user, publicKeys::get)));
+  private Optional<Draft> seal(
+      Audience audience, ChatKey key, List<Address> readers, Map<Address, Bytes> publicKeys) {
+    Optional<Draft> sealed =
+        new KeyGrant(audience.removals(), List.of(key))
+            .seal(
+                audience.chat(),
+                client.address(),
+                readers.stream().collect(Collectors.toMap(user -> user, publicKeys::get)));
     List<Address> reached = sealed.map(draft -> draft.directive().to()).orElse(List.of());
     contacts.markKeyless(readers.stream().filter(user -> !reached.contains(user)).toList());
     return sealed;
@@ -106,10 +148,15 @@ final class KeyMaker {
       throw new NoEncryptionException(peer.address());
     }
     long nowMs = client.nowMs();
-    return keyrings.update(chat, ring -> {
-      ring.add(making.key, client.address(), null, null, nowMs).grant = making.lastGrant;
-      ring.note(new Keyring.Use(id, client.address(), nowMs), to.audience());
-    }).keys.get(id);
+    return keyrings
+        .update(
+            chat,
+            ring -> {
+              ring.add(making.key, client.address(), null, null, nowMs).grant = making.lastGrant;
+              ring.note(new Keyring.Use(id, client.address(), nowMs), to.audience());
+            })
+        .keys
+        .get(id);
   }
 
   static <T> List<List<T>> split(List<T> all, int size) {

@@ -14,7 +14,6 @@ import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Names;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.ChatKind;
@@ -107,8 +106,7 @@ class ChatSessionTest {
 
   private void bobSends(String text) {
     Recipient to = new Recipient.Peer(alice.address());
-    bobLink.await(
-        bobLink.encrypted().send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
+    bobLink.await(bobLink.encrypted().send(to, Draft.text(text), WriteConcern.ACCEPTED));
   }
 
   @Test

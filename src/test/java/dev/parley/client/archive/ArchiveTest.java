@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.base.SecretFile;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.Recipient;
+import dev.parley.client.RecordJson;
 import dev.parley.client.chat.ChatExport;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.devices.MapEntry;
@@ -128,11 +129,8 @@ class ArchiveTest {
     json(0).put("covered", new JsonArray());
     JsonArray people = json(2).getJsonArray("people");
     people.add(people.remove(0));
-    JsonObject welcome = json(7).getJsonArray("messages").getJsonObject(0);
-    welcome.remove("readers");
-    welcome.remove("sealed_for");
     assertThat(Vectors.records(Files.readAllBytes(file)))
-        .containsExactlyInAnyOrderElementsOf(records.subList(0, 8));
+        .containsExactlyInAnyOrderElementsOf(records.subList(0, 9));
     assertThat(SecretFile.isOpenToOthers(file)).isFalse();
   }
 
@@ -140,7 +138,7 @@ class ArchiveTest {
   void an_edit_may_come_long_before_its_text() throws IOException {
     JsonObject late = records.get(4).copy();
     late.getJsonObject("json").put("messages", JsonArray.of(dialog.remove(0)));
-    records.add(8, late);
+    records.add(9, late);
     restore(records);
 
     assertThat(texts()).startsWith("Ten o’clock?");
@@ -171,12 +169,19 @@ class ArchiveTest {
   @Test
   void a_device_keeps_its_own_secrets() throws IOException {
     restore(records);
-    json(0).getJsonArray("secrets").getJsonObject(0).put("epoch", 1).put("latest", 2);
+    Bytes own = RecordJson.hash(json(0), "secret");
+    json(0).put("secret", "06".repeat(32));
     restore(records);
 
-    assertThat(new StoredKeys(storage.keys(), ada.address()).chains())
-        .extracting(StoredKeys.Chain::epoch)
-        .containsExactly(3L);
+    assertThat(new StoredKeys(storage.keys(), ada.address()).secret().toHex())
+        .isEqualTo(own.toHex());
+  }
+
+  @Test
+  void an_archive_of_the_earlier_version_is_refused_as_such() {
+    json(0).put("secrets", new JsonArray());
+
+    assertThatThrownBy(() -> restore(records)).hasMessageContaining("from an earlier version");
   }
 
   @Test
@@ -231,7 +236,7 @@ class ArchiveTest {
               .put("msg_id", "%064x".formatted(i))
               .put("text", "a".repeat(60_000));
       record.getJsonObject("json").put("messages", JsonArray.of(large));
-      records.add(8, record);
+      records.add(9, record);
     }
 
     assertThatThrownBy(() -> restore(records)).hasMessageContaining("has no room");

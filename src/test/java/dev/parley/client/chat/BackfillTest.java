@@ -7,16 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.Markup;
-import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.DeviceStore;
-import dev.parley.client.e2ee.ReadMessage;
-import dev.parley.client.e2ee.StoredKeys;
 import dev.parley.client.history.FetchProgress;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
+import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
-import dev.parley.protocol.Role;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
@@ -24,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -71,10 +71,6 @@ class BackfillTest {
   private void days(int days) {
     all.clock.advance(Duration.ofDays(days));
     await(ada.chat.encrypted().keys().check());
-  }
-
-  private long firstEpoch() {
-    return new StoredKeys(ada.storage.keys(), ada.address).chains().get(0).epoch();
   }
 
   @Test
@@ -139,16 +135,17 @@ class BackfillTest {
 
   @Test
   void locked_messages_are_fetched_again_when_their_keys_are_given() {
-    Recipient group = ben.createsGroup(all.user());
+    Hash id = await(ben.chat.groups().create(ChatKind.GROUP, "Crew", Map.of(), true)).chat();
+    Recipient group = new Recipient.Group(id);
+    JoinLink link = await(ben.chat.links().forGroup(id, LinkOptions.GROUP)).link();
     ben.says(group, "boat before Ada");
     days(3);
-    await(ben.chat.groups().add(group.chat(ben.address), ada.address, Role.MEMBER));
-    ada.says(group, "here I am");
+    await(ada.chat.links().join(link));
     fetchAll();
     assertThat(ada.finds("boat")).isEmpty();
 
-    await(ben.chat.encrypted().offerKeys(group, ada.address).compose(ben.chat.encrypted()::send));
-    ben.says(group, "now you can read it");
+    ben.reads(group);
+    await(ben.chat.encrypted().settleKeys());
     fetchAll();
 
     assertThat(ada.finds("boat")).containsExactly("boat before Ada");
@@ -164,69 +161,6 @@ class BackfillTest {
     fetchAll();
 
     assertThat(ada.finds("boat")).hasSize(1);
-  }
-
-  @Test
-  void a_secret_is_forgotten_after_38_days_and_only_when_everything_is_fetched() {
-    all.user().says(ada.dialog, "boat of a stranger");
-    ben.says(ada.dialog, "boat of Ben");
-    days(8);
-    days(37);
-    fetchAll();
-    assertThat(firstEpoch()).isEqualTo(1);
-    IntStream.range(0, 3).forEach(i -> ben.says(ada.dialog, "filler"));
-    days(2);
-    fetchPages(1);
-    assertThat(firstEpoch()).isEqualTo(1);
-
-    fetchAll();
-
-    assertThat(firstEpoch()).isEqualTo(2);
-    assertThat(ada.finds("boat")).containsExactly("boat of Ben", "boat of a stranger");
-    // The message keys stay, so that they can be given.
-    assertThat(withoutHistory()).contains("boat of Ben");
-  }
-
-  private List<String> withoutHistory() {
-    return await(ada.withoutHistory().messages(ben.dialog, MessageFilter.latest(50)))
-        .page()
-        .messages()
-        .stream()
-        .map(ChatMessage::text)
-        .toList();
-  }
-
-  @Test
-  void a_forgotten_secret_leaves_no_key_for_a_deleted_message() {
-    ben.says(ada.dialog, "boat");
-    ben.sends(ada.dialog, new Content.Delete(List.of(ben.says(ada.dialog, "secret"))));
-    days(8);
-    days(39);
-    fetchAll();
-
-    assertThat(
-            await(ada.withoutHistory().encrypted().messages(ben.dialog, MessageFilter.latest(3)))
-                .messages())
-        .hasSize(3)
-        .allMatch(ReadMessage::lacksKey);
-    assertThat(
-            await(ada.start(ada.storage).messages(ben.dialog, MessageFilter.latest(50)))
-                .page()
-                .messages())
-        .extracting(ChatMessage::text)
-        .containsExactly("", "boat", "hello");
-  }
-
-  @Test
-  void a_client_that_does_not_fetch_keeps_the_secret_while_the_node_keeps_the_messages() {
-    ben.says(ada.dialog, "boat");
-    days(8);
-    days(300);
-
-    assertThatThrownBy(() -> await(ada.withoutHistory().fetchAll(progress -> {})))
-        .hasMessageContaining("keeps no history");
-    assertThat(firstEpoch()).isEqualTo(1);
-    assertThat(withoutHistory()).contains("boat");
   }
 
   @Test
@@ -251,8 +185,7 @@ class BackfillTest {
     User cy = all.user();
     ada.says(cy.dialog, "boat");
     ben.says(ada.dialog, "withheld");
-    days(8);
-    days(39);
+    days(47);
     AtomicLong next = new AtomicLong(Hlc.of(System.currentTimeMillis() - Hlc.DAY_MS, 0));
     HttpClient http = all.vertx.createHttpClient();
     HttpServer liar =
@@ -276,7 +209,6 @@ class BackfillTest {
     assertThatThrownBy(() -> await(client.fetchAll(progress -> {})))
         .hasMessageContaining("without a new message");
     assertThat(ada.finds("boat")).hasSize(1);
-    assertThat(firstEpoch()).isEqualTo(1);
   }
 
   private void pass(HttpClient http, HttpServerRequest request) {

@@ -15,10 +15,9 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.conversation.Reactions;
-import dev.parley.client.e2ee.KeyOffer;
+import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Hash;
-import dev.parley.protocol.Role;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,13 +64,10 @@ class ChangesTest {
 
       assertThat(page.all())
           .extracting(ChatMessage::text, ChatMessage::deletedBy, one -> one.editedAt() != null)
-          .containsExactly(
-              tuple("which?", null, false),
-              tuple("", alice.address, false),
-              tuple("the plan", null, true));
+          .containsExactly(tuple("which?", null, false), tuple("the plan", null, true));
+
       assertThat(page.all().get(0).quote().text()).isEqualTo("the plan");
-      assertThat(page.all().get(1).read().message().text()).isEmpty();
-      assertThat(page.all().get(2).reactions().counts())
+      assertThat(page.all().get(1).reactions().counts())
           .containsExactly(new Reactions.Count("🎉", 1, true));
     }
   }
@@ -160,7 +156,7 @@ class ChangesTest {
     User carol = chatters.user();
     Hash older = bob.says(alice.dialog, "teh plan");
     Hash newer = carol.says(alice.dialog, "secret");
-    await(carol.chat.delete(alice.dialog, List.of(newer)));
+    carol.sends(alice.dialog, new Content.Delete(List.of(newer)));
     await(bob.chat.edit(alice.dialog, older, "the plan", Markup.NONE));
 
     assertThat(alice.inbox())
@@ -265,7 +261,9 @@ class ChangesTest {
     await(device.setTimer(alice.dialog, Duration.ZERO));
 
     ChatMessage answer = alice.reads(bob.dialog).get(1);
-    assertThat(answer.disappearsAt()).isEqualTo(answer.time().plus(Duration.ofDays(1)));
+    assertThat(((Content.Text) answer.content()).timer()).hasDays(1);
+    assertThat(answer.disappearsAt().toEpochMilli())
+        .isEqualTo(answer.read().record().directive().until());
     assertThat(await(alice.chat.timer(bob.dialog))).isZero();
   }
 
@@ -287,25 +285,38 @@ class ChangesTest {
   }
 
   @Test
-  void a_newcomer_gets_the_keys_of_changes_but_none_that_opens_what_is_deleted_or_disappears() {
-    User carol = chatters.user();
-    User dave = chatters.user();
-    User newcomer = chatters.user();
-    Recipient crew = alice.createsGroup(bob, carol, dave);
-    Hash kept = alice.says(crew, "kept");
-    await(bob.chat.react(crew, kept, "👍"));
-    Hash deleted = carol.says(crew, "deleted");
-    carol.says(crew, "has the same key");
-    await(carol.chat.delete(crew, List.of(deleted)));
-    dave.sends(crew, Content.Text.of("disappears").withTimer(Duration.ofDays(20)));
-    await(alice.chat.groups().add(crew.chat(alice.address), newcomer.address, Role.MEMBER));
+  void a_delete_takes_a_text_and_all_its_edits_from_the_node() {
+    Hash id = alice.says(bob.dialog, "wrong");
+    for (int i = 0; i < 17; i++) {
+      alice.sends(bob.dialog, new Content.Edit(id, "edit " + i, Markup.NONE));
+    }
+    alice.says(bob.dialog, "next");
 
-    KeyOffer offer = await(alice.chat.encrypted().offerKeys(crew, newcomer.address));
-    await(alice.chat.encrypted().send(offer));
+    await(alice.chat.delete(bob.dialog, List.of(id)));
 
-    List<ChatMessage> read = newcomer.reads(crew);
-    assertThat(offer.messages()).isEqualTo(1);
-    assertThat(read).extracting(ChatMessage::text).containsExactly("", "", "", "kept");
-    assertThat(read.get(3).reactions().counts()).hasSize(1);
+    assertThat(
+            await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(50))).messages())
+        .extracting(read -> read.content().type())
+        .containsExactly(Content.Type.DELETE, Content.Type.DELETE, Content.Type.TEXT);
+    assertThat(bob.reads(alice.dialog))
+        .singleElement()
+        .matches(message -> !message.missingBefore());
+  }
+
+  @Test
+  void the_changes_of_a_disappearing_text_end_with_it_and_no_text_names_it() {
+    Hash lasting = alice.says(bob.dialog, "stays");
+    await(alice.chat.setTimer(bob.dialog, Duration.ofHours(1)));
+    Hash timed = alice.says(bob.dialog, "goes");
+    await(bob.chat.react(alice.dialog, timed, "👍"));
+    alice.says(bob.dialog, "goes too");
+
+    List<ReadMessage> read =
+        await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(3))).messages();
+
+    assertThat(read.get(1).record().directive().until())
+        .isPositive()
+        .isEqualTo(read.get(2).record().directive().until());
+    assertThat(((Content.Text) read.get(0).content()).previous().id()).isEqualTo(lasting);
   }
 }

@@ -13,7 +13,6 @@ import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.Events;
 import dev.parley.client.chat.Chatters.User;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.Protection;
 import dev.parley.client.files.FileUpload;
 import dev.parley.protocol.Address;
@@ -133,11 +132,7 @@ class ChatClientTest {
         alice
             .chat
             .encrypted()
-            .send(
-                bob.dialog,
-                new Draft("not a text", 100, Bytes.EMPTY),
-                WriteConcern.COMMITTED,
-                Fallback.NONE));
+            .send(bob.dialog, new Draft("not a text", 100, Bytes.EMPTY), WriteConcern.COMMITTED));
     Hash last = alice.says(bob.dialog, "bye");
 
     await()

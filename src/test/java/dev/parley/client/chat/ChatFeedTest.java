@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.LiveEvent;
+import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.e2ee.LyingNode;
+import dev.parley.protocol.Message;
 import io.vertx.core.json.JsonArray;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,16 +27,25 @@ class ChatFeedTest {
       User alice = chatters.user();
       User bob = chatters.user();
       Recipient crew = alice.createsGroup(bob);
-      alice.says(crew, "holds the key");
+
       alice.says(crew, "needs the key");
-      List<ChatMessage> sent = alice.reads(crew);
+      Message text = alice.reads(crew).get(0).read().record();
+      Message grant =
+          await(
+                  bob.chat
+                      .encrypted()
+                      .plain()
+                      .messages(crew, MessageFilter.latest(1).addressedTo(bob.address)))
+              .messages()
+              .get(0);
       ChatClient client =
           ChatClient.of(ParleyClient.blocking(ClientOptions.of(late.url(), bob.key)), bob.storage);
       ChatFeed feed = new ChatFeed(client.encrypted(), client.reader());
       late.change(crew.path() + "/messages", page -> page.put("messages", new JsonArray()));
 
-      List<ChatEvent> first = await(feed.apply(arrival(sent.get(0))));
-      List<ChatEvent> second = await(feed.apply(arrival(sent.get(1))));
+      List<ChatEvent> first = await(feed.apply(new LiveEvent.NewMessage(null, crew, false, text)));
+      List<ChatEvent> second =
+          await(feed.apply(new LiveEvent.NewMessage(null, crew, false, grant)));
 
       assertThat(first)
           .singleElement()
@@ -43,14 +54,10 @@ class ChatFeedTest {
               it -> assertThat(it.message().content()).isInstanceOf(Content.Unreadable.class));
       assertThat(second)
           .hasSize(2)
-          .last()
+          .first()
           .isInstanceOfSatisfying(
               ChatEvent.Decrypted.class,
               it -> assertThat(it.message().text()).isEqualTo("needs the key"));
     }
-  }
-
-  private static LiveEvent arrival(ChatMessage message) {
-    return new LiveEvent.NewMessage(null, message.chat(), false, message.read().record());
   }
 }

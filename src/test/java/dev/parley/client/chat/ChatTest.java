@@ -16,11 +16,10 @@ class ChatTest {
   void a_message_whose_key_came_late_becomes_readable() {
     Entry readable = stage.writes(ada, "here it is");
     ada.add(List.of(readable.withRemark("waiting for the key")));
-    assertThat(ada.waitsForKey()).isTrue();
+    assertThat(ada.entries()).doesNotContain(readable);
 
     ada.add(List.of(readable));
 
-    assertThat(ada.waitsForKey()).isFalse();
     assertThat(ada.entries()).containsExactly(readable);
   }
 

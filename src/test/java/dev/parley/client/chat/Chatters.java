@@ -12,7 +12,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.devices.MapEntry;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadMessage;
 import dev.parley.client.e2ee.TestClock;
@@ -79,7 +78,7 @@ final class Chatters implements AutoCloseable {
     /** Sends entries as another client would. */
     void sendsEntries(ChatClient from, Recipient to, MapEntry... entries) {
       Draft draft = Draft.control(ReadMessage.SHARED_SETTINGS, MapEntry.encode(List.of(entries)));
-      await(from.encrypted().send(to, draft, WriteConcern.COMMITTED, Fallback.NONE));
+      await(from.encrypted().send(to, draft, WriteConcern.COMMITTED));
     }
 
     /** Another program of this user. */
@@ -100,8 +99,7 @@ final class Chatters implements AutoCloseable {
 
     /** Sends anything, without the checks of the chat client. */
     Hash sends(Recipient to, Content content) {
-      return await(
-              chat.encrypted().send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
+      return await(chat.encrypted().send(to, content.toDraft(), WriteConcern.COMMITTED))
           .receipt()
           .key();
     }

@@ -67,16 +67,14 @@ class ErasingTest {
     await(alice.chat.delete(crew, List.of(id)));
     assertThat(alice.files()).doesNotContain("secret", "🦄");
     alice.sends(crew, new Content.Edit(id, "secret after all", Markup.NONE));
-    alice.says(crew, "its key is in the deleted one");
+    alice.says(crew, "afterwards");
 
-    // Another start reads the deleted message from the node again.
+    // Another start reads the late edit from the node again.
     for (ChatClient client : List.of(bob.chat, bob.start(bob.storage))) {
       List<ChatMessage> read = await(client.messages(crew, MessageFilter.latest(9))).page().all();
-      assertThat(read)
-          .extracting(ChatMessage::text)
-          .containsExactly("its key is in the deleted one", "oh", "");
+      assertThat(read).extracting(ChatMessage::text).startsWith("afterwards", "oh");
       assertThat(read.get(1).quote().isKnown()).isFalse();
-      assertThat(bob.files()).contains("its key is in").doesNotContain("secret", "🦄");
+      assertThat(bob.files()).contains("afterwards").doesNotContain("secret", "🦄");
     }
     assertThat(bob.finds("secret")).isEmpty();
   }
@@ -98,7 +96,7 @@ class ErasingTest {
   void a_message_that_arrives_after_its_delete_is_never_stored() {
     Hash id = alice.says(bob.dialog, "secret words");
     await(alice.chat.edit(bob.dialog, id, "secret edit", Markup.NONE));
-    await(alice.chat.delete(bob.dialog, List.of(id)));
+    alice.sends(bob.dialog, new Content.Delete(List.of(id)));
     List<ReadMessage> all =
         await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
 
@@ -112,7 +110,7 @@ class ErasingTest {
   void a_list_that_arrives_after_a_delete_does_not_bring_the_preview_back() {
     Hash id = alice.says(bob.dialog, "secret words");
     List<Conversation> outdated = bob.inbox();
-    await(alice.chat.delete(bob.dialog, List.of(id)));
+    alice.sends(bob.dialog, new Content.Delete(List.of(id)));
     List<ReadMessage> all =
         await(bob.chat.encrypted().messages(alice.dialog, MessageFilter.latest(9))).messages();
 

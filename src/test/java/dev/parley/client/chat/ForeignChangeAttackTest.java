@@ -9,7 +9,6 @@ import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
@@ -85,6 +84,6 @@ class ForeignChangeAttackTest {
   }
 
   private void sends(Recipient to, Draft draft) {
-    await(mallory.chat.encrypted().send(to, draft, WriteConcern.COMMITTED, Fallback.NONE));
+    await(mallory.chat.encrypted().send(to, draft, WriteConcern.COMMITTED));
   }
 }

@@ -71,7 +71,7 @@ class ModelFilesTest {
       eventually(() -> assertThat(chat.entries().last().remark()).isEqualTo("encrypting: 100 %"));
       thread.execute(() -> model.send(chat, Outgoing.of("short")));
       eventually(() -> assertThat(chat.entries().first().isPending()).isFalse());
-      thread.execute(() -> assertThat(model.cancelUploads(chat)).isTrue());
+      thread.execute(() -> assertThat(model.cancel(chat)).isTrue());
 
       eventually(() -> assertThat(refused).containsExactly("sending a.bin was cancelled"));
       eventually(() -> assertThat(chat.entries()).map(Entry::text).containsExactly("short"));

@@ -33,7 +33,7 @@ class OutboxTest {
     assertThat(ada.entries()).extracting(Entry::remark).containsOnly("waits for a connection");
 
     model.connection = Connection.LIVE;
-    model.outbox.sendNext();
+    model.outbox.retry();
 
     assertThat(ada.entries()).extracting(Entry::text).containsExactly("one", "two");
     assertThat(ada.entries()).extracting(Entry::remark).containsOnly("");

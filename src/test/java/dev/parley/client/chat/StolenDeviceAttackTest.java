@@ -8,8 +8,6 @@ import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.e2ee.EncryptedClient;
 import dev.parley.client.e2ee.GroupCache;
-import dev.parley.client.e2ee.KeyOffer;
-import dev.parley.client.e2ee.Protection;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkOptions;
@@ -132,7 +130,7 @@ class StolenDeviceAttackTest {
   }
 
   @Test
-  void a_key_that_is_out_gets_no_slot_and_no_keys_though_its_group_lists_it() {
+  void a_key_that_is_out_gets_no_new_key_though_its_group_lists_it() {
     Recipient rowing = new Recipient.Group(group(ben, "Rowing", dora, ada));
     await(ben.send(rowing, "before"));
     await(ada.network().replace(dora.address()));
@@ -140,12 +138,6 @@ class StolenDeviceAttackTest {
 
     assertThat(await(ben.send(rowing, "after")).excluded()).isEmpty();
 
-    ChatMessage after =
-        await(ada.messages(rowing, MessageFilter.latest(1))).page().messages().get(0);
-    assertThat(((Protection.Encrypted) after.protection()).excluded()).isEmpty();
-    KeyOffer offer = await(ben.encrypted().offerKeys(rowing, dora.address()));
-    assertThatThrownBy(() -> await(ben.encrypted().send(offer)))
-        .hasMessageContaining("no longer in the network");
     // As if a node had let the thief fetch it.
     await(ada.network().add(dora.address(), Role.MEMBER));
     assertThat(await(dora.messages(rowing, MessageFilter.latest(2))).page().messages())

@@ -65,7 +65,7 @@ class HostileChangeAttackTest {
     int[] offsets = {0, 1, 2, 3, 4, 5, 6, 7, 8, 0x7fff, 0x8000, 0xffff};
     for (int start : offsets) {
       for (int length : offsets) {
-        Content content = Content.of(new Draft(words, 0, mention(start, length)), true);
+        Content content = Content.of(new Draft(words, 0, mention(start, length)));
         Content.Text shown =
             (Content.Text) view(posted(1, user("cy"), 1_000, content), List.of()).content();
         assertThat(shown.text()).isEqualTo(words);
@@ -88,12 +88,12 @@ class HostileChangeAttackTest {
     }
     Bytes control = Bytes.of(items.toByteArray());
 
-    Content.Text many = (Content.Text) Content.of(new Draft("a".repeat(1_000), 0, control), true);
+    Content.Text many = (Content.Text) Content.of(new Draft("a".repeat(1_000), 0, control));
 
     assertThat(many.markup().mentions())
         .hasSize(Markup.MAX_MENTIONS)
         .startsWith(new Mention(0, 1, user("ben")));
-    assertThat(Content.of(Draft.control(13, control), true).targets())
+    assertThat(Content.of(Draft.control(13, control)).targets())
         .hasSize(Content.Delete.MAX_TARGETS);
   }
 

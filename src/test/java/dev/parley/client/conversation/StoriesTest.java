@@ -45,8 +45,7 @@ class StoriesTest {
     for (ChatView.Row row : rows) {
       JsonNode can = story.json().path("can").get(String.valueOf(number(row.message().id())));
       if (can != null) {
-        assertThat(describe(Actions.of(row.message(), row.view(), facts, true)))
-            .isEqualTo(can.asText());
+        assertThat(describe(Actions.of(row.message(), row.view(), facts))).isEqualTo(can.asText());
       }
     }
   }

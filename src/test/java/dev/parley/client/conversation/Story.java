@@ -9,6 +9,7 @@ import dev.parley.client.Mention;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.Directive;
 import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
@@ -116,6 +117,10 @@ record Story(JsonNode json) {
     OpType type = OpType.valueOf(upper(op.get("op").asText()));
     Bytes nonce = Bytes.of(new byte[Limits.NONCE_BYTES]);
     long ts = op.get("ts").asLong();
+    Terms terms =
+        type == OpType.CREATE && kind == ChatKind.CHANNEL
+            ? Terms.NONE.with(Term.RESPONSES)
+            : Terms.NONE;
     MemberOp made =
         MemberOp.of(
             Ids.groupChat(user("ada"), kind, nonce),
@@ -126,7 +131,7 @@ record Story(JsonNode json) {
             type == OpType.CREATE ? nonce : Bytes.EMPTY,
             "",
             map(op.get("prev"), name -> ids.get(name.asText())),
-            op.has("timer") ? Terms.NONE.with(Term.TIMER, op.get("timer").asLong()) : Terms.NONE,
+            op.has("timer") ? terms.with(Term.TIMER, op.get("timer").asLong()) : terms,
             new Signed(
                 user(op.get("author").asText()),
                 ts,
@@ -154,9 +159,11 @@ record Story(JsonNode json) {
         isEncrypted,
         message.has("unreadable")
             ? new Content.Unreadable()
-            : Content.of(content(message).toDraft(), isEncrypted),
+            : Content.of(content(message).toDraft()),
         message.path("received").asLong(ts),
-        null);
+        null,
+        false,
+        message.has("erases") ? Directive.erases(content(message).targets()) : Directive.NONE);
   }
 
   private static Content content(JsonNode message) {

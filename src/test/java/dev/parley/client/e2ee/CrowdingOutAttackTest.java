@@ -36,10 +36,11 @@ class CrowdingOutAttackTest {
       alice.send(bob.recipient(), "hello");
 
       List<Address> strangers = IntStream.range(0, 4_200).mapToObj(this::stranger).toList();
-      await(new Contacts(alice.client().plain(), new Device(alice.store())).fetch(strangers));
+      new Device(alice.store())
+          .update(known -> known.withContacts(strangers, (user, it) -> it.checked(1)));
 
       DeviceState state = new Device(alice.store()).state();
-      assertThat(state.contact(bob.address()).hadKey()).isTrue();
+      assertThat(state.contact(bob.address()).hasKey()).isTrue();
       assertThat(state.contacts()).hasSizeLessThan(strangers.size());
     }
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.client.ApiNode;
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -43,7 +42,7 @@ class CuriousOperatorAttackTest {
       alice.send(bob.recipient(), "marmalade");
       alice.send(group, "marmalade");
       bob.send(group, "marmalade");
-      alice.send(stranger, "lemonade", Fallback.PLAIN_TEXT);
+      alice.sendUnencrypted(stranger, "lemonade");
       assertThat(bob.texts(group)).containsExactly("marmalade", "marmalade");
     }
 

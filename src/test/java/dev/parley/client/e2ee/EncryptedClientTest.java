@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.ApiNode;
+import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
@@ -20,11 +20,11 @@ import dev.parley.protocol.InboxFilter;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,7 +94,7 @@ class EncryptedClientTest {
   void an_encrypted_text_counts_as_unread_and_anything_else_does_not() {
     alice.send(bob.recipient(), "hello");
     Draft reaction = new Draft("👍", 100, Bytes.of(new byte[] {1}));
-    await(alice.client().send(bob.recipient(), reaction, WriteConcern.COMMITTED, Fallback.NONE));
+    await(alice.client().send(bob.recipient(), reaction, WriteConcern.COMMITTED));
 
     assertThat(bob.read(alice.recipient()).get(1).message().type()).isEqualTo(100);
     assertThat(
@@ -150,47 +150,19 @@ class EncryptedClientTest {
   }
 
   @Test
-  void plain_text_is_sent_only_if_the_user_agrees() {
+  void plain_text_is_sent_only_by_its_own_call() {
     Recipient stranger = new Recipient.Peer(SigningKey.random().address());
 
     assertThatThrownBy(() -> alice.send(stranger, "hello"))
         .hasCauseInstanceOf(NoEncryptionException.class);
     assertThat(stored(alice, stranger)).isEmpty();
 
-    assertThat(alice.send(stranger, "hello", Fallback.PLAIN_TEXT).isEncrypted()).isFalse();
-    assertThat(alice.send(stranger, "are you there?").isEncrypted()).isFalse();
+    assertThat(alice.sendUnencrypted(stranger, "hello").isEncrypted()).isFalse();
+    assertThatThrownBy(() -> alice.send(stranger, "again"))
+        .hasCauseInstanceOf(NoEncryptionException.class);
     assertThat(alice.read(stranger))
         .extracting(ReadMessage::protection)
         .containsOnly(new Protection.None());
-  }
-
-  @Test
-  void messages_are_encrypted_once_the_peer_publishes_a_key() {
-    TestDevice dora = person();
-    alice.send(dora.recipient(), "hello", Fallback.PLAIN_TEXT);
-    dora.check();
-    CLOCK.advance(java.time.Duration.ofHours(25));
-
-    assertThat(alice.send(dora.recipient(), "hello", Fallback.PLAIN_TEXT).isEncrypted()).isTrue();
-  }
-
-  @Test
-  void a_minute_after_a_key_reset_nobody_encrypts_to_the_old_key() {
-    Hash group = group(bob, carol);
-    alice.send(group, "before");
-    carol.send(bob.recipient(), "before");
-    DeviceStore stolen = DeviceStore.inMemory();
-    stolen.update(empty -> bob.store().read());
-    await(bob.client().keys().reset());
-    CLOCK.advance(java.time.Duration.ofSeconds(61));
-
-    alice.send(group, "after");
-    carol.send(bob.recipient(), "after");
-
-    TestDevice thief = TestDevice.of(node.url(), CLOCK, bob.key(), stolen);
-    assertThat(thief.texts(group)).contains("before").doesNotContain("after");
-    assertThat(thief.texts(carol.recipient())).contains("before").doesNotContain("after");
-    assertThat(bob.texts(group)).contains("after");
   }
 
   @Test
@@ -205,102 +177,6 @@ class EncryptedClientTest {
     }
     assertThat(stored(bob, new Recipient.Group(group)))
         .allSatisfy(message -> assertThat(message.text()).isEmpty());
-  }
-
-  @Test
-  void the_second_message_to_a_group_refers_to_the_keys_of_the_first() {
-    Hash group = group(bob, carol);
-    alice.send(group, "one");
-    alice.send(group, "two");
-
-    List<Message> newestFirst = stored(alice, new Recipient.Group(group));
-    assertThat(newestFirst.get(0).control().length())
-        .isLessThan(newestFirst.get(1).control().length());
-    assertThat(
-            bob.client()
-                .plain()
-                .messages(new Recipient.Group(group), MessageFilter.latest(1))
-                .compose(page -> bob.client().open(new Recipient.Group(group), page.messages()))
-                .result())
-        .extracting(read -> read.message().text())
-        .containsExactly("two");
-  }
-
-  @Test
-  void a_removed_member_cannot_read_later_messages() {
-    Hash group = group(bob, carol);
-    alice.send(group, "all three");
-    await(alice.client().plain().groups().remove(group, carol.address()));
-    alice.seesChange(group);
-    alice.send(group, "only two");
-
-    List<Message> stored = stored(alice, new Recipient.Group(group));
-    Opener removed = new Opener(carol.address(), new Device(carol.store()));
-    assertThat(removed.open(stored.get(1), null).message().text()).isEqualTo("all three");
-    assertThat(removed.open(stored.get(0), null).protection())
-        .isEqualTo(new Protection.Unreadable(Protection.Reason.NO_KEY));
-  }
-
-  @Test
-  void members_without_a_key_are_named() {
-    TestDevice dora = person();
-    Hash group = group(bob, dora);
-
-    Sent sent = alice.send(group, "hello");
-    assertThat(sent.isEncrypted()).isTrue();
-    assertThat(sent.excluded()).containsExactly(dora.address());
-    assertThat(bob.read(new Recipient.Group(group)).get(0).protection())
-        .isInstanceOfSatisfying(
-            Protection.Encrypted.class,
-            how -> assertThat(how.excluded()).containsExactly(dora.address()));
-    assertThat(alice.send(new Recipient.Group(group), "hi", Fallback.PLAIN_TEXT).isEncrypted())
-        .isFalse();
-  }
-
-  @Test
-  void channels_are_not_encrypted() {
-    Hash channel = await(alice.client().plain().groups().create(ChatKind.CHANNEL, "News")).chat();
-
-    assertThat(alice.send(channel, "hello, all").isEncrypted()).isFalse();
-    assertThat(alice.texts(channel)).containsExactly("hello, all");
-  }
-
-  @Test
-  void newcomers_read_old_messages_once_a_member_has_given_them_the_keys() {
-    Hash group = group(bob);
-    alice.send(group, "before");
-    bob.send(group, "also before");
-    await(alice.client().plain().groups().add(group, carol.address(), Role.MEMBER));
-    assertThat(carol.texts(group))
-        .containsExactly(
-            "[encrypted for a key that this device does not have]",
-            "[encrypted for a key that this device does not have]");
-
-    KeyOffer offer = await(alice.client().offerKeys(new Recipient.Group(group), carol.address()));
-    await(alice.client().send(offer));
-
-    assertThat(carol.texts(group)).containsExactly("before", "also before");
-    TestDevice later = TestDevice.of(node.url(), CLOCK, carol.key(), carol.store());
-    assertThat(later.texts(group)).containsExactly("before", "also before");
-  }
-
-  @Test
-  void a_user_who_lost_keys_requests_those_of_unreadable_messages() {
-    alice.send(bob.recipient(), "one");
-    bob.send(alice.recipient(), "two");
-    TestDevice other = TestDevice.of(node.url(), CLOCK, bob.key(), DeviceStore.inMemory());
-    await(other.client().keys().reset());
-
-    assertThat(await(other.client().askForKeys(alice.recipient(), alice.address()))).isEqualTo(2);
-    List<ReadMessage> atAlice = alice.read(bob.recipient());
-    KeyRequest request = KeyRequest.of(atAlice.get(atAlice.size() - 1)).orElseThrow();
-    assertThat(request.asker()).isEqualTo(bob.address());
-    KeyOffer offer = await(alice.client().offerKeys(bob.recipient(), request));
-    assertThat(offer.messages()).isEqualTo(2);
-    await(alice.client().send(offer));
-
-    assertThat(other.texts(alice.recipient())).startsWith("one", "two");
-    assertThat(await(other.client().askForKeys(alice.recipient(), alice.address()))).isZero();
   }
 
   @Test
@@ -332,24 +208,32 @@ class EncryptedClientTest {
   }
 
   @Test
-  void a_key_is_found_behind_a_full_page_of_other_messages() {
-    Map<Address, Role> others = Map.of(bob.address(), Role.MEMBER, carol.address(), Role.MEMBER);
-    Hash chat =
-        await(alice.client().plain().groups().create(ChatKind.GROUP, "Busy", others)).chat();
-    Recipient group = new Recipient.Group(chat);
-    for (int i = 0; i < 20; i++) {
-      await(
-          carol
-              .client()
-              .plain()
-              .send(group, Draft.text(i + "x".repeat(60_000)), WriteConcern.COMMITTED));
-    }
-    CLOCK.advance(Duration.ofMillis(100));
-    alice.send(group, "with the key");
-    alice.send(group, "without the key");
+  void a_channel_is_encrypted_and_of_its_readers_only_reactions_count() {
+    Hash channel =
+        await(alice.groups().create(ChatKind.CHANNEL, "News", Map.of(bob.address(), Role.MEMBER)))
+            .chat();
+    Recipient to = new Recipient.Group(channel);
+    bob.send(to, "a key of his own");
+    Hash news = alice.send(channel, "news").receipt().key();
 
-    ReadPage newest = await(bob.client().messages(group, MessageFilter.latest(1)));
+    await(
+        bob.client().send(to, new Content.Reaction(news, "👍").toDraft(), WriteConcern.COMMITTED));
+    bob.sendUnencrypted(to, "plain");
 
-    assertThat(newest.messages().get(0).message().text()).isEqualTo("without the key");
+    assertThat(alice.read(to))
+        .extracting(read -> read.content().text())
+        .containsExactly("news", "👍");
+    assertThat(alice.keyIds(channel)).hasSize(2);
+  }
+
+  @Test
+  void the_old_group_learns_of_its_renewal_in_an_encrypted_message() {
+    Hash group = group(bob);
+
+    Hash next = await(alice.client().renewGroup(group, Set.of())).chat();
+
+    assertThat(bob.records(group, null)).singleElement().matches(SealedControl::isIn);
+    assertThat(bob.read(new Recipient.Group(group)).get(0).content())
+        .isEqualTo(new Content.Moved(next));
   }
 }

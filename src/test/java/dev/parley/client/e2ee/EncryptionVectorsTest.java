@@ -6,207 +6,223 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.Malformed;
-import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
+import dev.parley.client.RecordJson;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
+import dev.parley.protocol.Directive;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.NodeId;
+import dev.parley.protocol.Signature;
+import dev.parley.protocol.Signed;
+import dev.parley.protocol.SigningString;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import java.util.stream.StreamSupport;
+import org.bouncycastle.crypto.AsymmetricCipherKeyPair;
+import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.bouncycastle.pqc.crypto.xwing.XWingKEMExtractor;
+import org.bouncycastle.pqc.crypto.xwing.XWingPrivateKeyParameters;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The published examples of encryption, byte by byte. */
 class EncryptionVectorsTest {
 
-  private static final JsonNode VECTORS = read();
+  private static final JsonNode VECTORS = read("e2ee");
 
-  static Stream<JsonNode> users() {
-    return elements("users");
-  }
+  @Test
+  void the_published_vectors_of_x_wing_and_hpke_hold() throws InvalidCipherTextException {
+    JsonNode wing = read("hpke").get("x_wing");
+    JsonNode hpke = read("hpke").get("hpke");
+    AsymmetricCipherKeyPair first = Box.keyPair(hex(wing.get("sk")).view());
+    AsymmetricCipherKeyPair second = Box.keyPair(hex(hpke.get("skRm")).view());
 
-  static Stream<JsonNode> identities() {
-    return elements("identities");
-  }
-
-  static Stream<JsonNode> not_identities() {
-    return elements("not_identities");
-  }
-
-  static Stream<JsonNode> messages() {
-    return elements("messages");
-  }
-
-  static Stream<JsonNode> refused() {
-    return elements("refused");
-  }
-
-  @ParameterizedTest
-  @MethodSource("users")
-  void keys_derive_from_the_secret(JsonNode user) {
-    UserSecret secret = UserSecret.of(1, hex(user.get("secret")).toArray());
-
-    assertThat(secret.inboxKey().publicKey()).isEqualTo(hex(user.get("public_key")));
+    assertThat(Box.publicKey(first)).isEqualTo(hex(wing.get("pk")));
+    assertThat(
+            new XWingKEMExtractor((XWingPrivateKeyParameters) first.getPrivate())
+                .extractSecret(hex(wing.get("ct")).view()))
+        .isEqualTo(hex(wing.get("ss")).view());
+    assertThat(Box.publicKey(second)).isEqualTo(hex(hpke.get("pkRm")));
+    assertThat(
+            Box.hpke()
+                .setupBaseR(hex(hpke.get("enc")).view(), second, hex(hpke.get("info")).view())
+                .open(hex(hpke.get("aad")).view(), hex(hpke.get("ct")).view()))
+        .isEqualTo(hex(hpke.get("pt")).view());
   }
 
   @Test
-  void each_epoch_derives_from_the_one_before() {
-    UserSecret secret = UserSecret.of(1, hex(VECTORS.at("/users/0/secret")).toArray());
-    for (JsonNode expected : VECTORS.get("next")) {
-      secret = secret.next();
-      assertThat(secret.epoch()).isEqualTo(expected.get("epoch").asLong());
-      assertThat(Bytes.of(secret.bytes())).isEqualTo(hex(expected.get("secret")));
-      assertThat(secret.inboxKey().publicKey()).isEqualTo(hex(expected.get("public_key")));
+  void keys_derive_from_the_secret() {
+    for (JsonNode user : all("users")) {
+      UserSecret secret = UserSecret.of(hex(user.get("secret")).view());
+      assertThat(secret.publicKey()).isEqualTo(hex(user.get("public_key")));
+      assertThat(secret.ownChatKey().bytes()).isEqualTo(hex(user.get("self_key")));
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("identities")
-  void identities_are_read_and_written(JsonNode vector) {
-    IdentityBlob identity = IdentityBlob.parse(hex(vector.get("blob"))).orElseThrow();
-
-    assertThat(identity.epoch()).isEqualTo(vector.get("epoch").asLong());
-    assertThat(identity.key()).isEqualTo(hex(vector.get("public_key")));
-    assertThat(InboxKey.isUsable(identity.key())).isTrue();
-    assertThat(identity.encode()).isEqualTo(hex(vector.get("blob")));
-  }
-
-  @ParameterizedTest
-  @MethodSource("not_identities")
-  void an_identity_of_another_format_gets_no_encrypted_messages(JsonNode blob) {
-    Optional<IdentityBlob> identity = IdentityBlob.parse(hex(blob));
-
-    assertThat(identity.filter(it -> InboxKey.isUsable(it.key()))).isEmpty();
+  @Test
+  void identities_give_their_name_and_only_a_usable_key() {
+    for (JsonNode vector : all("identities")) {
+      IdentityBlob identity = IdentityBlob.parse(hex(vector.get("blob"))).orElseThrow();
+      assertThat(identity.name().orElse("")).isEqualTo(vector.get("user_name").asText());
+      assertThat(identity.key())
+          .isEqualTo(
+              Optional.ofNullable(vector.get("key_of"))
+                  .map(name -> secret("name", name.asText()).publicKey()));
+    }
+    assertThat(all("not_identities")).allMatch(blob -> IdentityBlob.parse(hex(blob)).isEmpty());
+    assertThat(all("refused_public_keys"))
+        .allMatch(one -> Box.seal(hex(one.get("public_key")), Bytes.EMPTY, new byte[1]).isEmpty());
   }
 
   @Test
   void lengths_are_rounded_up() {
-    for (JsonNode pair : VECTORS.get("pad")) {
-      assertThat(PaddedContent.padded(pair.get(0).asInt())).isEqualTo(pair.get(1).asInt());
-    }
+    assertThat(all("pad"))
+        .allMatch(pair -> PaddedContent.padded(pair.get(0).asInt()) == pair.get(1).asInt());
   }
 
   @Test
-  void both_users_of_a_dialog_compute_the_same_key() {
-    for (JsonNode vector : VECTORS.get("pairs")) {
-      Bytes from = hex(vector.get("from"));
-      Bytes to = hex(vector.get("to"));
-      MessageContext context = context(vector, true);
-      for (Bytes end : List.of(from, to)) {
-        MessageKey key = MessageKey.between(owner(end), from, to, context);
-        assertThat(Bytes.of(key.bytes())).isEqualTo(hex(vector.get("secret")));
-      }
+  void removals_readers_and_states_follow_from_the_ops() {
+    Hash chat = hash(VECTORS.get("group_id"));
+    for (JsonNode vector : all("groups")) {
+      List<MemberOp> ops = ops(vector.get("ops"), chat);
+      List<MemberOp> roster = ops(vector.get("roster"), hash(VECTORS.get("roster_id")));
+
+      Audience audience =
+          Audience.ofGroup(chat, ops, GroupState.of(ops), Roster.of(roster, GroupState.of(roster)));
+
+      assertThat(
+              List.of(
+                  audience.removals(),
+                  List.copyOf(audience.readers()),
+                  audience.state(),
+                  audience.sharedState()))
+          .as(vector.get("name").asText())
+          .containsExactly(
+              list(vector.get("marks"), EncryptionVectorsTest::hash),
+              list(vector.get("readers"), EncryptionVectorsTest::address),
+              hash(vector.get("state")),
+              hash(vector.get("shared_state")));
+    }
+    for (JsonNode vector : all("dialogs")) {
+      Map<Address, Bytes> keys = new HashMap<>();
+      vector
+          .get("users")
+          .forEach(
+              name ->
+                  keys.put(
+                      address(user("name", name.asText()).get("address")),
+                      secret("name", name.asText()).publicKey()));
+      List<Address> users = List.copyOf(keys.keySet());
+      assertThat(Audience.ofDialog(users.get(0), users.get(1), keys, Roster.NONE).state())
+          .isEqualTo(hash(vector.get("state")));
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("messages")
-  void messages_are_sealed_as_published(JsonNode vector) {
-    MessageContext context = context(vector);
-    InboxKey own = inboxKey(vector.get("from").asText());
-    MessageKey key;
-    KeySource source;
-    switch (vector.get("how").asText()) {
-      case "pair" -> {
-        Bytes to = inboxKey(vector.get("to").asText()).publicKey();
-        key = MessageKey.between(own, own.publicKey(), to, context);
-        source = new KeySource.Pair(own.publicKey(), to);
-      }
-      case "keys" -> {
-        Map<Address, Bytes> readers = new HashMap<>();
-        vector
-            .get("to")
-            .forEach(
-                name -> readers.put(address(name.asText()), inboxKey(name.asText()).publicKey()));
-        key = MessageKey.of(hex(vector.get("secret")).toArray());
-        source = KeySource.Slots.of(key, own, readers, context);
-      }
-      default -> {
-        key = MessageKey.of(hex(vector.get("secret")).toArray());
-        source = new KeySource.Earlier(vector.get("ts").asLong());
-      }
-    }
-
-    Bytes sealed =
-        SealedControl.seal(source, key, context, content(vector), hex(vector.get("salt")));
-    assertThat(sealed).isEqualTo(hex(vector.get("control")));
-  }
-
-  @ParameterizedTest
-  @MethodSource("messages")
-  void all_readers_open_the_published_messages(JsonNode vector) {
-    MessageContext context = context(vector);
-    SealedControl sealed = SealedControl.parse(hex(vector.get("control")), context);
-    for (JsonNode reader : vector.get("readers")) {
-      String name = reader.asText();
-      MessageKey key =
-          vector.get("how").asText().equals("again")
-              ? MessageKey.of(hex(vector.get("secret")).toArray())
-              : sealed.findKey(context, address(name), List.of(inboxKey(name))).orElseThrow();
-      assertThat(sealed.open(key, context)).isEqualTo(content(vector));
-    }
+  private static List<MemberOp> ops(JsonNode names, Hash chat) {
+    return list(
+        names,
+        name -> {
+          JsonNode op = VECTORS.get("ops").get(name.asText());
+          Signed unsigned =
+              new Signed(
+                  Address.parse(op.get("author").asText()),
+                  op.get("ts").asLong(),
+                  NodeId.ofPublicKey(Arrays.copyOf(new byte[] {2}, 33)),
+                  SigningString.PLAIN,
+                  Signature.of(new byte[Signature.LENGTH]),
+                  op.get("hlc").asLong());
+          return RecordJson.readOp(new JsonObject(op.toString()), chat, unsigned);
+        });
   }
 
   @Test
-  void keys_that_were_given_open_an_earlier_message() {
-    JsonNode given = VECTORS.at("/given/0");
-    JsonNode earlier =
-        messages()
-            .filter(message -> message.get("name").equals(given.get("opens")))
-            .findFirst()
-            .orElseThrow();
-    MessageContext context = context(earlier);
-    SealedControl sealed = SealedControl.parse(hex(earlier.get("control")), context);
-    String reader = given.get("reader").asText();
-
-    assertThat(sealed.findKey(context, address(reader), List.of(inboxKey(reader)))).isEmpty();
-    MessageKey key = MessageKey.of(hex(given.at("/secrets/0")).toArray());
-    assertThat(sealed.open(key, context)).isEqualTo(content(earlier));
+  void messages_are_sealed_and_opened_as_published() {
+    for (JsonNode vector : all("keys")) {
+      assertThat(key(vector))
+          .returns(hash(vector.get("state")), ChatKey::state)
+          .returns(vector.get("made").asLong(), ChatKey::madeMs)
+          .returns(vector.get("shared").asBoolean(), ChatKey::isShared)
+          .returns(hash(vector.get("id")), key -> key.id(hash(vector.get("chat"))));
+    }
+    for (JsonNode vector : all("messages")) {
+      assertThat(
+              SealedControl.seal(
+                  key(vector),
+                  hash(vector.get("chat")),
+                  address(vector.get("author")),
+                  content(vector),
+                  hex(vector.get("salt"))))
+          .isEqualTo(hex(vector.get("control")));
+      assertThat(open(vector)).isEqualTo(content(vector));
+    }
+    for (JsonNode vector : all("refused")) {
+      assertThatThrownBy(() -> open(vector), vector.get("name").asText())
+          .isInstanceOf(Malformed.class);
+    }
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("refused")
-  void invalid_messages_cannot_be_opened(JsonNode vector) {
-    MessageContext context = context(vector);
-    String reader = vector.get("reader").asText();
+  private static Draft open(JsonNode vector) {
+    return SealedControl.parse(hex(vector.get("control")))
+        .orElseThrow(() -> new Malformed("not parsed"))
+        .open(key(vector), hash(vector.get("chat")), address(vector.get("author")));
+  }
 
-    assertThatThrownBy(
-            () -> {
-              SealedControl sealed = SealedControl.parse(hex(vector.get("control")), context);
-              Optional<MessageKey> key =
-                  sealed.findKey(context, address(reader), List.of(inboxKey(reader)));
-              sealed.open(key.orElseThrow(() -> new Malformed("no key")), context);
-            })
-        .isInstanceOf(Malformed.class);
+  @Test
+  void grants_give_each_reader_the_keys_and_malformed_ones_give_none() {
+    for (JsonNode vector : all("grants")) {
+      for (JsonNode reader : vector.get("to")) {
+        KeyGrant grant = grant(vector, user("address", reader.asText())).orElseThrow();
+        assertThat(grant.seen()).isEqualTo(list(vector.get("seen"), EncryptionVectorsTest::hash));
+        assertThat(grant.keys())
+            .extracting(ChatKey::bytes)
+            .isEqualTo(list(vector.get("keys"), EncryptionVectorsTest::hex));
+      }
+    }
+    for (JsonNode vector : all("refused_grants")) {
+      assertThat(
+              grant(vector, user("name", vector.get("reader").asText()))
+                  .map(KeyGrant::keys)
+                  .orElse(List.of()))
+          .as(vector.get("name").asText())
+          .isEmpty();
+    }
+  }
+
+  private static Optional<KeyGrant> grant(JsonNode vector, JsonNode reader) {
+    Draft message =
+        Draft.control(KeyGrant.TYPE, hex(vector.get("control")))
+            .with(Directive.to(list(vector.get("to"), EncryptionVectorsTest::address)));
+    return KeyGrant.open(
+        hash(vector.get("chat")),
+        address(vector.get("author")),
+        message,
+        address(reader.get("address")),
+        UserSecret.of(hex(reader.get("secret")).view()));
   }
 
   @Test
   void key_requests_match_the_vectors() {
-    for (JsonNode vector : VECTORS.get("requests")) {
+    for (JsonNode vector : all("requests")) {
       KeyRequest request =
-          new KeyRequest(address("alice"), vector.get("from").asLong(), vector.get("to").asLong());
-      assertThat(request.draft()).isEqualTo(Draft.control(3, hex(vector.get("control"))));
-      assertThat(request(vector.get("control"))).contains(request);
+          new KeyRequest(
+              vector.get("answers").asInt(), list(vector.get("ids"), EncryptionVectorsTest::hash));
+      assertThat(request.toDraft()).isEqualTo(Draft.control(18, hex(vector.get("control"))));
+      assertThat(KeyRequest.of(request.toDraft())).contains(request);
     }
-    for (JsonNode control : VECTORS.get("not_requests")) {
-      assertThat(request(control)).isEmpty();
-    }
-  }
-
-  private static Optional<KeyRequest> request(JsonNode control) {
-    return Content.of(Draft.control(3, hex(control)), true) instanceof Content.AsksForKeys asks
-        ? Optional.of(new KeyRequest(address("alice"), asks.fromMs(), asks.toMs()))
-        : Optional.empty();
+    assertThat(all("not_requests"))
+        .allMatch(control -> KeyRequest.of(Draft.control(18, hex(control))).isEmpty());
   }
 
   @Test
@@ -226,43 +242,45 @@ class EncryptionVectorsTest {
         inner.get("text").asText(), inner.get("type").asInt(), hex(inner.get("control")));
   }
 
-  private static MessageContext context(JsonNode vector) {
-    return context(vector, vector.get("dialog").asBoolean());
+  private static ChatKey key(JsonNode vector) {
+    return ChatKey.parse(hex(vector.get("key"))).orElseThrow();
   }
 
-  private static MessageContext context(JsonNode vector, boolean isDialog) {
-    return new MessageContext(
-        Hash.parse(vector.get("chat").asText()),
-        Address.parse("0x" + vector.get("author").asText()),
-        isDialog);
+  private static Address address(JsonNode hex) {
+    return Address.of(hex(hex).view());
   }
 
-  private static Address address(String name) {
-    return Address.parse("0x" + user("name", name).get("address").asText());
+  private static Hash hash(JsonNode hex) {
+    return Hash.parse(hex.asText());
   }
 
-  private static InboxKey inboxKey(String name) {
-    return UserSecret.of(1, hex(user("name", name).get("secret")).toArray()).inboxKey();
-  }
-
-  private static InboxKey owner(Bytes publicKey) {
-    return inboxKey(user("public_key", publicKey.toHex()).get("name").asText());
+  private static UserSecret secret(String field, String value) {
+    return UserSecret.of(hex(user(field, value).get("secret")).view());
   }
 
   private static JsonNode user(String field, String value) {
-    return users().filter(user -> user.get(field).asText().equals(value)).findFirst().orElseThrow();
+    return all("users").stream()
+        .filter(user -> user.get(field).asText().equals(value))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Bytes hex(JsonNode node) {
     return Bytes.of(HexFormat.of().parseHex(node.asText()));
   }
 
-  private static Stream<JsonNode> elements(String name) {
-    return StreamSupport.stream(VECTORS.get(name).spliterator(), false);
+  private static List<JsonNode> all(String name) {
+    assertThat(VECTORS.get(name)).isNotEmpty();
+    return list(VECTORS.get(name), one -> one);
   }
 
-  private static JsonNode read() {
-    try (InputStream in = EncryptionVectorsTest.class.getResourceAsStream("/vectors/e2ee.json")) {
+  private static <T> List<T> list(JsonNode array, Function<JsonNode, T> read) {
+    return StreamSupport.stream(array.spliterator(), false).map(read).toList();
+  }
+
+  private static JsonNode read(String name) {
+    try (InputStream in =
+        EncryptionVectorsTest.class.getResourceAsStream("/vectors/" + name + ".json")) {
       return new ObjectMapper().readTree(in);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -151,6 +151,7 @@ class ForgedInboxAttackTest {
     alice.send(group, "today");
     clock.advance(Duration.ofHours(25));
     await(bob.client().setName("Bob"));
+    await(alice.groups().setTitle(group, "A new key"));
     List<Object> downloaded = new CopyOnWriteArrayList<>();
     node.change(
         "/identities",

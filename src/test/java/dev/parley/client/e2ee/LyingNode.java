@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -123,6 +124,7 @@ public final class LyingNode implements AutoCloseable {
                             request
                                 .response()
                                 .setStatusCode(answer.statusCode())
+                                .putHeader("Date", Objects.toString(answer.getHeader("Date"), ""))
                                 .end(lie(request, content))));
   }
 

@@ -80,17 +80,6 @@ class LyingNodeAttackTest {
         .chat();
   }
 
-  private boolean canMalloryRead(Hash group) {
-    Message newest =
-        await(bob.client().plain().messages(new Recipient.Group(group), MessageFilter.latest(1)))
-            .messages()
-            .get(0);
-    return new Opener(mallory.address(), new Device(mallory.store()))
-            .open(newest, null)
-            .protection()
-        instanceof Protection.Encrypted;
-  }
-
   @Test
   void a_member_whom_only_the_node_names_gets_no_keys() {
     Hash group = group();
@@ -103,7 +92,7 @@ class LyingNodeAttackTest {
         });
     alice.send(group, "secret");
 
-    assertThat(canMalloryRead(group)).isFalse();
+    assertThat(mallory.canOpen(group, bob)).isEmpty();
   }
 
   @Test
@@ -239,26 +228,6 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_removed_member_gets_no_keys_even_without_a_removal_event() {
-    Hash group = group();
-    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
-    alice.send(group, "for all three");
-    await(mallory.client().plain().groups().remove(group, mallory.address()));
-    alice.send(group, "not for Mallory");
-
-    Message newest =
-        await(bob.client().plain().messages(new Recipient.Group(group), MessageFilter.latest(1)))
-            .messages()
-            .get(0);
-    assertThat(SealedControl.parse(newest.control(), MessageContext.of(newest)).source())
-        .isInstanceOfSatisfying(
-            KeySource.Slots.class,
-            slots ->
-                assertThat(slots.readers())
-                    .containsExactlyInAnyOrder(alice.address(), bob.address()));
-  }
-
-  @Test
   void a_removal_that_a_cursor_has_skipped_is_found_at_an_honest_node() {
     Hash group = group();
     await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
@@ -271,7 +240,7 @@ class LyingNodeAttackTest {
           String add = ops.getJsonObject(ops.size() - 1).getString("op_id");
           return page.put("heads", new JsonArray().add(add));
         });
-    alice.send(group, "lost");
+    assertThat(members(group)).contains(mallory.address());
     node.tellTheTruth();
     await(alice.client().plain().groups().setTitle(group, "Later"));
 
@@ -297,8 +266,8 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_channel_does_not_show_what_a_former_admin_writes() {
-    GroupClient groups = alice.client().plain().groups();
+  void a_channel_without_responses_does_not_show_what_a_former_admin_writes() {
+    GroupClient groups = alice.client().plain().signedBy(alice.key()).groups();
     Hash channel =
         await(groups.create(ChatKind.CHANNEL, "News", Map.of(mallory.address(), Role.ADMIN)))
             .chat();
@@ -333,13 +302,14 @@ class LyingNodeAttackTest {
     Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
     await(bob.client().keys().reset());
     alice.send(bob.recipient(), "one");
+
     node.change(path, identity -> RecordJson.identity(old));
-    clock.advance(Duration.ofHours(25));
+    clock.advance(Duration.ofDays(3));
     alice.send(bob.recipient(), "two");
 
     assertThat(bob.read(alice.recipient()))
         .extracting(ReadMessage::protection)
-        .containsOnly(new Protection.Encrypted(Set.of(), Set.of(), false));
+        .containsOnly(new Protection.Encrypted(false));
   }
 
   @Test
@@ -387,58 +357,13 @@ class LyingNodeAttackTest {
   }
 
   @Test
-  void a_message_for_a_key_that_was_replaced_long_ago_is_shown_as_such() {
-    String path = "/identity/" + bob.address();
-    Identity old = await(alice.client().plain().identity(bob.address())).orElseThrow();
-    await(bob.client().keys().reset());
-    clock.advance(Duration.ofHours(25));
-    node.change(path, identity -> RecordJson.identity(old));
-    alice.send(bob.recipient(), "hello");
-
-    assertThat(bob.read(alice.recipient()).get(0).protection())
-        .isEqualTo(new Protection.Encrypted(Set.of(), Set.of(), true));
-  }
-
-  @Test
   void a_hidden_key_causes_no_fallback_to_plain_text() {
     alice.send(bob.recipient(), "one");
     node.hide("/identity/" + bob.address());
-    clock.advance(Duration.ofHours(25));
+    clock.advance(Duration.ofDays(3));
 
     assertThat(alice.send(bob.recipient(), "two").isEncrypted()).isTrue();
     assertThat(bob.texts(alice.recipient())).containsExactly("one", "two");
-  }
-
-  @Test
-  void a_key_that_was_missing_is_asked_for_again_before_plain_text_is_sent() {
-    node.hide("/identity/" + bob.address());
-    alice.send(bob.recipient(), "one", EncryptedClient.Fallback.PLAIN_TEXT);
-    node.tellTheTruth();
-
-    assertThat(alice.send(bob.recipient(), "two").isEncrypted()).isTrue();
-  }
-
-  @Test
-  void plain_text_is_not_offered_while_the_node_is_catching_up() {
-    node.hide("/identity/" + bob.address());
-    node.change("/node", it -> it.put("network", new JsonObject().put("catching_up", true)));
-
-    assertThatThrownBy(() -> alice.send(bob.recipient(), "secret"))
-        .hasCauseInstanceOf(UntrustedAnswerException.class);
-  }
-
-  @Test
-  void plain_text_is_not_offered_for_an_identity_that_is_dated_in_the_future() {
-    Bytes blob = await(alice.client().plain().identity(bob.address())).orElseThrow().blob();
-    long ts = clock.millis() + Duration.ofHours(1).toMillis();
-    Identity future =
-        new Author(bob.key(), SigningString.PLAIN, honest.peerId())
-            .record(ts, it -> Identity.of(blob, it))
-            .stamped(Hlc.of(ts, 0));
-    node.change("/identity/" + bob.address(), identity -> RecordJson.identity(future));
-
-    assertThatThrownBy(() -> alice.send(bob.recipient(), "secret"))
-        .hasCauseInstanceOf(UntrustedAnswerException.class);
   }
 
   @Test
@@ -447,25 +372,24 @@ class LyingNodeAttackTest {
 
     assertThat(alice.check()).isEqualTo(new Unpublished(true));
     node.tellTheTruth();
-    assertThat(alice.check())
-        .isInstanceOfSatisfying(Ready.class, ready -> assertThat(ready.epoch()).isEqualTo(1));
+    assertThat(alice.check()).isInstanceOf(Ready.class);
   }
 
   @Test
   void a_message_whose_key_is_withheld_waits_for_it() {
     Hash group = group();
-    String first = bob.send(group, "first").receipt().key().toHex();
+    bob.send(group, "first");
     bob.send(group, "second");
     node.change(
         "/groups/" + group + "/messages",
         page -> {
           List<Object> others =
               page.getJsonArray("messages").stream()
-                  .filter(message -> !first.equals(((JsonObject) message).getString("msg_id")))
+                  .filter(message -> !((JsonObject) message).containsKey("to"))
                   .toList();
           return page.put("messages", new JsonArray(others));
         });
-    assertThat(alice.texts(group)).containsExactly("[waiting for the key]");
+    assertThat(alice.texts(group)).containsOnly("[" + Protection.Reason.WAITING + "]");
 
     node.tellTheTruth();
     assertThat(alice.texts(group)).containsExactly("first", "second");

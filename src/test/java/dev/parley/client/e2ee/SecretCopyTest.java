@@ -23,17 +23,19 @@ class SecretCopyTest {
   }
 
   @Test
-  void a_copy_is_written_and_read_as_published() throws IOException {
+  void a_copy_of_any_epoch_is_read_and_one_of_epoch_1_is_written() throws IOException {
     JsonObject vector;
     try (InputStream in = SecretCopyTest.class.getResourceAsStream("/vectors/copy.json")) {
       vector = new JsonObject(new String(in.readAllBytes(), StandardCharsets.UTF_8));
     }
     JsonObject copy = vector.getJsonObject("parley");
     SigningKey owner = SigningKey.of(hex(vector, "private_key"));
-    UserSecret secret = UserSecret.of(copy.getLong("epoch"), hex(vector, "secret"));
+    UserSecret secret = UserSecret.of(hex(vector, "secret"));
 
     assertThat(owner.address()).hasToString(vector.getString("address"));
-    assertThat(SecretCopy.write(secret, owner, hex(vector, "salt"))).isEqualTo(copy);
+    JsonObject written = SecretCopy.write(secret, owner, hex(vector, "salt"));
+    assertThat(written.getLong("epoch")).isOne();
+    assertThat(SecretCopy.read(written, owner)).isEqualTo(secret);
     assertThat(SecretCopy.read(copy, owner)).isEqualTo(secret);
   }
 
@@ -51,7 +53,7 @@ class SecretCopyTest {
 
   @Test
   void a_changed_copy_and_another_key_are_refused() {
-    JsonObject copy = SecretCopy.write(UserSecret.random(3, new SecureRandom()), key, new byte[16]);
+    JsonObject copy = SecretCopy.write(UserSecret.random(new SecureRandom()), key, new byte[16]);
 
     assertThatThrownBy(() -> SecretCopy.read(copy, SigningKey.random()))
         .isInstanceOf(Malformed.class);

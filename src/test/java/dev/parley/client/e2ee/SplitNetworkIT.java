@@ -82,12 +82,36 @@ class SplitNetworkIT {
     network.converged();
     TestDevice carolAgain = at(here, carol);
     // The node may still be replaying the group.
-    await().ignoreExceptions().until(() -> carolAgain.texts(group).size() == 2);
+    await().ignoreExceptions().until(() -> carolAgain.texts(group).contains("with Carol"));
     alice.seesChange(group);
     alice.send(group, "welcome back");
 
     assertThat(carolAgain.texts(group))
-        .containsExactly(
-            "[encrypted for a key that this device does not have]", "with Carol", "welcome back");
+        .doesNotContain("without Carol")
+        .endsWith("with Carol", "welcome back");
+    assertThat(carolAgain.canOpen(group, alice)).containsExactly("with Carol", "welcome back");
+  }
+
+  @Test
+  void a_newcomer_gets_the_history_that_was_written_in_another_partition() {
+    Parley here = network.addNode("here", FORGETS_PEERS);
+    TestDevice alice = person(here);
+    TestDevice bob = person(here);
+    TestDevice carol = person(here);
+    Hash group = alice.createsGroup(true, bob);
+    network.addNode("there", FORGETS_PEERS);
+    network.converged();
+    network.stop("there");
+
+    at(network.start("there", FORGETS_PEERS), bob).send(group, "there");
+    alice.send(group, "here");
+    await(alice.groups().add(group, carol.address(), Role.MEMBER));
+    network.stop("there");
+    network.addNode("there", FORGETS_PEERS);
+    network.converged();
+    at(here, carol).accepts(group).visits(group);
+    at(here, alice).visits(group);
+
+    assertThat(at(here, carol).texts(group)).containsExactly("there", "here");
   }
 }

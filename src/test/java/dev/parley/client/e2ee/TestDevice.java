@@ -4,24 +4,36 @@ import static dev.parley.Wait.await;
 
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Draft;
+import dev.parley.client.GroupClient;
 import dev.parley.client.LiveEvent;
 import dev.parley.client.MessageFilter;
+import dev.parley.client.MessagePage;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
+import dev.parley.protocol.ChatKind;
+import dev.parley.protocol.GroupState;
 import dev.parley.protocol.Hash;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.MemberOp;
+import dev.parley.protocol.Message;
 import dev.parley.protocol.Role;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** A device of a user that waits for each answer. */
 record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
@@ -31,6 +43,72 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
     DeviceStore store = DeviceStore.inMemory();
     OwnKeys.create(store, new SecureRandom());
     return of(node, clock, SigningKey.random(), store);
+  }
+
+  /** The same with a published key. */
+  static TestDevice published(URI node, InstantSource clock) {
+    TestDevice device = create(node, clock);
+    device.check();
+    return device;
+  }
+
+  /** Another run of the program on this device. */
+  TestDevice restarted(URI node, InstantSource clock) {
+    return of(node, clock, key, store);
+  }
+
+  Hash createsGroup(boolean history, TestDevice... others) {
+    Map<Address, Role> members = new HashMap<>();
+    Stream.of(others).forEach(other -> members.put(other.address(), Role.MEMBER));
+    return await(groups().create(ChatKind.GROUP, "Tea", members, history)).chat();
+  }
+
+  JoinLink link(Hash group) {
+    return await(LinkClient.of(client.plain()).forGroup(group, LinkOptions.GROUP.withUses(200)))
+        .link();
+  }
+
+  void joins(JoinLink link) {
+    await(LinkClient.of(client.plain()).join(link));
+  }
+
+  /** Reads a group as a command does, which asks and answers before it ends. */
+  List<String> visits(Hash group) {
+    List<String> texts = texts(group);
+    await(client.settleKeys());
+    return texts;
+  }
+
+  /** Accepts a group. */
+  TestDevice accepts(Hash group) {
+    await(client.plain().markRead(new Recipient.Group(group), Hlc.of(client.plain().nowMs(), 0)));
+    return this;
+  }
+
+  /** The group as this user sees it now. */
+  Audience audience(Hash group) {
+    List<MemberOp> ops = await(groups().ops(group));
+    return Audience.ofGroup(group, ops, GroupState.of(ops), Roster.NONE);
+  }
+
+  /** Grants keys without any check. */
+  void grants(Hash group, List<Hash> seen, List<ChatKey> keys, TestDevice... readers) {
+    Map<Address, Bytes> publicKeys = new HashMap<>();
+    Stream.of(readers)
+        .forEach(
+            reader ->
+                publicKeys.put(
+                    reader.address(), new Device(reader.store).state().secret().publicKey()));
+    post(group, new KeyGrant(seen, keys).seal(group, address(), publicKeys).orElseThrow());
+  }
+
+  /** The ids of the keys that the messages of a group name, newest first. */
+  List<Hash> keyIds(Hash group) {
+    return records(group, null).stream()
+        .flatMap(record -> SealedControl.of(record).stream())
+        .map(SealedControl::keyId)
+        .distinct()
+        .toList();
   }
 
   static TestDevice of(URI node, InstantSource clock, SigningKey key, DeviceStore store) {
@@ -51,11 +129,58 @@ record TestDevice(SigningKey key, DeviceStore store, EncryptedClient client) {
   }
 
   Sent send(Recipient to, String text) {
-    return send(to, text, Fallback.NONE);
+    return await(client.send(to, Draft.text(text), WriteConcern.COMMITTED));
   }
 
-  Sent send(Recipient to, String text, Fallback fallback) {
-    return await(client.send(to, Draft.text(text), WriteConcern.COMMITTED, fallback));
+  Sent sendUnencrypted(Recipient to, String text) {
+    return await(client.sendUnencrypted(to, Draft.text(text), WriteConcern.COMMITTED));
+  }
+
+  GroupClient groups() {
+    return client.plain().groups();
+  }
+
+  /** Posts anything as it is. */
+  void post(Hash group, Draft draft) {
+    await(client.plain().send(new Recipient.Group(group), draft, WriteConcern.ACCEPTED));
+  }
+
+  /** The records of a group, newest first: those addressed to a user, or with null all others. */
+  List<Message> records(Hash group, Address addressee) {
+    List<Message> all = new ArrayList<>();
+    for (MessageFilter filter = MessageFilter.latest(500).addressedTo(addressee);
+        filter != null; ) {
+      MessagePage page = await(client.plain().messages(new Recipient.Group(group), filter));
+      all.addAll(page.messages());
+      filter = page.next() == null ? null : filter.next(page.next());
+    }
+    return all;
+  }
+
+  /**
+   * The texts of a group that this user can open with every record, and every key that ever reached
+   * the user.
+   */
+  List<String> canOpen(Hash group, TestDevice member) {
+    List<ChatKey> keys = new ArrayList<>();
+    new Keyrings(store).get(group).keys.values().forEach(stored -> keys.add(stored.key));
+    UserSecret secret = new Device(store).state().secret();
+    for (Message grant : member.records(group, address())) {
+      KeyGrant.open(group, grant.author(), Draft.of(grant), address(), secret)
+          .ifPresent(opened -> keys.addAll(opened.keys()));
+    }
+    List<String> texts = new ArrayList<>();
+    for (Message record : member.records(group, null)) {
+      SealedControl.of(record)
+          .ifPresent(
+              control ->
+                  keys.stream()
+                      .filter(one -> one.id(group).equals(control.keyId()))
+                      .findAny()
+                      .ifPresent(
+                          one -> texts.add(0, control.open(one, group, record.author()).text())));
+    }
+    return texts;
   }
 
   Sent send(Hash group, String text) {

@@ -2,6 +2,8 @@ package dev.parley.client.e2ee;
 
 import dev.parley.client.Draft;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Ids;
 import java.util.function.UnaryOperator;
 
 /** Encrypts many messages quickly, without a node. */
@@ -11,7 +13,8 @@ public final class TestSealer {
 
   /** The device must have written to the peer before. */
   public static UnaryOperator<Draft> toPeer(Address self, DeviceStore store, Address peer) {
-    DeviceState state = new Device(store).state();
-    return content -> new Sealer(self).toPeer(state, peer, content);
+    Hash chat = Ids.dmChat(self, peer);
+    ChatKey key = new Keyrings(store).get(chat).keys.values().iterator().next().key;
+    return content -> SealedControl.seal(key, chat, self, content);
   }
 }

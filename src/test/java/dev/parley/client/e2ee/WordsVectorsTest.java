@@ -34,14 +34,12 @@ class WordsVectorsTest {
   @MethodSource("phrases")
   void both_keys_derive_from_twelve_words(JsonNode expected) {
     Mnemonic words = Mnemonic.parse(expected.get("typed").asText());
-    UserSecret secret = UserSecret.first(1, words);
+    UserSecret secret = UserSecret.of(words);
     HexFormat hex = HexFormat.of();
 
     assertThat(words.words()).isEqualTo(expected.get("words").asText());
     assertThat(words.key(0).address()).hasToString(expected.get("address").asText());
     assertThat(hex.formatHex(secret.bytes())).isEqualTo(expected.get("secret").asText());
-    assertThat(hex.formatHex(secret.next().bytes()))
-        .isEqualTo(expected.get("second_epoch").asText());
   }
 
   @ParameterizedTest

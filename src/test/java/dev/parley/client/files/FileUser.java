@@ -12,7 +12,6 @@ import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.crypto.SigningKey;
@@ -55,8 +54,7 @@ record FileUser(SigningKey key, ChatStorage storage, ChatClient chat) {
   }
 
   Future<Sent> send(Recipient to, FileUpload... files) {
-    return chat.send(
-        to, new Outgoing("", null, List.of(files), WriteConcern.COMMITTED, Fallback.NONE));
+    return chat.send(to, new Outgoing("", null, List.of(files), WriteConcern.COMMITTED));
   }
 
   /** The newest first. */

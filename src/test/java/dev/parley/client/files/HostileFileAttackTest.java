@@ -12,7 +12,6 @@ import dev.parley.client.Attachment;
 import dev.parley.client.Content;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.LyingNode;
 import dev.parley.client.e2ee.PieceCipher;
 import dev.parley.client.files.FileException.Reason;
@@ -84,10 +83,7 @@ class HostileFileAttackTest {
   private static FileDownload claim(Bytes key, long size, int side, String name) {
     Attachment lie = new Attachment(key, file.id(), size, side, side, 0, Bytes.EMPTY, name);
     Content text = Content.Text.of("").withFiles(List.of(lie));
-    await(
-        ada.chat()
-            .encrypted()
-            .send(ben.dialog(), text.toDraft(), WriteConcern.COMMITTED, Fallback.NONE));
+    await(ada.chat().encrypted().send(ben.dialog(), text.toDraft(), WriteConcern.COMMITTED));
     return ben.latest(ada.dialog());
   }
 

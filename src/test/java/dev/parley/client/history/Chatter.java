@@ -14,12 +14,11 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import java.util.Arrays;
-import java.util.Set;
 
 /** A user who receives messages. Their signatures are zeros: a history does not look at them. */
 record Chatter(SigningKey key) {
 
-  private static final Protection SEALED = new Protection.Encrypted(Set.of(), Set.of(), false);
+  private static final Protection SEALED = new Protection.Encrypted(false);
 
   static Chatter create() {
     return new Chatter(SigningKey.random());

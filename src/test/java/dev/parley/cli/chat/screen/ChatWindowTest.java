@@ -7,23 +7,25 @@ import dev.parley.client.ApiNode;
 import dev.parley.client.ClientOptions;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;
-import dev.parley.client.GroupClient;
 import dev.parley.client.Markup;
 import dev.parley.client.Mention;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.ChatClient;
+import dev.parley.client.chat.ChatMessage;
 import dev.parley.client.chat.ChatStorage;
 import dev.parley.client.chat.Outgoing;
 import dev.parley.client.e2ee.DeviceStore;
 import dev.parley.client.e2ee.EncryptedClient;
-import dev.parley.client.e2ee.EncryptedClient.Fallback;
 import dev.parley.client.e2ee.OwnKeys;
 import dev.parley.client.e2ee.ReadPage;
 import dev.parley.client.files.FileClient;
 import dev.parley.client.files.FileUpload;
 import dev.parley.client.history.LocalHistory;
+import dev.parley.client.network.LinkClient;
+import dev.parley.client.network.LinkOptions;
+import dev.parley.crypto.JoinLink;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
@@ -35,7 +37,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -95,7 +96,7 @@ class ChatWindowTest {
 
   private void bobSends(String text) {
     Recipient to = new Recipient.Peer(alice.address());
-    await(bobClient.send(to, Draft.text(text), WriteConcern.ACCEPTED, Fallback.NONE));
+    await(bobClient.send(to, Draft.text(text), WriteConcern.ACCEPTED));
   }
 
   @Test
@@ -150,13 +151,13 @@ class ChatWindowTest {
     sees("Say hello");
     window.screen.reset();
 
-    await(bobClient.send(group, Draft.text("anybody?"), WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(group, Draft.text("anybody?"), WriteConcern.COMMITTED));
     sees("1 unread");
     assertThat(window.screen.toString(StandardCharsets.UTF_8)).doesNotContain("\u0007");
 
     Markup markup = new Markup(false, List.of(new Mention(0, 2, alice.address())));
     Draft mention = Content.Text.of("@A").withMarkup(markup).toDraft();
-    await(bobClient.send(group, mention, WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(group, mention, WriteConcern.COMMITTED));
     sees(" @ 2 ");
     assertThat(window.screen.toString(StandardCharsets.UTF_8)).containsOnlyOnce("\u0007");
   }
@@ -201,61 +202,13 @@ class ChatWindowTest {
   }
 
   @Test
-  void a_member_who_would_turn_encryption_off_is_not_added() throws Exception {
-    Hash group = openFullGroup();
-    type("/group add " + SigningKey.random().address() + "\r");
-
-    sees("larger groups are not encrypted");
-    assertThat(await(bobClient.plain().groups().members(group, 500, null)).members())
-        .hasSize(EncryptedClient.MAX_MEMBERS);
-  }
-
-  @Test
-  void a_member_of_a_full_group_can_become_an_admin() throws Exception {
-    Hash group = openFullGroup();
-    GroupClient groups = bobClient.plain().groups();
-    Address member =
-        await(groups.members(group, 500, null)).members().stream()
-            .filter(one -> one.role() == Role.MEMBER)
-            .findFirst()
-            .orElseThrow()
-            .address();
-
-    type("/group admin " + member + "\r");
-
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(await(groups.members(group, 500, null)).members())
-                    .anyMatch(one -> one.address().equals(member) && one.role() == Role.ADMIN));
-  }
-
-  @Test
-  void a_group_is_created_with_its_first_members_unless_they_are_too_many() throws Exception {
-    StringBuilder crowd = new StringBuilder("/group create Crowd");
-    for (int others = 0; others < EncryptedClient.MAX_MEMBERS; others++) {
-      crowd.append(' ').append(SigningKey.random().address());
-    }
-    type("\u001b[200~" + crowd + "\u001b[201~\r");
-    sees("larger groups are not encrypted");
-
+  void a_group_is_created_with_its_first_members() throws Exception {
     type("/group create Pair " + bobClient.plain().address() + "\r");
     await()
         .untilAsserted(
             () ->
                 assertThat(await(bobClient.plain().conversations(10, null)).conversations())
                     .anyMatch(one -> "Pair".equals(one.title())));
-  }
-
-  private Hash openFullGroup() throws Exception {
-    Map<Address, Role> others = new HashMap<>(Map.of(alice.address(), Role.ADMIN));
-    while (others.size() < EncryptedClient.MAX_MEMBERS - 1) {
-      others.put(SigningKey.random().address(), Role.MEMBER);
-    }
-    Hash group = await(bobClient.plain().groups().create(ChatKind.GROUP, "Crowd", others)).chat();
-    type("/to " + group.toHex() + "\r");
-    sees("Crowd");
-    return group;
   }
 
   @Test
@@ -266,12 +219,7 @@ class ChatWindowTest {
     FileUpload upload = FileUpload.of("tide.txt", table);
     await(
         FileClient.of(bobClient, DeviceStore.inMemory())
-            .send(
-                to,
-                List.of(upload),
-                Content.Text.of("for you"),
-                WriteConcern.ACCEPTED,
-                Fallback.NONE));
+            .send(to, List.of(upload), Content.Text.of("for you"), WriteConcern.ACCEPTED));
     sees("Message requests");
     type("\u001b1");
     sees("for you [tide.txt, 1 KB]  /save 1");
@@ -314,9 +262,7 @@ class ChatWindowTest {
                     .groups()
                     .create(ChatKind.GROUP, "Crew", Map.of(alice.address(), Role.MEMBER)))
             .chat();
-    await(
-        bobClient.send(
-            new Recipient.Group(group), Draft.text("tea?"), WriteConcern.COMMITTED, Fallback.NONE));
+    await(bobClient.send(new Recipient.Group(group), Draft.text("tea?"), WriteConcern.COMMITTED));
     sees("Crew");
     type("\u001b1");
     sees("Bob: tea?");
@@ -333,43 +279,6 @@ class ChatWindowTest {
   }
 
   @Test
-  void requested_keys_are_sent_after_the_user_agrees() throws Exception {
-    bobSends("one");
-    sees("Message requests");
-    type("\u001b1hello\r");
-    sees("Sent");
-    EncryptedClient other = client(bob).encrypted();
-    await(other.keys().reset());
-    Recipient to = new Recipient.Peer(alice.address());
-    assertThat(await(other.askForKeys(to, alice.address()))).isEqualTo(2);
-    sees("asks for the keys of earlier messages");
-    type("/give\r");
-    sees("read 2 messages");
-    assertThat(await(other.askForKeys(to, alice.address()))).isEqualTo(2);
-    type("/give\r");
-    sees("has the keys now.");
-    assertThat(await(other.askForKeys(to, alice.address()))).isZero();
-  }
-
-  @Test
-  void keys_that_were_given_make_the_open_chat_readable() throws Exception {
-    Hash group = await(bobClient.plain().groups().create(ChatKind.GROUP, "Crew")).chat();
-    Recipient crew = new Recipient.Group(group);
-    await(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED, Fallback.NONE));
-    await(bobClient.send(crew, Draft.text("and more"), WriteConcern.COMMITTED, Fallback.NONE));
-    await(bobClient.plain().groups().add(group, alice.address(), Role.MEMBER));
-    sees("Crew");
-    type("\u001b1");
-    sees("2 messages from before you joined (/ask WHO to read them)");
-    type("\u001b[5~\u001b[6~");
-    sees("added you.");
-
-    await(bobClient.send(await(bobClient.offerKeys(crew, alice.address()))));
-
-    sees("before Alice");
-  }
-
-  @Test
   void a_mistake_is_explained_and_can_be_corrected() throws Exception {
     type("hello?\r");
     sees("choose a conversation first");
@@ -379,9 +288,7 @@ class ChatWindowTest {
 
   private Hash bobWrites(Content content) {
     Recipient to = new Recipient.Peer(alice.address());
-    return await(bobClient.send(to, content.toDraft(), WriteConcern.COMMITTED, Fallback.NONE))
-        .receipt()
-        .key();
+    return await(bobClient.send(to, content.toDraft(), WriteConcern.COMMITTED)).receipt().key();
   }
 
   @Test
@@ -451,5 +358,49 @@ class ChatWindowTest {
             () ->
                 assertThat(await(aliceClient.search("oar", MessageFilter.latest(5))).messages())
                     .hasSize(1));
+  }
+
+  @Test
+  void undecrypted_texts_are_one_line_until_their_keys_come() throws Exception {
+    Hash group =
+        await(bobClient.plain().groups().create(ChatKind.GROUP, "Crew", Map.of(), true)).chat();
+    Recipient crew = new Recipient.Group(group);
+    JoinLink link =
+        await(LinkClient.of(bobClient.plain()).forGroup(group, LinkOptions.GROUP)).link();
+    await(bobClient.send(crew, Draft.text("before Alice"), WriteConcern.COMMITTED));
+    await(bobClient.send(crew, Draft.text("and more"), WriteConcern.COMMITTED));
+    type("/join " + link.url() + "\r");
+    sees("Waiting for another member to come online (2");
+    type("/members\r");
+    sees("New members see earlier messages.");
+    type("/to Crew\r");
+
+    await(bobClient.messages(crew, MessageFilter.latest(5)));
+
+    sees("before Alice");
+  }
+
+  @Test
+  void a_text_to_somebody_without_a_key_waits_and_holds_up_no_other_chat() throws Exception {
+    SigningKey late = SigningKey.random();
+    type("/to " + late.address() + "\rare you there?\r");
+    sees("has no key, so your message waits");
+    type("/to " + bob.address() + "\rhello\r");
+    sees("Sent");
+
+    ChatClient arrived = client(late);
+    type("again\r");
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(
+                        await(
+                                arrived.messages(
+                                    new Recipient.Peer(alice.address()), MessageFilter.latest(5)))
+                            .page()
+                            .messages())
+                    .extracting(ChatMessage::text)
+                    .containsExactly("are you there?"));
   }
 }
