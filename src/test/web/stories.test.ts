@@ -145,7 +145,8 @@ function outcome(story: any, order: any[], pause: number): object {
     }
   });
   const facts = factsOf(story, ops);
-  const counting = messages.map(one => ({ ...one, content: messageView(one, messages, facts, story.now).content }));
+  // A device does not store a plain timer.
+  const counting = messages.filter(one => one.encrypted);
   return {
     view: chatView(messages, facts, story.now).map(describe),
     timer: facts.group?.timer ?? dialogTimer(counting, story.now),

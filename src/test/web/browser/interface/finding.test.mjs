@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gap, replyTo } from '../screens/finding.mjs';
 import { chat, press, see, steps } from '../screens/steps.mjs';
-import { calls, visit } from './visit.mjs';
+import { visit } from './visit.mjs';
 
 const titles = async page => [...new Set(await page.locator('.search-hit .chat-row-title .name').allTextContents())];
 
