@@ -62,6 +62,7 @@ const postedOf = (message: any): Posted => ({
   hlc: hlcAt(message.stamp ?? message.ts),
   type: message.type,
   encrypted: !message.plain,
+  isErasure: message.erases,
   content: message.unreadable ? undefined : decodeContent(encodeContent(contentOf(message))),
   receivedAt: message.received ?? message.ts,
 });
@@ -73,7 +74,10 @@ const opOf = ({ name, author, op, target, role = 'member', ts, prev, timer }: an
   target: users[target],
   hlc: hlcAt(ts),
   prev: prev.map((one: string) => hex(hash(one))),
-  terms: writeTerms({ timer: timer === undefined ? undefined : uint(timer, 4) }),
+  terms: writeTerms({
+    timer: timer === undefined ? undefined : uint(timer, 4),
+    responses: kind === 'channel' && op === 'create' ? new Uint8Array() : undefined,
+  }),
 });
 
 const knownFacts = new Map<string, ChatFacts>();
@@ -141,9 +145,11 @@ function outcome(story: any, order: any[], pause: number): object {
     }
   });
   const facts = factsOf(story, ops);
+  // A device does not store a plain timer.
+  const counting = messages.filter(one => one.encrypted);
   return {
     view: chatView(messages, facts, story.now).map(describe),
-    timer: facts.group?.timer ?? dialogTimer(messages, story.now),
+    timer: facts.group?.timer ?? dialogTimer(counting, story.now),
     erased: [...gone].sort((a, b) => a - b),
   };
 }
@@ -162,7 +168,7 @@ for (const story of file.stories) {
         assert.deepEqual(outcome(story, order, pause), { view, timer, erased });
     }
     for (const row of chatView(messages, facts, now).filter(({ message }) => numberOf(message.id)! in can)) {
-      const allowed = Object.entries(actionsOn(row.message, row.view, facts, true)).filter(([, may]) => may);
+      const allowed = Object.entries(actionsOn(row.message, row.view, facts)).filter(([, may]) => may);
       assert.equal(allowed.map(([action]) => action).join(' '), can[numberOf(row.message.id)!]);
     }
   });
