@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.client.Draft.Conditions;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;

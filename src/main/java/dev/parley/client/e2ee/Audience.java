@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;

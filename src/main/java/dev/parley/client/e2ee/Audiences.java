@@ -3,7 +3,7 @@ package dev.parley.client.e2ee;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.ApiException;
-import dev.parley.client.Conditions;
+import dev.parley.client.Draft.Conditions;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;

@@ -1,5 +1,7 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.Malformed;
 import dev.parley.client.Draft;
 import dev.parley.protocol.Address;

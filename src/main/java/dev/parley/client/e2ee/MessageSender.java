@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.PaddedContent;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.Content;

@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.Hkdf;
 import dev.parley.protocol.Address;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

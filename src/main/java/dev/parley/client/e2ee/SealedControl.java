@@ -1,5 +1,10 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.PaddedContent;
+import dev.parley.client.cipher.OneTimeCipher;
+import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.Malformed;
 import dev.parley.client.Content;
 import dev.parley.client.Draft;

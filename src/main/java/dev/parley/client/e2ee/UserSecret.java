@@ -1,5 +1,6 @@
 package dev.parley.client.e2ee;
 
+import dev.parley.client.cipher.Hkdf;
 import dev.parley.base.Malformed;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Bytes;

@@ -6,7 +6,7 @@ import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Retries;
-import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.protocol.Hash;

@@ -1,7 +1,7 @@
 package dev.parley.client.files;
 
 import dev.parley.client.Recipient;
-import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.cipher.PieceCipher;
 import dev.parley.protocol.Hash;
 
 /** A file that was encrypted for a chat. Its pieces are made again when they are sent. */

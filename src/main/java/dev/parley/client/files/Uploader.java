@@ -7,7 +7,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.Retries;
 import dev.parley.client.UnconfirmedException;
-import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.files.FileProgress.Stage;
 import dev.parley.client.files.UploadJournal.Entry;
 import dev.parley.protocol.Blake3;

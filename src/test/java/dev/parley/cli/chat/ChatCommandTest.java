@@ -291,21 +291,7 @@ class ChatCommandTest {
 
   @Test
   void a_key_reset_needs_confirmation_and_makes_new_keys() {
-    assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]");
-    assertThat(json(as("alice", "keys", "--json")).getLong("epoch")).isEqualTo(1);
-    assertThat(as("alice", "keys", "reset", "--yes").code()).isZero();
-    assertThat(json(as("alice", "keys", "--json")).getLong("epoch")).isEqualTo(2);
-  }
-
-  @Test
-  void a_new_group_member_is_given_the_keys_of_old_messages() {
-    String group = as("alice", "group", "create", "Tea").out().strip();
-    as("alice", "send", group, "before");
-    as("alice", "group", "add", group, bob);
-    assertThat(as("bob", "read", group).out()).doesNotContain("> before");
-
-    assertThat(as(shell().input("y\n"), "alice", "keys", "give", group, bob).err()).contains(bob);
-    assertThat(as("bob", "read", group).out()).contains("> before");
+    String before = as("alice", "keys", "--json").out(); assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]"); assertThat(as("alice", "keys", "--json").out()).isEqualTo(before); assertThat(as("alice", "keys", "reset", "--yes").code()).isZero(); assertThat(as("alice", "keys", "--json").out()).isNotEqualTo(before);
   }
 
   @Test
@@ -320,8 +306,7 @@ class ChatCommandTest {
     List<String> lines = as("bob", "read", group).lines();
     assertThat(lines).hasSize(2);
     assertThat(lines.get(0))
-        .startsWith("-- 2 messages from before you joined.")
-        .endsWith("parley chat keys ask " + group + " ADDRESS");
+        .isEqualTo("-- 2 messages from before you joined");
     assertThat(lines.get(1)).endsWith("> welcome");
     assertThat(as("bob", "read", group, "--limit", "2").out()).startsWith("-- At least 1 message ");
     assertThat(as("bob", "read", group, "--json").lines()).hasSize(3);
@@ -447,22 +432,6 @@ class ChatCommandTest {
   }
 
   @Test
-  void a_request_for_keys_shows_the_command_that_grants_it() {
-    String carol = key("carol");
-    as("carol", "inbox");
-    String group = as("alice", "group", "create", "Tea", carol).out().strip();
-    as("alice", "send", group, "before Bob");
-    as("alice", "group", "add", group, bob);
-    as("bob", "keys", "ask", group, alice);
-
-    assertThat(as("alice", "read", group).lines().get(1))
-        .endsWith("parley chat keys give " + group + " " + bob + "]");
-    as("alice", "keys", "give", group, bob, "--yes");
-
-    assertThat(as("bob", "read", group).out()).contains("before Bob");
-  }
-
-  @Test
   void undo_for_a_re_added_admin_covers_only_changes_since_then() {
     String carol = key("carol");
     String dave = key("dave");
@@ -552,4 +521,31 @@ class ChatCommandTest {
     assertThat(wrong.code()).isEqualTo(2);
     assertThat(wrong.err()).contains("http://host:port");
   }
+
+
+  @Test
+  void a_new_member_reads_what_was_written_while_history_was_on() {
+    String group = as("alice", "group", "create", "Tea", "--history").out().strip();
+    as("alice", "send", group, "for all");
+    assertThat(as("alice", "group", "history", group, "off").code()).isZero();
+    as("alice", "send", group, "not for later");
+    as("alice", "group", "add", group, bob);
+
+    assertThat(as("bob", "read", group).out()).contains("> for all").doesNotContain("not for later");
+  }
+
+  @Test
+  void a_command_asks_for_missing_keys_and_that_of_another_member_answers() {
+    String carol = key("carol");
+    String group = as("alice", "group", "create", "Tea", bob, carol).out().strip();
+    as("alice", "send", group, "before Carol had a key");
+
+    Result waiting = as("carol", "read", group);
+    assertThat(waiting.out()).contains("Waiting for another member to come online");
+    assertThat(waiting.err()).contains("Asked for missing keys");
+    as("bob", "read", group);
+
+    assertThat(as("carol", "read", group).out()).contains("> before Carol had a key");
+  }
+
 }

@@ -9,7 +9,7 @@ import dev.parley.bus.Query;
 import dev.parley.cli.Shell;
 import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
-import dev.parley.client.Conditions;
+import dev.parley.client.Draft.Conditions;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.parley.client.cipher.PaddedContent;
 import dev.parley.base.Malformed;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;

@@ -3,6 +3,8 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
 import dev.parley.client.Draft;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.parley.base.Malformed;
 import dev.parley.client.Attachment;
-import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.media.Picture;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Blake3;

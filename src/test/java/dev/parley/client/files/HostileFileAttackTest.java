@@ -13,7 +13,7 @@ import dev.parley.client.Content;
 import dev.parley.client.UntrustedAnswerException;
 import dev.parley.client.WriteConcern;
 import dev.parley.client.e2ee.LyingNode;
-import dev.parley.client.e2ee.PieceCipher;
+import dev.parley.client.cipher.PieceCipher;
 import dev.parley.client.files.FileException.Reason;
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
 import java.util.Arrays;
@@ -8,12 +8,12 @@ import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
 
 /** ChaCha20-Poly1305 (RFC 8439) under a key and nonce that are derived together for one use. */
-final class OneTimeCipher {
+public final class OneTimeCipher {
 
   /** The length of the key followed by the nonce. */
-  static final int KEY_BYTES = 32 + 12;
+  public static final int KEY_BYTES = 32 + 12;
 
-  static final int TAG_BYTES = 16;
+  public static final int TAG_BYTES = 16;
 
   private OneTimeCipher() {}
 
@@ -22,7 +22,7 @@ final class OneTimeCipher {
    *
    * @param header is authenticated, but not part of the result
    */
-  static byte[] seal(byte[] key, byte[] header, byte[] text) {
+  public static byte[] seal(byte[] key, byte[] header, byte[] text) {
     try {
       return process(true, key, header, text);
     } catch (InvalidCipherTextException e) {
@@ -31,7 +31,7 @@ final class OneTimeCipher {
   }
 
   /** Decrypts; throws {@link Malformed} if anything differs from what was sealed. */
-  static byte[] open(byte[] key, byte[] header, byte[] sealed) {
+  public static byte[] open(byte[] key, byte[] header, byte[] sealed) {
     if (sealed.length < TAG_BYTES) {
       throw new Malformed("box", "is too short");
     }

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
 import dev.parley.protocol.Address;
@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads fields one after the other. Throws {@link Malformed} where the input is cut off. */
-final class ByteReader {
+public final class ByteReader {
 
   private final ByteBuffer in;
 
-  ByteReader(Bytes input) {
+  public ByteReader(Bytes input) {
     in = ByteBuffer.wrap(input.view());
   }
 
-  Bytes bytes(int length) {
+  public Bytes bytes(int length) {
     require(length);
     byte[] bytes = new byte[length];
     in.get(bytes);
@@ -25,48 +25,48 @@ final class ByteReader {
   }
 
   /** Reads bytes with a four-byte length prefix. */
-  Bytes sized() {
+  public Bytes sized() {
     require(Integer.BYTES);
     return bytes(in.getInt());
   }
 
-  Hash hash() {
+  public Hash hash() {
     return Hash.of(bytes(Hash.LENGTH).view());
   }
 
-  List<Hash> hashes(int count) {
+  public List<Hash> hashes(int count) {
     require(count * Hash.LENGTH);
     return Stream.generate(this::hash).limit(count).toList();
   }
 
-  Address address() {
+  public Address address() {
     return Address.of(bytes(Address.LENGTH).view());
   }
 
-  int remaining() {
+  public int remaining() {
     return in.remaining();
   }
 
-  int u8() {
+  public int u8() {
     require(1);
     return Byte.toUnsignedInt(in.get());
   }
 
-  long u64() {
+  public long u64() {
     require(Long.BYTES);
     return in.getLong();
   }
 
-  int position() {
+  public int position() {
     return in.position();
   }
 
-  Bytes rest() {
+  public Bytes rest() {
     return bytes(in.remaining());
   }
 
   /** Throws unless this many bytes are left. */
-  void require(int length) {
+  public void require(int length) {
     if (length < 0 || length > in.remaining()) {
       throw new Malformed("it is cut off");
     }

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.protocol.Blake3;
 import dev.parley.protocol.Bytes;
@@ -9,48 +9,48 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 
 /** Writes fields one after the other, as {@link ByteReader} reads them. */
-final class ByteWriter {
+public final class ByteWriter {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
   /** Begins the input of a {@link #hash} with the name of its purpose. */
-  static ByteWriter inDomain(String domain) {
+  public static ByteWriter inDomain(String domain) {
     return new ByteWriter().bytes(domain.getBytes(StandardCharsets.US_ASCII)).u8(0);
   }
 
-  ByteWriter bytes(byte[] value) {
+  public ByteWriter bytes(byte[] value) {
     out.writeBytes(value);
     return this;
   }
 
-  ByteWriter bytes(Bytes value) {
+  public ByteWriter bytes(Bytes value) {
     return bytes(value.view());
   }
 
-  ByteWriter all(Collection<? extends Bytes> values) {
+  public ByteWriter all(Collection<? extends Bytes> values) {
     values.forEach(this::bytes);
     return this;
   }
 
   /** Writes bytes with a four-byte length prefix. */
-  ByteWriter sized(Bytes value) {
+  public ByteWriter sized(Bytes value) {
     return bytes(ByteBuffer.allocate(Integer.BYTES).putInt(value.length()).array()).bytes(value);
   }
 
-  ByteWriter u8(int value) {
+  public ByteWriter u8(int value) {
     out.write(value);
     return this;
   }
 
-  ByteWriter u64(long value) {
+  public ByteWriter u64(long value) {
     return bytes(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
   }
 
-  Bytes toBytes() {
+  public Bytes toBytes() {
     return Bytes.of(out.toByteArray());
   }
 
-  Hash hash() {
+  public Hash hash() {
     return Hash.of(Blake3.hash(out.toByteArray()));
   }
 }

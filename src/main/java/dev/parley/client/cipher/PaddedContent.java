@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
 import dev.parley.client.Draft;
@@ -7,10 +7,10 @@ import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 
 /** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */
-final class PaddedContent {
+public final class PaddedContent {
 
   /** The longest content, without its padding. */
-  static final int MAX_BYTES = 44 * 1024;
+  public static final int MAX_BYTES = 44 * 1024;
 
   private static final int HEAD = 1 + 4 + 4;
   private static final int SMALLEST = 64;
@@ -18,7 +18,7 @@ final class PaddedContent {
 
   private PaddedContent() {}
 
-  static byte[] encode(Draft content) {
+  public static byte[] encode(Draft content) {
     byte[] text = Utf8.encode(content.text(), "text");
     int length = HEAD + text.length + content.control().length();
     if (length > MAX_BYTES) {
@@ -32,7 +32,7 @@ final class PaddedContent {
   }
 
   /** By how many bytes the content is too long; 0 or less if it fits. */
-  static int excess(Draft content) {
+  public static int excess(Draft content) {
     return HEAD
         + Utf8.encode(content.text(), "text").length
         + content.control().length()
@@ -40,14 +40,14 @@ final class PaddedContent {
   }
 
   /** Rounds up to a power of two, or above one kilobyte to whole kilobytes. */
-  static int padded(int length) {
+  public static int padded(int length) {
     if (length > STEP) {
       return (length + STEP - 1) / STEP * STEP;
     }
     return Math.max(SMALLEST, Integer.highestOneBit(length - 1) << 1);
   }
 
-  static Draft decode(Bytes padded) {
+  public static Draft decode(Bytes padded) {
     ByteReader in = new ByteReader(padded);
     int type = in.u8();
     Bytes text = in.sized();

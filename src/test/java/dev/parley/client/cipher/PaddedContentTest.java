@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.protocol.Bytes;
 import java.io.ByteArrayOutputStream;
@@ -8,7 +8,7 @@ import org.bouncycastle.crypto.generators.HKDFBytesGenerator;
 import org.bouncycastle.crypto.params.HKDFParameters;
 
 /** Derives keys by HKDF with SHA-256 (RFC 5869). Keys for different purposes are unrelated. */
-final class Hkdf {
+public final class Hkdf {
 
   private static final String PROFILE = "parley-e2ee-1 ";
 
@@ -20,7 +20,7 @@ final class Hkdf {
    * @param salt null for none
    * @param parts what the key is bound to, besides its purpose
    */
-  static byte[] derive(byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
+  public static byte[] derive(byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
     ByteArrayOutputStream info = new ByteArrayOutputStream();
     info.writeBytes((PROFILE + purpose + '\0').getBytes(StandardCharsets.US_ASCII));
     for (Bytes part : parts) {

@@ -1,4 +1,4 @@
-package dev.parley.client.e2ee;
+package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
 import dev.parley.crypto.SharedRandom;
