@@ -1,15 +1,15 @@
 package dev.parley.client;
 
-import java.util.Map;
-import io.vertx.core.json.JsonObject;
-import dev.parley.protocol.Identity;
-import dev.parley.protocol.Hash;
-import dev.parley.protocol.Address;
 import dev.parley.base.Internal;
 import dev.parley.base.Stable;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
+import dev.parley.protocol.Hash;
+import dev.parley.protocol.Identity;
 import dev.parley.protocol.Message;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
 
 /**
  * The type, text and control of a message. {@link Content} says what they mean.
@@ -47,38 +47,41 @@ public record Draft(String text, int type, Bytes control, Directive directive) {
     return new Draft(text, type, control, other);
   }
 
-/**
- * What the sender of a message believes. If the node knows better, it stores nothing and answers
- * {@code moved_on}. Each part may be null.
- *
- * @param opsCursor the group has no ops after this cursor
- * @param rosterCursor the same for the roster
- * @param identities these users, at most two, have no newer identities
- * @param record the chat has the message with this id
- */
-@Internal
-public record Conditions(
-    String opsCursor, String rosterCursor, Map<Address, Identity.Version> identities, Hash record) {
+  /**
+   * What the sender of a message believes. If the node knows better, it stores nothing and answers
+   * {@code moved_on}. Each part may be null.
+   *
+   * @param opsCursor the group has no ops after this cursor
+   * @param rosterCursor the same for the roster
+   * @param identities these users, at most two, have no newer identities
+   * @param record the chat has the message with this id
+   */
+  @Internal
+  public record Conditions(
+      String opsCursor,
+      String rosterCursor,
+      Map<Address, Identity.Version> identities,
+      Hash record) {
 
-  public static final Conditions NONE = new Conditions(null, null, null, null);
+    public static final Conditions NONE = new Conditions(null, null, null, null);
 
-  void addTo(JsonObject body) {
-    JsonObject json = new JsonObject();
-    if (opsCursor != null) {
-      json.put("ops", opsCursor);
-    }
-    if (rosterCursor != null) {
-      json.put("roster", rosterCursor);
-    }
-    if (identities != null) {
-      json.put("identities", RecordJson.versions(identities));
-    }
-    if (record != null) {
-      json.put("record", record.toHex());
-    }
-    if (!json.isEmpty()) {
-      body.put("if", json);
+    void addTo(JsonObject body) {
+      JsonObject json = new JsonObject();
+      if (opsCursor != null) {
+        json.put("ops", opsCursor);
+      }
+      if (rosterCursor != null) {
+        json.put("roster", rosterCursor);
+      }
+      if (identities != null) {
+        json.put("identities", RecordJson.versions(identities));
+      }
+      if (record != null) {
+        json.put("record", record.toHex());
+      }
+      if (!json.isEmpty()) {
+        body.put("if", json);
+      }
     }
   }
-}
 }

@@ -1,9 +1,9 @@
 package dev.parley.client;
 
-import dev.parley.client.Draft.Conditions;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.client.Draft.Conditions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -20,7 +20,8 @@ public final class Hkdf {
    * @param salt null for none
    * @param parts what the key is bound to, besides its purpose
    */
-  public static byte[] derive(byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
+  public static byte[] derive(
+      byte[] salt, byte[] secret, String purpose, int length, Bytes... parts) {
     ByteArrayOutputStream info = new ByteArrayOutputStream();
     info.writeBytes((PROFILE + purpose + '\0').getBytes(StandardCharsets.US_ASCII));
     for (Bytes part : parts) {

@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.OneTimeCipher;
-import dev.parley.client.cipher.Hkdf;
 import dev.parley.base.Malformed;
+import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.crypto.KeyDerivation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

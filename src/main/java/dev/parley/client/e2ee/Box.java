@@ -1,9 +1,9 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.OneTimeCipher;
-import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.Malformed;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.protocol.Bytes;
 import java.util.Optional;
 import org.bouncycastle.crypto.AsymmetricCipherKeyPair;

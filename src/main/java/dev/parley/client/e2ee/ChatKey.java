@@ -1,8 +1,8 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.Hkdf;
-import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.ByteWriter;
+import dev.parley.client.cipher.Hkdf;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

@@ -1,11 +1,11 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.ParleyClient;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

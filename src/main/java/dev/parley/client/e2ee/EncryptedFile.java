@@ -1,11 +1,11 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.OneTimeCipher;
-import dev.parley.client.cipher.Hkdf;
-import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.Malformed;
 import dev.parley.base.SecretFile;
 import dev.parley.base.Stable;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.crypto.SharedRandom;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;

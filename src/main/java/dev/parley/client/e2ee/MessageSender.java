@@ -1,6 +1,5 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.PaddedContent;
 import dev.parley.base.BoundedMap;
 import dev.parley.base.Malformed;
 import dev.parley.client.Content;
@@ -10,6 +9,7 @@ import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.UnconfirmedException;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.e2ee.EncryptedClient.Delivery;
 import dev.parley.client.e2ee.EncryptedClient.Sent;
 import dev.parley.protocol.Directive;

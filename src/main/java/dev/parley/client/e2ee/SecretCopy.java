@@ -1,9 +1,9 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.OneTimeCipher;
-import dev.parley.client.cipher.Hkdf;
-import dev.parley.client.cipher.ByteReader;
 import dev.parley.base.Malformed;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.Hkdf;
+import dev.parley.client.cipher.OneTimeCipher;
 import dev.parley.crypto.SigningKey;
 import dev.parley.protocol.Bytes;
 import io.vertx.core.json.JsonObject;

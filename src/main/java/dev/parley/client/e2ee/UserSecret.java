@@ -1,7 +1,7 @@
 package dev.parley.client.e2ee;
 
-import dev.parley.client.cipher.Hkdf;
 import dev.parley.base.Malformed;
+import dev.parley.client.cipher.Hkdf;
 import dev.parley.crypto.Mnemonic;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;

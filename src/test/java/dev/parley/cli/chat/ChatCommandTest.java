@@ -291,7 +291,11 @@ class ChatCommandTest {
 
   @Test
   void a_key_reset_needs_confirmation_and_makes_new_keys() {
-    String before = as("alice", "keys", "--json").out(); assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]"); assertThat(as("alice", "keys", "--json").out()).isEqualTo(before); assertThat(as("alice", "keys", "reset", "--yes").code()).isZero(); assertThat(as("alice", "keys", "--json").out()).isNotEqualTo(before);
+    String before = as("alice", "keys", "--json").out();
+    assertThat(as(shell().input("n\n"), "alice", "keys", "reset").err()).contains("[y/N]");
+    assertThat(as("alice", "keys", "--json").out()).isEqualTo(before);
+    assertThat(as("alice", "keys", "reset", "--yes").code()).isZero();
+    assertThat(as("alice", "keys", "--json").out()).isNotEqualTo(before);
   }
 
   @Test
@@ -305,8 +309,7 @@ class ChatCommandTest {
     assertThat(as("bob", "inbox").out()).contains(" 1 unread");
     List<String> lines = as("bob", "read", group).lines();
     assertThat(lines).hasSize(2);
-    assertThat(lines.get(0))
-        .isEqualTo("-- 2 messages from before you joined");
+    assertThat(lines.get(0)).isEqualTo("-- 2 messages from before you joined");
     assertThat(lines.get(1)).endsWith("> welcome");
     assertThat(as("bob", "read", group, "--limit", "2").out()).startsWith("-- At least 1 message ");
     assertThat(as("bob", "read", group, "--json").lines()).hasSize(3);
@@ -522,7 +525,6 @@ class ChatCommandTest {
     assertThat(wrong.err()).contains("http://host:port");
   }
 
-
   @Test
   void a_new_member_reads_what_was_written_while_history_was_on() {
     String group = as("alice", "group", "create", "Tea", "--history").out().strip();
@@ -531,7 +533,9 @@ class ChatCommandTest {
     as("alice", "send", group, "not for later");
     as("alice", "group", "add", group, bob);
 
-    assertThat(as("bob", "read", group).out()).contains("> for all").doesNotContain("not for later");
+    assertThat(as("bob", "read", group).out())
+        .contains("> for all")
+        .doesNotContain("not for later");
   }
 
   @Test
@@ -547,5 +551,4 @@ class ChatCommandTest {
 
     assertThat(as("carol", "read", group).out()).contains("> before Carol had a key");
   }
-
 }

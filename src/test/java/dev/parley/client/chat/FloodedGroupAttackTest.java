@@ -2,6 +2,7 @@ package dev.parley.client.chat;
 
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.parley.client.Author;
 import dev.parley.client.Change;
@@ -100,7 +101,8 @@ class FloodedGroupAttackTest {
             .toList());
     await().until(() -> await(ada.chat.links().list(group)).get(0).used() == 10_000);
 
-    assertThat(await(ada.chat.send(chat, "so many")).isEncrypted()).isFalse();
+    assertThatThrownBy(() -> await(ada.chat.send(chat, "so many")))
+        .hasMessageContaining("at most 1200");
     assertThat(await(ada.chat.group(group)).members()).hasSize(10_001);
 
     await(ada.chat.links().throwOut(link));

@@ -73,8 +73,9 @@ class ForgedSettingsAttackTest {
     await(ada.chat.devices().setNickname(ben.address, "Benny"));
     ChatClient thief = ada.start(ada.newStorage());
     ChatStorage unaware = ada.newStorage();
-    await(ada.chat.encrypted().keys().reset());
+    // It could be any time: a thief can backdate a message, and leave out its conditions.
     ada.sendsEntries(thief, ada.dialog, block(ben.address, 0));
+    await(ada.chat.encrypted().keys().reset());
 
     await(ada.start(unaware).devices().sync().otherwiseEmpty());
     assertThat(unaware.shared().entries()).isEmpty();

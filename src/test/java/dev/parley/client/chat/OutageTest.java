@@ -27,6 +27,7 @@ class OutageTest {
       User alice = chatters.user();
       User bob = chatters.user();
       Recipient crew = alice.createsGroup(bob);
+      alice.says(crew, "this one makes the key");
       String before = new Chatters.Events(bob.chat).ready.cursor();
       alice.says(bob.dialog, "first");
       alice.says(crew, "second");

@@ -8,6 +8,7 @@ import dev.parley.client.Content;
 import dev.parley.client.Draft;
 import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
+import dev.parley.client.WriteConcern;
 import dev.parley.client.chat.Chatters.User;
 import dev.parley.client.conversation.Reactions;
 import dev.parley.client.e2ee.Protection;
@@ -42,7 +43,9 @@ class ReactionFloodAttackTest {
       User mallory = chatters.user();
       Recipient crew = alice.createsGroup(mallory);
       Hash typo = alice.says(crew, "teh plan");
-      Hash target = alice.says(crew, "target");
+      // The flood is plain, and so counts only for a plain text.
+      Outgoing plain = Outgoing.of("target").unencrypted().withConcern(WriteConcern.COMMITTED);
+      Hash target = await(alice.chat.send(crew, plain)).receipt().key();
       await(alice.chat.edit(crew, typo, "the plan", Markup.NONE));
       long start = chatters.clock.millis();
       Author author = new Author(mallory.key, SigningString.PLAIN, chatters.node.peerId());

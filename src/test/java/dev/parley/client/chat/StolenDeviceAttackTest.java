@@ -150,6 +150,7 @@ class StolenDeviceAttackTest {
     await(ben.block(dora.address()));
     lockOut();
     await(next.send(peer(ben), "it is me again"));
+    await(ben.encrypted().readKeyChanges());
 
     assertThat(await(ben.conversations(InboxFilter.ALL, 10, null)).page().conversations())
         .isEmpty();

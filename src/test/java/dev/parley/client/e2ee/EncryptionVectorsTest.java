@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.parley.client.cipher.PaddedContent;
 import dev.parley.base.Malformed;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
 import dev.parley.client.RecordJson;
+import dev.parley.client.cipher.PaddedContent;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;

@@ -3,8 +3,6 @@ package dev.parley.client.e2ee;
 import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.parley.client.cipher.ByteWriter;
-import dev.parley.client.cipher.ByteReader;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Change;
 import dev.parley.client.Draft;
@@ -12,6 +10,8 @@ import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;

@@ -4,11 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.parley.client.cipher.ByteWriter;
 import dev.parley.TestSize;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;

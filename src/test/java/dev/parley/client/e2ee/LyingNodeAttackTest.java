@@ -230,7 +230,18 @@ class LyingNodeAttackTest {
   @Test
   void a_removal_that_a_cursor_has_skipped_is_found_at_an_honest_node() {
     Hash group = group();
-    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER)); String add = await(alice.client().plain().groups().history(group, GroupClient.History.NONE)).heads().get(0).toString(); removeOnAnotherDevice(group, mallory); node.change( "/groups/" + group + "/ops", page -> { JsonArray ops = page.getJsonArray("ops"); ops.remove(ops.size() - 1);
+    await(alice.client().plain().groups().add(group, mallory.address(), Role.MEMBER));
+    String add =
+        await(alice.client().plain().groups().history(group, GroupClient.History.NONE))
+            .heads()
+            .get(0)
+            .toString();
+    removeOnAnotherDevice(group, mallory);
+    node.change(
+        "/groups/" + group + "/ops",
+        page -> {
+          JsonArray ops = page.getJsonArray("ops");
+          ops.remove(ops.size() - 1);
           return page.put("heads", new JsonArray().add(add));
         });
     assertThat(members(group)).contains(mallory.address());
