@@ -137,6 +137,7 @@ class LayersTest {
             "client",
             "client.network",
             "client.conversation",
+            "client.cipher",
             "client.e2ee",
             "client.devices",
             "client.files",

@@ -13,6 +13,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Receipt;
 import dev.parley.client.Recipient;
 import dev.parley.client.WriteConcern;
+import dev.parley.client.cipher.PaddedContent;
 import dev.parley.client.network.KeyChanges;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;

@@ -10,6 +10,8 @@ import dev.parley.client.Markup;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.cipher.ByteReader;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.LinkClient;
 import dev.parley.client.network.NetworkClient;

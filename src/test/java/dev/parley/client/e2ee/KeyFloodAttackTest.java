@@ -8,6 +8,7 @@ import dev.parley.TestSize;
 import dev.parley.client.ApiNode;
 import dev.parley.client.Draft;
 import dev.parley.client.IdentityBlob;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Hash;

@@ -12,6 +12,7 @@ import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatClient;
 import dev.parley.client.chat.ChatStorage;
+import dev.parley.client.cipher.ByteWriter;
 import dev.parley.client.history.LocalHistory;
 import dev.parley.client.network.Club;
 import dev.parley.client.network.NetworkClient;
