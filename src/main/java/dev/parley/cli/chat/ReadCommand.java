@@ -1,5 +1,7 @@
 package dev.parley.cli.chat;
 
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatPage;
 import dev.parley.client.history.Answer;
@@ -47,12 +49,20 @@ final class ReadCommand extends Command implements Runnable {
         format.dated(page, peerRead, ids.get()).forEach(out()::println);
       }
       if (!answer.isLocal()) {
-        NewKeysCommand.notices(link, with.get()).forEach(err()::println);
-      }
-      if (page.next() != null) {
+        NewKeysCommand.notices(link, with.get()).forEach(err()::println); explainOwnKeys(link, page); } if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
       out().flush();
     }
   }
+
+
+  /** No other member can help a device that lacks the user's own secret. */
+  private void explainOwnKeys(BlockingClient link, ChatPage page) {
+    if (page.all().stream().anyMatch(one -> one.protection() instanceof Protection.Unreadable)
+        && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
+      err().println(EncryptionFormat.of(status));
+    }
+  }
+
 }

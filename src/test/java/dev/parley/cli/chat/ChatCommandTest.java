@@ -254,7 +254,7 @@ class ChatCommandTest {
     String privateKey = shell().run("key", "export", "--private-key", "--key", file("alice")).out();
     shell().input(privateKey).run("key", "import", "--light", "--key", file("phone"));
     assertThat(as("phone", "keys").out()).contains("on another device");
-    assertThat(as("phone", "read", bob).out()).contains("this device does not have");
+    assertThat(as("phone", "read", bob).err()).contains("parley chat keys enter");
     Result refused = as("phone", "send", bob, "hi");
     assertThat(refused.err()).contains("parley chat keys enter").hasLineCount(1);
 
@@ -299,7 +299,7 @@ class ChatCommandTest {
   }
 
   @Test
-  void messages_from_before_joining_are_one_line_and_not_unread() {
+  void messages_from_before_joining_are_neither_shown_nor_unread() {
     String group = as("alice", "group", "create", "Tea").out().strip();
     as("alice", "send", group, "one");
     as("alice", "send", group, "two");
@@ -307,13 +307,8 @@ class ChatCommandTest {
     as("alice", "send", group, "welcome");
 
     assertThat(as("bob", "inbox").out()).contains(" 1 unread");
-    List<String> lines = as("bob", "read", group).lines();
-    assertThat(lines).hasSize(2);
-    assertThat(lines.get(0)).isEqualTo("-- 2 messages from before you joined");
-    assertThat(lines.get(1)).endsWith("> welcome");
-    assertThat(as("bob", "read", group, "--limit", "2").out()).startsWith("-- At least 1 message ");
-    assertThat(as("bob", "read", group, "--json").lines()).hasSize(3);
-  }
+    assertThat(as("bob", "read", group).out()).hasLineCount(1).endsWith("> welcome\n");
+}
 
   @Test
   void both_see_the_same_safety_number() {
@@ -527,10 +522,7 @@ class ChatCommandTest {
 
   @Test
   void a_new_member_reads_what_was_written_while_history_was_on() {
-    String group = as("alice", "group", "create", "Tea", "--history").out().strip();
-    as("alice", "send", group, "for all");
-    assertThat(as("alice", "group", "history", group, "off").code()).isZero();
-    as("alice", "send", group, "not for later");
+    String group = as("alice", "group", "create", "Tea", "--history").out().strip(); as("alice", "send", group, "for all"); assertThat(as("alice", "group", "history", group, "off").code()).isZero(); as("alice", "send", group, "not for later"); as("alice", "group", "history", group, "on");
     as("alice", "group", "add", group, bob);
 
     assertThat(as("bob", "read", group).out())
@@ -542,11 +534,11 @@ class ChatCommandTest {
   void a_command_asks_for_missing_keys_and_that_of_another_member_answers() {
     String carol = key("carol");
     String group = as("alice", "group", "create", "Tea", bob, carol).out().strip();
-    as("alice", "send", group, "before Carol had a key");
+    as("bob", "send", group, "so it is no request for Bob"); as("alice", "send", group, "before Carol had a key"); as("carol", "send", group, "nor for Carol");
 
     Result waiting = as("carol", "read", group);
     assertThat(waiting.out()).contains("Waiting for another member to come online");
-    assertThat(waiting.err()).contains("Asked for missing keys");
+    assertThat(waiting.err()).contains("Asked for missing keys in " + group);
     as("bob", "read", group);
 
     assertThat(as("carol", "read", group).out()).contains("> before Carol had a key");

@@ -132,8 +132,8 @@ class LiveChangesTest {
         });
     await().until(model::idle);
     List<ChatMessage> read = bob.reads(alice.dialog);
-    assertThat(read).extracting(ChatMessage::text).containsExactly("", "", "the plan");
-    assertThat(read.get(2).reactions().counts()).hasSize(1);
+    assertThat(read).extracting(ChatMessage::text).containsExactly("", "the plan");
+    assertThat(read.get(1).reactions().counts()).hasSize(1);
   }
 
   @Test
