@@ -99,6 +99,8 @@ class KeyCostsTest {
         CompletableFuture.runAsync(() -> newcomers.forEach(one -> one.joins(link)));
     IntStream.range(0, newcomers.size()).forEach(i -> writers.get(i % 2).send(group, "text " + i));
     await(joins, Wait.LONG);
+    // Whoever saw nothing but key requests when joining asks when reading further back.
+    newcomers.forEach(one -> one.visits(group));
     writers.get(0).visits(group);
 
     assertThat(writers.get(0).keyIds(group)).hasSize(1);
