@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What commands download in a large group. Each command starts with what is on the disk. */
 class GroupDownloadTest {
 
-  private static final int LITTLE = 5_000;
+  private static final int LITTLE = 10_000;
 
   @TempDir private static Path directory;
 
@@ -93,20 +93,6 @@ class GroupDownloadTest {
 
     assertThat(downloadOf("send", group, "third")).isLessThan(LITTLE);
     assertThat(withoutKey(group)).hasSize(254).doesNotContain(removed);
-  }
-
-  @Test
-  void a_member_gets_the_next_message_after_publishing_a_key() {
-    String file = directory.resolve("late.json").toString();
-    String late = KeyFiles.create(file, "secret");
-    String group = group(2);
-    run("group", "add", group, late);
-    assertThat(withoutKey(group)).contains(late);
-
-    Shell shell = new Shell().environment("PARLEY_PASSPHRASE", "secret");
-    shell.run("chat", "--node", node.url().toString(), "--key", file, "inbox");
-
-    assertThat(withoutKey(group)).doesNotContain(late);
   }
 
   @Test

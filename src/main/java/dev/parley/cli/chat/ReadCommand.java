@@ -1,9 +1,9 @@
 package dev.parley.cli.chat;
 
-import dev.parley.client.e2ee.KeyStatus;
-import dev.parley.client.e2ee.Protection;
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.Argument;
@@ -49,13 +49,15 @@ final class ReadCommand extends Command implements Runnable {
         format.dated(page, peerRead, ids.get()).forEach(out()::println);
       }
       if (!answer.isLocal()) {
-        NewKeysCommand.notices(link, with.get()).forEach(err()::println); explainOwnKeys(link, page); } if (page.next() != null) {
+        NewKeysCommand.notices(link, with.get()).forEach(err()::println);
+        explainOwnKeys(link, page);
+      }
+      if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
       out().flush();
     }
   }
-
 
   /** No other member can help a device that lacks the user's own secret. */
   private void explainOwnKeys(BlockingClient link, ChatPage page) {
@@ -64,5 +66,4 @@ final class ReadCommand extends Command implements Runnable {
       err().println(EncryptionFormat.of(status));
     }
   }
-
 }

@@ -120,7 +120,9 @@ class ChangeCommandsTest {
 
     ok("alice", "delete", bob, id, send("alice", bob, "more tea"));
     assertThat(ok("alice", "search", "tea").out()).isEmpty();
-    assertThat(ok("bob", "read", alice).lines()).as("only the message that Bob had stored leaves a line").hasSize(1)
+    assertThat(ok("bob", "read", alice).lines())
+        .as("only the message that Bob had stored leaves a line")
+        .hasSize(1)
         .allMatch(line -> line.endsWith("> [deleted]"));
     assertThat(last("bob", alice).getString("deleted_by")).isEqualTo(alice);
     assertThat(ok("bob", "inbox").out()).contains("[deleted]").doesNotContain("tea");

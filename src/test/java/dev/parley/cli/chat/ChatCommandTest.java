@@ -308,7 +308,7 @@ class ChatCommandTest {
 
     assertThat(as("bob", "inbox").out()).contains(" 1 unread");
     assertThat(as("bob", "read", group).out()).hasLineCount(1).endsWith("> welcome\n");
-}
+  }
 
   @Test
   void both_see_the_same_safety_number() {
@@ -522,7 +522,11 @@ class ChatCommandTest {
 
   @Test
   void a_new_member_reads_what_was_written_while_history_was_on() {
-    String group = as("alice", "group", "create", "Tea", "--history").out().strip(); as("alice", "send", group, "for all"); assertThat(as("alice", "group", "history", group, "off").code()).isZero(); as("alice", "send", group, "not for later"); as("alice", "group", "history", group, "on");
+    String group = as("alice", "group", "create", "Tea", "--history").out().strip();
+    as("alice", "send", group, "for all");
+    assertThat(as("alice", "group", "history", group, "off").code()).isZero();
+    as("alice", "send", group, "not for later");
+    as("alice", "group", "history", group, "on");
     as("alice", "group", "add", group, bob);
 
     assertThat(as("bob", "read", group).out())
@@ -534,7 +538,9 @@ class ChatCommandTest {
   void a_command_asks_for_missing_keys_and_that_of_another_member_answers() {
     String carol = key("carol");
     String group = as("alice", "group", "create", "Tea", bob, carol).out().strip();
-    as("bob", "send", group, "so it is no request for Bob"); as("alice", "send", group, "before Carol had a key"); as("carol", "send", group, "nor for Carol");
+    as("bob", "send", group, "so it is no request for Bob");
+    as("alice", "send", group, "before Carol had a key");
+    as("carol", "send", group, "nor for Carol");
 
     Result waiting = as("carol", "read", group);
     assertThat(waiting.out()).contains("Waiting for another member to come online");
