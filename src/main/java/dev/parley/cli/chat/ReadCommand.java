@@ -2,6 +2,8 @@ package dev.parley.cli.chat;
 
 import dev.parley.client.Recipient;
 import dev.parley.client.chat.ChatPage;
+import dev.parley.client.e2ee.KeyStatus;
+import dev.parley.client.e2ee.Protection;
 import dev.parley.client.history.Answer;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.shell.Argument;
@@ -48,11 +50,20 @@ final class ReadCommand extends Command implements Runnable {
       }
       if (!answer.isLocal()) {
         NewKeysCommand.notices(link, with.get()).forEach(err()::println);
+        explainOwnKeys(link, page);
       }
       if (page.next() != null) {
         err().println("There are earlier ones: --after " + Printable.of(page.next()));
       }
       out().flush();
+    }
+  }
+
+  /** No other member can help a device that lacks the user's own secret. */
+  private void explainOwnKeys(BlockingClient link, ChatPage page) {
+    if (page.all().stream().anyMatch(one -> one.protection() instanceof Protection.Unreadable)
+        && link.await(link.encrypted().keys().status()) instanceof KeyStatus.Elsewhere status) {
+      err().println(EncryptionFormat.of(status));
     }
   }
 }
