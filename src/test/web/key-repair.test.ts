@@ -1,6 +1,6 @@
 /** Messages open without a tap, whatever was lost on the way. */
 import assert from 'node:assert/strict';
-import { after, describe, test } from 'node:test';
+import { after, before, describe, test } from 'node:test';
 import { concat, hex, utf8 } from 'engine/bytes';
 import { newKey } from 'engine/e2ee/chat-key';
 import { encodeGrant, GRANT } from 'engine/e2ee/grant';
@@ -13,6 +13,7 @@ import { env, random } from './environment';
 import {
   admin,
   allRecords,
+  type Author,
   AUTHORS,
   colleague,
   groupAt,
@@ -54,8 +55,9 @@ async function grantBadly(from: Writer, chat: ChatId, good: string, bad: string)
 }
 
 for (const [client, newAuthor] of Object.entries(AUTHORS))
-  describe(`what the ${client} writes opens`, async () => {
-    const ada = await newAuthor();
+  describe(`what the ${client} writes opens`, () => {
+    let ada: Author;
+    before(async () => void (ada = await newAuthor()));
 
     test('for a member whose identity came late', async () => {
       const mara = await colleague('Mara');

@@ -1,6 +1,6 @@
 /** What stays closed for somebody who has all records of the node, and all keys that they ever had. */
 import assert from 'node:assert/strict';
-import { after, describe, test } from 'node:test';
+import { after, before, describe, test } from 'node:test';
 import { utf8 } from 'engine/bytes';
 import { groupAudience } from 'engine/e2ee/audience';
 import { newKey } from 'engine/e2ee/chat-key';
@@ -17,6 +17,7 @@ import { env, random } from './environment';
 import {
   admin,
   allRecords,
+  type Author,
   AUTHORS,
   colleague,
   groupAt,
@@ -37,8 +38,9 @@ import { idle, until } from './wait.mjs';
 after(closeAll);
 
 for (const [client, newAuthor] of Object.entries(AUTHORS))
-  describe(`what the ${client} writes stays closed`, async () => {
-    const ada = await newAuthor();
+  describe(`what the ${client} writes stays closed`, () => {
+    let ada: Author;
+    before(async () => void (ada = await newAuthor()));
 
     for (const history of [false, true]) {
       const club = (...others: string[]) => admin.groups.create('group', 'Club', [ada.address, ...others], history);

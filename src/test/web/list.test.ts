@@ -105,7 +105,7 @@ describe('the list of conversations', () => {
       assert.ok(calls(name)! >= least && calls(name)! <= least + shared, `${calls(name)} calls of ${name}`);
     const grants = 2 * dialogs;
     assertAbout('isSignedBy', 2 * dialogs + grants + dialogs * messages + own);
-    assert.equal(calls('openBox'), grants);
+    assert.equal(calls('grantInfo'), grants);
     assert.ok(listUpdates <= prefetched + 3, `${listUpdates} updates`);
   });
 
