@@ -206,7 +206,7 @@ describe('the list of conversations', () => {
 
   test('shows a new reader of a channel its newest message', async () => {
     const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-    const id = await ada.groups.create('channel', 'Node news', []);
+    const id = await ada.groups.create('channel', 'Node news', [], true);
     await ada.open(id);
     const chat = ada.opened.value!;
     await chat.send({ text: 'Before Ben came' });
