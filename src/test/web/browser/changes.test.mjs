@@ -145,7 +145,8 @@ test('browsers and a terminal react, edit, delete, mention, format, forward and 
       .sort(),
     ['At seven', 'It is *dock 2*, by the crane', 'Ten minutes'],
   );
-  assert.equal(read.filter(one => one.deleted_by).length, 2);
+  // The node has erased the deleted messages before the terminal came for them.
+  assert.doesNotMatch(JSON.stringify(read), /Wrong chat|Never mind/);
   assert.ok(!read.some(one => one.missing_before));
 
   // The terminal deletes, and everybody forwards.

@@ -5,6 +5,8 @@ import { Tabs } from '../browser/tabs';
 import { unhex } from '../bytes';
 import { isUnread, mutedUntil } from '../chat-state';
 import { newChat, withMembership } from '../chats';
+import { targetsOf } from '../content';
+import type { Posted } from '../conversation/posted';
 import { GrantReader } from '../e2ee/grant-reader';
 import { KeyStore } from '../e2ee/key-store';
 import { Opener } from '../e2ee/opener';
@@ -175,7 +177,7 @@ export class NewsReader {
       all = await reader.reopen(chat, all);
     }
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
-    require(fetched !== undefined, 'the message');
+    if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
     // The page may know of a delete that the node leaves out.
     const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
     const message = stored && !stored.closed ? stored : fetched;
@@ -192,5 +194,14 @@ export class NewsReader {
       content: contentOf(message, view, { isSelf: user => isOwn(session, user), person: user => people.show(user) }),
       ...(view.disappearsAt !== undefined && { disappears: view.disappearsAt }),
     };
+  }
+
+  /** The node has only the delete of a message that its author has erased. Fails without one. */
+  private async erasedAmong(messages: readonly Posted[], id: MessageId): Promise<News['message'] | undefined> {
+    const erasure = messages.find(({ isErasure, content }) => isErasure && targetsOf(content).includes(id));
+    require(erasure !== undefined, 'the message');
+    if (this.people.isBlocked(erasure.author)) return undefined;
+    await this.people.askAll([erasure.author]);
+    return { id, author: this.people.show(erasure.author), content: { type: 'deleted' } };
   }
 }
