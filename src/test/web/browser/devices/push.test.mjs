@@ -161,10 +161,9 @@ test('a chat that another device mutes at another node sends no push, until the 
   assert.deepEqual(await rings(), ['Ben | An hour later', 'Cem | Not muted']);
 });
 
-test('the worker opens a message for a key that the other device has announced meanwhile', async () => {
+test('the worker opens a message whose key was granted while the page was closed', async () => {
   await moveClocks(8 * DAY);
-  const isAnnounced = one => one.request().method() === 'PUT' && one.url().endsWith('/identity');
-  await Promise.all([laptop.page.waitForResponse(isAnnounced), answered(laptop, 'PUT', a), laptop.page.reload()]);
+  await Promise.all([answered(laptop, 'PUT', a), laptop.page.reload()]);
 
   await say(ben, 'A week later');
   assert.deepEqual(await rings(), ['Ben | A week later']);
