@@ -105,7 +105,7 @@ describe('the list of conversations', () => {
       assert.ok(calls(name)! >= least && calls(name)! <= least + shared, `${calls(name)} calls of ${name}`);
     const grants = 2 * dialogs;
     assertAbout('isSignedBy', 2 * dialogs + grants + dialogs * messages + own);
-    assert.equal(calls('openBox'), grants);
+    assert.equal(calls('grantInfo'), grants);
     assert.ok(listUpdates <= prefetched + 3, `${listUpdates} updates`);
   });
 
@@ -206,7 +206,7 @@ describe('the list of conversations', () => {
 
   test('shows a new reader of a channel its newest message', async () => {
     const [ada, ben] = await Promise.all([person('Ada'), person('Ben')]);
-    const id = await ada.groups.create('channel', 'Node news', []);
+    const id = await ada.groups.create('channel', 'Node news', [], true);
     await ada.open(id);
     const chat = ada.opened.value!;
     await chat.send({ text: 'Before Ben came' });
