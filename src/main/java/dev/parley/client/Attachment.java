@@ -2,12 +2,12 @@ package dev.parley.client;
 
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
+import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.IdentityBlob.Item;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Pieces;
-import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.parley.client;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.base.VisibleCharacters;
 import dev.parley.client.media.ProfilePicture;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Limits;
-import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

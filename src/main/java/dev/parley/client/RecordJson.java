@@ -1,6 +1,7 @@
 package dev.parley.client;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.crypto.Signatures;
 import dev.parley.protocol.Address;
@@ -20,7 +21,6 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Terms;
-import dev.parley.protocol.Utf8;
 import dev.parley.protocol.signal.Signal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

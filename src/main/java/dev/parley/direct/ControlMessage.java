@@ -1,9 +1,9 @@
 package dev.parley.direct;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Signature;
-import dev.parley.protocol.Utf8;
 import io.vertx.core.buffer.Buffer;
 
 /** The control messages between two Parleys, beside text. Numbers are big endian. */

@@ -1,6 +1,7 @@
 package dev.parley.export;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
@@ -21,7 +22,6 @@ import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.Terms;
-import dev.parley.protocol.Utf8;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;

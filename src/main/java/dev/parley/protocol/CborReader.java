@@ -1,6 +1,7 @@
 package dev.parley.protocol;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import java.util.Arrays;
 
 /**

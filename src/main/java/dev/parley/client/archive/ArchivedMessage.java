@@ -1,5 +1,6 @@
 package dev.parley.client.archive;
 
+import dev.parley.base.Utf8;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.RecordJson;
@@ -12,7 +13,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Directive;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.Utf8;
 import io.vertx.core.json.JsonObject;
 import java.util.Objects;
 

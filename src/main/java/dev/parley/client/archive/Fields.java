@@ -1,6 +1,7 @@
 package dev.parley.client.archive;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.client.RecordJson;
 import dev.parley.crypto.InvalidKey;
 import dev.parley.protocol.Address;
@@ -9,7 +10,6 @@ import dev.parley.protocol.NodeId;
 import dev.parley.protocol.Signature;
 import dev.parley.protocol.Signed;
 import dev.parley.protocol.SigningString;
-import dev.parley.protocol.Utf8;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

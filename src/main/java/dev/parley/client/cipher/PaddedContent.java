@@ -1,9 +1,9 @@
 package dev.parley.client.cipher;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.client.Draft;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 
 /** The plaintext format of an encrypted message, padded with zeros to hide its exact length. */

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.client.Content;
 import dev.parley.client.ConversationPage.Conversation;
 import dev.parley.client.ConversationPage.Preview;
@@ -13,7 +14,6 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
 import dev.parley.protocol.Membership;
 import dev.parley.protocol.Message;
-import dev.parley.protocol.Utf8;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

@@ -165,8 +165,6 @@ final class Joining {
     if (failure instanceof ApiException refusal) {
       if (refusal.code().equals("not_invited")) {
         throw new LinkRefusedException(Reason.UNKNOWN, inviter(new JsonObject()));
-      } else if (refusal.code().equals("group_full")) {
-        throw new LinkRefusedException(Reason.GROUP_FULL, inviter(new JsonObject()));
       } else if (refusal.code().equals("invitation_ended")) {
         throw AnswerReader.<LinkRefusedException>read(
             refusal.problem(),

@@ -1,8 +1,8 @@
 package dev.parley.demos.bus;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.protocol.Bytes;
-import dev.parley.protocol.Utf8;
 
 /**
  * A message between Demos users, which is kept until its recipient has received it.

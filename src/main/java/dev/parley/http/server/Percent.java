@@ -1,7 +1,7 @@
 package dev.parley.http.server;
 
 import dev.parley.base.Malformed;
-import dev.parley.protocol.Utf8;
+import dev.parley.base.Utf8;
 
 /** Decodes percent-encoded text. Refuses invalid escapes. */
 final class Percent {

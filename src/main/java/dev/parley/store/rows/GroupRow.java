@@ -1,11 +1,11 @@
 package dev.parley.store.rows;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Seniority;
-import dev.parley.protocol.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

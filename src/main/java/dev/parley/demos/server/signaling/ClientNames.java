@@ -3,8 +3,8 @@ package dev.parley.demos.server.signaling;
 import static dev.parley.demos.server.signaling.ErrorType.INVALID_MESSAGE;
 
 import dev.parley.base.Malformed;
+import dev.parley.base.Utf8;
 import dev.parley.demos.server.Json;
-import dev.parley.protocol.Utf8;
 
 /** Checks client ids. */
 final class ClientNames {

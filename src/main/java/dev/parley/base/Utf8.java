@@ -1,6 +1,5 @@
-package dev.parley.protocol;
+package dev.parley.base;
 
-import dev.parley.base.Malformed;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
