@@ -18,7 +18,7 @@ interface OpsPage {
 const NOTHING: Group = { ops: [], cursor: '', withheld: false };
 const MAX_PAGES = 50;
 /** A cursor in the ops has a position for so many nodes. */
-const MAX_LISTING_NODES = 16;
+const MAX_LISTING_NODES = 15;
 
 export class Groups {
   private readonly resolved = new WeakMap<readonly Op[], { readonly state: GroupState | undefined }>();

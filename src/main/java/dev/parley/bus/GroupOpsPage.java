@@ -13,10 +13,10 @@ import java.util.List;
  */
 public record GroupOpsPage(List<Hash> heads, List<MemberOp> ops, Bytes cursor, boolean hasMore) {
 
-  /** A cursor has a position for each node that has served it, the latest first. */
-  public static final int POSITION_BYTES = 16;
+  /** A cursor has a hash, and a position for each node that has served it, the latest first. */
+  public static final int PART_BYTES = 16;
 
-  public static final int MAX_POSITIONS = 16;
+  public static final int MAX_PARTS = 16;
 
   public GroupOpsPage {
     heads = List.copyOf(heads);

@@ -235,7 +235,7 @@ public final class AnswerReader {
     String cursor = json.getString("cursor", "");
     // It is kept and sent again, perhaps to another node, which must not refuse it.
     if (!OPS_CURSOR.matcher(cursor).matches()) {
-      throw new Malformed("cursor", "must be 32 hex digits for each of up to 16 nodes");
+      throw new Malformed("cursor", "must be up to 16 parts of 32 hex digits");
     }
     return cursor;
   }

@@ -47,7 +47,7 @@ public final class GroupClient {
   private static final int PAGE = 500;
 
   /** Behind a load balancer, each of up to so many nodes lists all ops of a group once. */
-  private static final int MAX_LISTING_NODES = 16;
+  private static final int MAX_LISTING_NODES = 15;
 
   /** More ops than an honest group has; a hostile node could send pages forever. */
   private static final int MAX_OPS = 500_000;

@@ -10,15 +10,12 @@ import dev.parley.store.db.Database;
 import dev.parley.store.group.RosterTracker;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.DirectiveRows;
-import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.IndexEntry;
-import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MessageKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.rocksdb.RocksIterator;
 
 /** Checks whether the sender of a message knows what this node knows. */
 final class ConditionReads {
@@ -75,14 +72,7 @@ final class ConditionReads {
   }
 
   private boolean hasOpsAfter(Hash chat, Bytes cursor) {
-    if (cursor == null) {
-      return false;
-    }
-    try (RocksIterator rows = database.within(Column.MEMBERS)) {
-      rows.seek(GroupKeys.listed(chat, cursors.numberOf(cursor) + 1));
-      return rows.isValid()
-          && Keys.startsWith(rows.key(), GroupKeys.prefix(chat, GroupKeys.LISTED));
-    }
+    return cursor != null && cursors.isBehind(chat, cursor);
   }
 
   private boolean hasNewer(Conditions.Known known) {

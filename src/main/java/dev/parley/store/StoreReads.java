@@ -79,7 +79,7 @@ public final class StoreReads {
   private final StorageReads storage;
   private final NotificationReads notifications;
   private final ConditionReads conditions;
-  private final OpCursors opCursors = new OpCursors();
+  private final OpCursors opCursors;
 
   StoreReads(
       Database database,
@@ -104,6 +104,7 @@ public final class StoreReads {
     positions = new ReadPositions(database);
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
+    opCursors = new OpCursors(database);
     conditions = new ConditionReads(database, roster, opCursors, this::identity);
     files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
@@ -302,6 +303,6 @@ public final class StoreReads {
         last = GroupKeys.numberOf(rows.key());
       }
     }
-    return new GroupOpsPage(group.heads(), page, opCursors.after(last, asked.after()), false);
+    return new GroupOpsPage(group.heads(), page, opCursors.atEnd(chat, last, asked.after()), false);
   }
 }

@@ -103,7 +103,7 @@ public final class GroupsApi {
     Hash chat = call.chatParameter();
     QueryParameters query = call.query();
     Address user = call.credentials().user();
-    Bytes after = query.cursor("after", GroupOpsPage.POSITION_BYTES, GroupOpsPage.MAX_POSITIONS);
+    Bytes after = query.cursor("after", GroupOpsPage.PART_BYTES, GroupOpsPage.MAX_PARTS);
     call.then(
         reader.ops(new Query.GroupOps(user, chat, query.limit(), after)),
         page -> call.answer(200, json(page)));

@@ -104,6 +104,6 @@ public record MessageBody(
 
   private static Bytes cursor(JsonReader in, String field) {
     return QueryParameters.parseCursor(
-        in.path(field), in.string(), GroupOpsPage.POSITION_BYTES, GroupOpsPage.MAX_POSITIONS);
+        in.path(field), in.string(), GroupOpsPage.PART_BYTES, GroupOpsPage.MAX_PARTS);
   }
 }

@@ -167,6 +167,19 @@ class DirectivesApiTest {
     assertThat(ben.sendIf(ben.message(ada.address(), NONE), believed).status()).isEqualTo(202);
   }
 
+  @Test
+  void the_cursor_of_another_node_holds_while_this_one_has_the_same_ops() {
+    Hash group = ada.found(GROUP, Terms.NONE, ben);
+    String hash = opsCursor(group).substring(0, 32);
+    JsonObject believed = JsonObject.of("ops", hash + "0123456789abcdef0000000000000009");
+    assertThat(ben.sendIf(ben.message(group, GROUP, NONE), believed).status()).isEqualTo(202);
+
+    ada.ops(group, ada.add(group, GROUP, cem.address(), Role.MEMBER));
+
+    assertThat(changed(ben.sendIf(ben.message(group, GROUP, NONE), believed)))
+        .containsExactly("ops");
+  }
+
   private String opsCursor(Hash group) {
     return ben.get("/groups/" + group + "/ops").json().getString("cursor");
   }

@@ -206,7 +206,8 @@ class GroupsApiTest {
     makeGroup(GROUP);
     String path = "/groups/" + chat + "/ops?after=";
 
-    assertThat(bob.get(path + "0123456789abcdef0000000000000002").json().getJsonArray("ops"))
+    String hash = "00".repeat(16);
+    assertThat(bob.get(path + hash + "0123456789abcdef0000000000000002").json().getJsonArray("ops"))
         .hasSize(2);
     refused(bob.get(path + "2"), 400, "validation");
   }
