@@ -7,6 +7,7 @@ import { dialogAudience, groupAudience } from 'engine/e2ee/audience';
 import { keyId, newKey, parseKey, selfKey } from 'engine/e2ee/chat-key';
 import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/e2ee/grant';
 import { publicKeyOf, sealBox, suite } from 'engine/e2ee/hpke';
+import { idsInTurn } from 'engine/e2ee/key-asker';
 import { encodeKeyRequest, parseKeyRequest } from 'engine/e2ee/key-request';
 import { isUsable, privateKeyOf } from 'engine/e2ee/keys';
 import { safetyNumber } from 'engine/e2ee/safety';
@@ -172,6 +173,14 @@ test('key requests are read and written', () => {
     assert.deepEqual(parseKeyRequest(unhex(control)), { answers, keyIds });
   }
   for (const control of examples.not_requests) assert.equal(parseKeyRequest(unhex(control)), undefined);
+});
+
+test('made-up key ids of one author crowd no other out of a request', () => {
+  const junk = Array.from({ length: 100 }, (_, i) => ({ author: 'eve', keyId: `junk ${i}` }));
+
+  const ids = idsInTurn([...junk, { author: 'ada', keyId: 'real' }]);
+
+  assert.deepEqual([ids.length, ...ids.slice(0, 3)], [64, 'junk 0', 'real', 'junk 1']);
 });
 
 test('safety numbers match the published ones', () => {

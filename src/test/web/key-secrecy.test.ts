@@ -206,6 +206,21 @@ test('a newcomer gets the edits and reactions of shared texts, and not those of 
   assert.deepEqual(await readableBy(mara, id), ['shared', 'shared, edited', '👍']);
 });
 
+test('a newcomer gets no edit of a shared text that was made while the history was off', async () => {
+  const [id, mara] = [await admin.groups.create('group', 'Club', [], true), await rogue('Mara')];
+  const chat = await openGroup(admin, id);
+  await say(chat, 'shared');
+  await admin.groups.setHistory(id, false);
+  await chat.edit(chat.messages.value.find(({ content }) => content.type === 'text')!.id, { text: 'the door code' });
+  await until(async () => (await allRecords(id)).length === 2, 'the edit');
+  await admin.groups.setHistory(id, true);
+
+  await admin.groups.add(id, [mara.address]);
+
+  await idle(admin);
+  assert.deepEqual(await readableBy(mara, id), ['shared']);
+});
+
 async function rosterChanges(): Promise<KeyChanges> {
   const api = await apiOf(admin, node);
   const { id } = await api.get<{ id: string }>('/network');

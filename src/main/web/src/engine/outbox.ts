@@ -263,10 +263,11 @@ export class Outbox {
     return type === TEXT ? timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
   }
 
-  /** Later members may read the texts that stay while the history is on, and the changes of such texts. */
+  /** Later members may read what is written while the history is on: the texts that stay, and their changes. */
   private sharingOf(chat: Chat, outgoing: Outgoing, targets: readonly Message[]): Sharing {
     if (outgoing.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
-    return () => !chat.peer && targets.some(({ shared }) => shared);
+    // Whoever may read a text must learn of its delete, even if the history is off now.
+    return ({ history }) => (history || outgoing.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
   }
 
   /** When the last of some texts disappears; undefined if one stays. */

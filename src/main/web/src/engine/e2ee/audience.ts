@@ -1,7 +1,7 @@
 /** Who reads a chat now, and the hash of that to which a chat key is bound. Everything here is pure. */
 import type { Address } from '../../model';
 import { concat, hex, sized, unhex } from '../bytes';
-import { type GroupState, membersOf, type Op } from '../group';
+import { type GroupState, membersOf } from '../group';
 import { hash } from '../records';
 import type { KeyChanges } from '../succession/rules';
 
@@ -37,12 +37,13 @@ export function dialogAudience(publicKeys: ReadonlyMap<Address, Uint8Array | und
 }
 
 /**
- * The heads cover all that admins have done. No head follows a member's leave or an op of the roster, so those are
- * named one by one, the newest first.
+ * The heads cover all that admins have done. No head need follow a leave, a step down or an op of the roster, so
+ * those are named one by one, the newest first.
  */
 export function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[] {
-  const isLeave = ({ op, author, target }: Op): boolean => op === 'remove' && author === target;
-  const leaves = group.memberships.flatMap(({ endedBy }) => (endedBy && isLeave(endedBy) ? endedBy : []));
+  const leaves = group.memberships.flatMap(({ endedBy }) =>
+    endedBy && endedBy.author === endedBy.target ? endedBy : [],
+  );
   const ops = [...leaves, ...(roster?.removals ?? [])].sort((a, b) => b.ts - a.ts || (a.op_id < b.op_id ? 1 : -1));
   return [...new Set([...group.heads, ...ops.map(({ op_id }) => op_id)])];
 }

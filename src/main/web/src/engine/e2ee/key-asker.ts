@@ -1,5 +1,5 @@
 /** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
-import type { ChatId, Time } from '../../model';
+import type { Address, ChatId, Time } from '../../model';
 import { isDeleted } from '../chat-state';
 import { isForOthers, mayRespond, NOW } from '../conversation/chat-facts';
 import { postMessage, signMessage } from '../messages/post';
@@ -10,12 +10,24 @@ import { isFormerDialog } from '../succession/successors';
 import type { User } from '../user';
 import { encodeKeyRequest, KEY_REQUEST, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from './key-request';
 import { NO_REQUESTS } from './standing-requests';
+import type { Waiting } from './undecrypted';
 
 /** A grant and its message can overtake each other between nodes. */
 const PATIENCE_MS = 5_000;
 const REQUEST_EVERY_MS = 60_000;
 /** Somebody who has just joined has no grants to wait for. */
 const NEWCOMER_MS = 60_000;
+
+/** Each author's newest key, then each author's next, and so on: one member's made-up ids crowd out no others. */
+export function idsInTurn(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'>[]): string[] {
+  const byAuthor = new Map<Address, Set<string>>();
+  const ranked = newestFirst.map(({ author, keyId }) => {
+    const ids = byAuthor.get(author) ?? new Set();
+    byAuthor.set(author, ids.add(keyId));
+    return { keyId, rank: ids.size };
+  });
+  return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ keyId }) => keyId))].slice(0, MAX_REQUESTED_KEYS);
+}
 
 export class KeyAsker {
   /** Since when keys are missing in each chat. */
@@ -42,7 +54,7 @@ export class KeyAsker {
     return undefined;
   }
 
-  /** The ids of the keys that the user should have and lacks, those of the newest messages first. */
+  /** The ids of the keys that the user should have and lacks. */
   private async missingIn(chat: Chat): Promise<string[]> {
     const { session, history, messages } = this.user;
     const waiting = await history.undecrypted.of(chat.id);
@@ -51,7 +63,7 @@ export class KeyAsker {
     const wanted = waiting
       .filter(one => (one.until ?? Infinity) > now && !isForOthers(facts, one) && !isDeleted(chat, one))
       .sort((a, b) => compareHlc(b.hlc, a.hlc));
-    return [...new Set(wanted.map(({ keyId }) => keyId))].slice(0, MAX_REQUESTED_KEYS);
+    return idsInTurn(wanted);
   }
 
   private async ask(chat: Chat, keyIds: string[], requests: KeyRequests): Promise<number | undefined> {

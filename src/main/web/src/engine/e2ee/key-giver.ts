@@ -3,7 +3,7 @@ import type { Address, ChatId, Time } from '../../model';
 import { Cache } from '../cache';
 import { tolerate } from '../errors';
 import { expiryMs } from '../network/state';
-import { compareHlc, identityDigest, pathOf, timeOf } from '../records';
+import { compareHlc, pathOf, timeOf } from '../records';
 import type { ChatAddress, StandingRequest } from '../store/documents';
 import type { User } from '../user';
 import { isHlc, type WireMessage } from '../wire';
@@ -23,7 +23,7 @@ export class KeyGiver {
   private readonly turns = new Cache<string, Time>(10_000);
   /** The requests since whose arrival it has fetched the ops. */
   private readonly refreshedFor = new Cache<string, true>(10_000);
-  /** When it gave which keys, by chat, reader and the reader's identity. */
+  /** When it gave which keys, by chat and reader. A reader's first new public key starts that again. */
   private readonly given = new Cache<string, Map<string, Time>>(10_000);
 
   constructor(private readonly user: User) {}
@@ -94,15 +94,21 @@ export class KeyGiver {
     });
   }
 
-  /** How many others have answered a request, by the node's word. A wrong number only makes the asker ask again. */
+  /** How many other readers have answered a request, by the node's word. A wrong number only makes the asker ask again. */
   private async answersTo(chat: ChatAddress, { author: asker, hlc: asked, answers }: StandingRequest): Promise<number> {
     const { api, self } = this.user.session;
     const limit = 4 * Math.min(answers, MAX_ANSWERS);
     const { messages } = await api.get<{ messages: WireMessage[] }>(
       `${pathOf(chat)}/messages?to=${asker}&from_ts=${timeOf(asked)}&limit=${limit}`,
     );
+    const { readers } = await this.user.audiences.of(chat);
     const isAnswer = ({ msg_type, to, hlc, author }: WireMessage): boolean =>
-      msg_type === GRANT && to?.length === 1 && author !== self && isHlc(hlc) && compareHlc(hlc, asked) > 0;
+      msg_type === GRANT &&
+      to?.length === 1 &&
+      author !== self &&
+      readers.has(author) &&
+      isHlc(hlc) &&
+      compareHlc(hlc, asked) > 0;
     return new Set(messages.filter(isAnswer).map(({ author }) => author)).size;
   }
 
@@ -124,7 +130,7 @@ export class KeyGiver {
     const person = await people.ask(to, 0);
     if (!person || !audiences.publicKeyOf(to)) return;
     const audience = await audiences.of(chat);
-    const given = this.given.of(`${chat.id} ${to} ${identityDigest(person)}`, () => new Map());
+    const given = this.given.of(`${chat.id} ${to} ${person.keyChanged !== undefined}`, () => new Map());
     const isDue = ({ id }: HeldKey): boolean => session.env.now() - (given.get(id) ?? -Infinity) >= GIVE_EVERY_MS;
     const allowed = await this.allowed(chat.id, keys.filter(isDue), to, audience);
     // The reader opens the newest grant first, so that gets the newest keys.

@@ -186,18 +186,7 @@ final class KeyGiver {
   }
 
   private Future<Void> answerOne(Recipient chat, Standing one) {
-    MessageFilter since =
-        MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
-    return client
-        .messages(chat, since)
-        .map(
-            page ->
-                page.messages().stream()
-                    .filter(grant -> isAnswer(grant, one.asker, one.hlc))
-                    .map(Message::author)
-                    .filter(author -> !author.equals(client.address()))
-                    .distinct()
-                    .count())
+    return answersTo(chat, one)
         .compose(
             answers ->
                 answers >= one.request.answers()
@@ -213,6 +202,27 @@ final class KeyGiver {
                                 ring -> ring.answered.merge(one.asker, one.hlc, Math::max)))
                     : Future.succeededFuture())
         .mapEmpty();
+  }
+
+  /** How many other readers have answered a request. */
+  private Future<Long> answersTo(Recipient chat, Standing one) {
+    MessageFilter since =
+        MessageFilter.since(Long.toString(one.hlc), KeyRequest.MAX_ANSWERS).addressedTo(one.asker);
+    return audiences
+        .forReading(chat)
+        .compose(
+            audience ->
+                client
+                    .messages(chat, since)
+                    .map(
+                        page ->
+                            page.messages().stream()
+                                .filter(grant -> isAnswer(grant, one.asker, one.hlc))
+                                .map(Message::author)
+                                .filter(author -> !author.equals(client.address()))
+                                .filter(audience.readers()::contains)
+                                .distinct()
+                                .count()));
   }
 
   /** Grants all that a user may get. Returns false if the user has no public key yet. */

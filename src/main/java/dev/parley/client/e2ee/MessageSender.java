@@ -121,10 +121,14 @@ final class MessageSender {
       return draft;
     }
 
+    /** Whoever may read a text must learn of its delete, even if history is off now. */
     private boolean isShared(Draft content, Audience audience) {
-      return Content.Type.of(content.type()).isChange()
-          ? delivery.isTargetShared() && audience.sharedState() != null
-          : audience.hasHistory() && content.directive().until() == 0;
+      Content.Type type = Content.Type.of(content.type());
+      if (type == Content.Type.DELETE) {
+        return delivery.isTargetShared() && audience.sharedState() != null;
+      }
+      return audience.hasHistory()
+          && (type.isChange() ? delivery.isTargetShared() : content.directive().until() == 0);
     }
 
     private Future<Receipt> post(Audiences.Destination to, Draft content, StoredKey stored) {

@@ -30,12 +30,13 @@ final class Removals {
   private Removals() {}
 
   /**
-   * The heads, which stand for all ops of admins. Then the leaves and the roster's, newest first.
+   * The heads, which stand for all ops of admins. Then, newest first, those by which somebody has
+   * left or stepped down, and the roster's.
    */
   static List<Hash> of(List<MemberOp> ops, GroupState state, Roster roster) {
     Stream<Hash> others =
         Stream.concat(
-                firstRevokers(ops, state).stream().filter(MemberOp::isLeave),
+                firstRevokers(ops, state).stream().filter(op -> op.author().equals(op.target())),
                 roster.removals().stream())
             .sorted(OLDEST_FIRST.reversed())
             .map(MemberOp::key);

@@ -220,6 +220,22 @@ class FormerMemberAttackTest {
   }
 
   @Test
+  void as_a_newcomer_he_gets_no_edit_of_a_shared_text_that_was_made_while_history_was_off() {
+    ChatClient writer =
+        ChatClient.of(ada.client().plain(), ChatStorage.inMemory().withKeys(ada.store()));
+    Hash group = ada.createsGroup(true, ben);
+    Recipient to = new Recipient.Group(group);
+    Hash shared = await(writer.send(to, "shared")).receipt().key();
+    await(writer.setHistory(group, false));
+    await(writer.edit(to, shared, "the door code", Markup.NONE));
+    await(writer.setHistory(group, true));
+
+    await(writer.groups().add(group, xaver.address(), Role.MEMBER));
+
+    assertThat(xaver.canOpen(group, ada)).containsExactly("shared");
+  }
+
+  @Test
   void copying_a_message_into_a_group_of_his_own_gets_him_no_key_of_the_other() {
     Hash secret = ada.createsGroup(true, ben);
     Hash own = ada.createsGroup(true, xaver);
