@@ -918,7 +918,7 @@ export interface Groups {
    */
   undo(chat: ChatId, admin: Address, since: Time): Promise<Undo>;
   rename(chat: ChatId, title: string): Promise<void>;
-  /** Decides whether new members see the messages that are written from now on. */
+  /** Decides whether new members see the messages that were written while this was on. */
   setHistory(chat: ChatId, isOn: boolean): Promise<void>;
   /** As `Account.setPicture`. */
   setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void>;

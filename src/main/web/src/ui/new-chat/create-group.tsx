@@ -17,7 +17,7 @@ export function CreateGroup({ kind }: { kind: 'group' | 'channel' }): JSX.Elemen
   const parley = useParley();
   const [title, setTitle] = useState('');
   const [people, setPeople] = useState<readonly Address[]>([]);
-  const [history, setHistory] = useState(false);
+  const [history, setHistory] = useState(kind === 'channel');
   const [lacksTitle, setLacksTitle] = useState(false);
   const { busy, problem, run } = useAction();
   const create = (): void => {

@@ -182,9 +182,10 @@ class FatJarIT {
 
       Result stats = run("stats", "--data", "data");
       assertThat(stats.code()).isZero();
-      assertThat(stats.out()).contains("message   records=1 ");
+      // The text, and the grant of its key.
+      assertThat(stats.out()).contains("message   records=2 ");
       Result verified = run("verify", "--signatures", "--data", "data");
-      assertThat(verified.out()).startsWith("records=3 ").endsWith("disagreements=0\n");
+      assertThat(verified.out()).startsWith("records=4 ").endsWith("disagreements=0\n");
       assertThat(verified.code()).isZero();
       assertThat(verified.err()).doesNotContain("Exception");
     }

@@ -63,7 +63,9 @@ final class EncryptionFormat {
     } else if (failure instanceof NoEncryptionException refused) {
       String advice =
           plain == null ? "" : ". With " + plain + " it is sent so that every node can read it.";
-      return new Failure("not sent: " + refused.getMessage() + advice, refused);
+      return new Failure(
+          "not sent: " + refused.getMessage() + ", and gets one by opening Parley once" + advice,
+          refused);
     }
     return failure;
   }

@@ -37,7 +37,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
     LEFT,
     /** The op has the new timer for disappearing messages. */
     TIMER_SET,
-    /** New members see the messages from now on. */
+    /** New members see the messages that were written while history was on. */
     HISTORY_ON,
     HISTORY_OFF,
     PICTURE_SET,
@@ -124,7 +124,7 @@ public record GroupUpdate(Action action, MemberOp op, Address actor) {
       case REMOVED -> who + " removed " + name.apply(op.target()) + '.';
       case LEFT -> who + " left the group.";
       case TIMER_SET -> who + ' ' + ChatTimer.describeChange(timer()) + '.';
-      case HISTORY_ON -> who + " let new members see the messages from now on.";
+      case HISTORY_ON -> who + " let new members see earlier messages.";
       case HISTORY_OFF -> who + " hid earlier messages from new members.";
       case PICTURE_SET -> who + " changed the picture.";
       case PICTURE_REMOVED -> who + " removed the picture.";
