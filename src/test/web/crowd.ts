@@ -1,4 +1,4 @@
-/** Many members without a browser, for the tests that have a real one. */
+/** Many members without a browser. */
 import { announce } from './dialogs';
 import { random } from './environment';
 import { joinedApi } from './private-network';

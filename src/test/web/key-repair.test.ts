@@ -30,7 +30,6 @@ import {
 } from './key-stories';
 import { addressOf, browser, closeAll, closeTabs, environmentOf, openGroup, restored, say, texts } from './people';
 import { apiOf, codeOf, joinedApi } from './private-network';
-import { documentsOf } from './shared-settings';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -256,37 +255,6 @@ test('a usual message is one request of less than 2 KB, and none is plain', asyn
   }
   assert.ok(requests.every(({ body }) => !body.includes('secret')));
   await Promise.all([ada, ben].map(closeTabs));
-});
-
-test('a key request among several devices that are online gets as many answers as it asks for', async context => {
-  const members = [];
-  for (let i = 0; i < 3; i++) members.push(await colleague(`Rower ${i}`));
-  const mara = await rogue('Mara');
-  const id = await admin.groups.create('group', 'Club', [mara.address, ...members.map(addressOf)], true);
-  await say(await openGroup(admin, id), 'hello');
-  for (const one of members) await sees(one, id, 'hello');
-  // In a large group the random waits keep the devices apart. Here each is held until the one before is done.
-  const turns = [admin, ...members].map(one => {
-    let begin!: () => void;
-    const begun = new Promise<void>(resolve => (begin = resolve));
-    intercept(context, addressOf(one), ({ path }, send) =>
-      path.includes(`to=${mara.address}`) ? begun.then(() => send()) : send(),
-    );
-    return { one, begin };
-  });
-
-  await requestKeys(mara, id, await keyIdsIn(id), 2);
-
-  for (const { one, begin } of turns) {
-    begin();
-    const standing = async () => (await documentsOf(one, 'keyRequests')).flatMap(({ standing }) => standing);
-    await until(
-      async () => (await standing()).some(({ author, isAnswered }) => author === mara.address && isAnswered),
-      'its turn',
-    );
-  }
-  assert.equal((await allRecords(id, mara.address)).filter(({ to }) => to!.length === 1).length, 2);
-  await Promise.all(members.map(closeTabs));
 });
 
 test('a device whose clock is a day off keeps its keys and reads, and writes once the clock is right', async () => {

@@ -12,6 +12,7 @@ import { hlcAt } from 'engine/records';
 import { resolve } from 'engine/rules/resolve';
 import { KeyChanges } from 'engine/succession/rules';
 import { controlOf, type WireMessage } from 'engine/wire';
+import type { Message } from 'model';
 import { keysIn, postGrant, postRecord, postSealed, readerAt, writerOf } from './dialogs';
 import { env, random } from './environment';
 import {
@@ -23,6 +24,7 @@ import {
   groupAt,
   intercept,
   keyIdsIn,
+  networkLink,
   node,
   readableBy,
   reopened,
@@ -30,8 +32,10 @@ import {
   rogue,
   rogueOf,
   sees,
+  server,
 } from './key-stories';
-import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say } from './people';
+import { terminalUser } from './nodes.mjs';
+import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say, storedIn, texts } from './people';
 import { apiOf, codeOf } from './private-network';
 import { idle, until } from './wait.mjs';
 
@@ -204,6 +208,57 @@ test('a newcomer gets the edits and reactions of shared texts, and not those of 
 
   await idle(admin);
   assert.deepEqual(await readableBy(mara, id), ['shared', 'shared, edited', '👍']);
+});
+
+describe('between the page and the terminal', () => {
+  /** The two sides of a new dialog. */
+  async function sides() {
+    const [one, terminal] = [await colleague('Ben'), await terminalUser(server)];
+    await terminal.chat('join', (await networkLink()).url!);
+    await one.open(await one.people.dialog(terminal.address!));
+    const [chat, peer] = [one.opened.value!, addressOf(one)];
+    const isText = (text: string) => (message: Message) =>
+      message.content.type === 'text' && message.content.text === text;
+    return {
+      page: {
+        say: (text: string) => say(chat, text),
+        delete: (text: string) => chat.delete([chat.messages.value.find(isText(text))!.id]),
+        setTimer: (seconds: number) => chat.setTimer(seconds),
+        has: async () => `${texts(chat)} ${await storedIn(one)}`,
+      },
+      terminal: {
+        say: (text: string) => terminal.chat('send', peer, text),
+        async delete(text: string) {
+          const lines = (await terminal.chat('read', peer, '--ids')).split('\n');
+          await terminal.chat('delete', peer, lines.find(line => line.includes(text))!.split(' ')[0]);
+        },
+        setTimer: (seconds: number) => terminal.chat('timer', peer, `${seconds}s`),
+        has: async () => `${await terminal.chat('read', peer)} ${await terminal.chat('search', 'secret')}`,
+      },
+    };
+  }
+
+  for (const [from, to] of [['page', 'terminal'], ['terminal', 'page']] as const)
+    test(`what the ${from} deletes or lets disappear is gone at the ${to}`, async () => {
+      const { [from]: writer, [to]: reader } = await sides();
+      const has = async (text: string) => (await reader.has()).includes(text);
+      await writer.say('secret that stays');
+      await writer.say('secret by mistake');
+      await until(() => has('secret by mistake'), 'the text');
+
+      await writer.delete('secret by mistake');
+      await until(async () => !(await has('secret by mistake')), 'the delete');
+
+      // No test can move the terminal's clock. So the timer grows until the reader has seen a text in time.
+      for (let seconds = 2, wasSeen = false; !wasSeen; seconds *= 2) {
+        const [text, end] = [`secret for ${seconds} seconds`, env.now() + seconds * 1_000];
+        await writer.setTimer(seconds);
+        await writer.say(text);
+        await until(async () => (wasSeen = await has(text)) || env.now() > end, 'the text or its end');
+      }
+      await until(async () => !(await has('secret for')), 'that it disappears');
+      assert.ok(await has('secret that stays'));
+    });
 });
 
 async function rosterChanges(): Promise<KeyChanges> {

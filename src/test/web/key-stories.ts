@@ -10,7 +10,7 @@ import { controlOf, type WireMessage } from 'engine/wire';
 import type { Address, ChatId, Parley } from 'model';
 import { keysIn, postRecord, recordsOf, type Writer, writerOf } from './dialogs';
 import { env } from './environment';
-import { Node, parleyWith, privateNetwork } from './nodes.mjs';
+import { Node, privateNetwork, terminalUser } from './nodes.mjs';
 import { addressOf, browser, closeTabs, connected, databaseOf, openGroup, say, texts } from './people';
 import { apiOf, newcomer } from './private-network';
 import { idle, until } from './wait.mjs';
@@ -20,7 +20,7 @@ export const node = server.url;
 
 /** The network's admin, who also creates and changes the groups. */
 export let admin = await newcomer('Admin', { url: server.firstLink }, node);
-const networkLink = () => admin.links.forNetwork({ uses: 1 });
+export const networkLink = () => admin.links.forNetwork({ uses: 1 });
 
 export const colleague = async (name: string): Promise<Parley> => newcomer(name, await networkLink(), node);
 
@@ -75,12 +75,8 @@ async function pageAuthor(): Promise<Author> {
 }
 
 async function terminalAuthor(): Promise<Author> {
-  const run = (...words: string[]) =>
-    parleyWith({ variables: { PARLEY_PASSPHRASE: 'secret' } }, ...words, '--key', 'ada');
-  const chat = (...words: string[]) => run('chat', ...words, '--node', server.plainUrl);
-  const [address] = (await run('key', 'new', '--light')).split('\n');
-  await chat('join', (await networkLink()).url!);
-  await chat('name', 'Ada');
+  const { address, chat } = await terminalUser(server);
+  await chat('join', (await networkLink()).url!, '--name', 'Ada');
   return {
     address: address!,
     async say(id, ...lines) {

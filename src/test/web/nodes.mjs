@@ -10,6 +10,7 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { json } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { until } from './wait.mjs';
 
@@ -39,6 +40,25 @@ export async function parleyWith({ input = '', variables = {} }, ...words) {
 }
 
 export const parley = (...words) => parleyWith({}, ...words);
+
+const connectToSharedJvm = () => connect(Number(process.env.TEST_NODE_SERVER), '127.0.0.1').setNoDelay();
+
+/** Like `parleyWith`, but in the JVM of the nodes, which saves a second or two. Paths must be absolute. */
+export async function quickCommand(words, variables = {}) {
+  const socket = connectToSharedJvm();
+  socket.write(`command\n${JSON.stringify({ words, variables })}\n`);
+  const { code, out, err } = await json(socket);
+  if (code !== 0) throw new Error(`parley ${words.join(' ')}: ${err}`);
+  return out.trim();
+}
+
+/** A new user of the terminal. `chat` runs `parley chat …` at that node. */
+export async function terminalUser(node) {
+  const folder = mkdtempSync(join(directory, 'terminal-'));
+  const run = (...words) => quickCommand([...words, '--key', join(folder, 'key.json')], { PARLEY_PASSPHRASE: 'secret' });
+  const [address] = (await run('key', 'new', '--light')).split('\n');
+  return { address, chat: (...words) => run('chat', ...words, '--node', node.plainUrl) };
+}
 
 /** A node in the JVM that all test files share. `SteeredNode.java` is the other side. */
 export class Node {
@@ -72,7 +92,7 @@ export class Node {
 
   /** Returns the streams to and from the node. */
   launch() {
-    const socket = connect(Number(process.env.TEST_NODE_SERVER), '127.0.0.1').setNoDelay();
+    const socket = connectToSharedJvm();
     socket.write(`${this.aheadMs}\n${JSON.stringify(this.settings)}\n`);
     return [socket, socket];
   }
@@ -84,6 +104,13 @@ export class Node {
     this.#answers = createInterface(output)[Symbol.asyncIterator]();
     Object.assign(this, JSON.parse(await this.#answer()));
     this.url = `${this.settings.PARLEY_HTTP_URL ?? this.plainUrl}/`;
+    return this;
+  }
+
+  /** Makes it come back at the same ports after a stop. */
+  keepPorts() {
+    this.settings.PARLEY_HTTP_PORT = new URL(this.plainUrl).port;
+    this.settings.PARLEY_P2P_LISTEN = this.peerAddress.split('/p2p/')[0];
     return this;
   }
 

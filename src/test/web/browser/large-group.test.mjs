@@ -1,60 +1,120 @@
-// The page makes a chat key for a large group. With MEMBERS=1000 its output says what that costs.
+// A large group with a page and a terminal in it. The test prints what each step costs the page.
 import assert from 'node:assert/strict';
-import { join } from 'node:path';
-import { test } from 'node:test';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from '../../../main/web/node_modules/esbuild/lib/main.js';
-import { directory, Node } from '../nodes.mjs';
+import { after, test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { Node, privateNetwork, terminalUser } from '../nodes.mjs';
+import { prepareScripts } from '../runner/build.mjs';
+import { sizeOf } from '../size.mjs';
+import { until } from '../wait.mjs';
 import { launch } from './browser.mjs';
-import { addressOf, openPage, openRequest, press, start, write } from './user.mjs';
+import { openPage, row, sees, start, write } from './user.mjs';
 
-const MEMBERS = Number(process.env.MEMBERS ?? 20);
+const MAX_MEMBERS = 1_000;
+const MEMBERS = sizeOf(20, MAX_MEMBERS);
+const GRANTS = Math.ceil(MEMBERS / 16);
+/** More than a step needs beside its grants, and far fewer than a full group has members. */
+const FEW_REQUESTS = 100;
+const [TEXT, GRANT, KEY_REQUEST] = [0, 17, 18];
 
-async function loadCrowd() {
-  const pathOf = relative => fileURLToPath(new URL(relative, import.meta.url));
-  const outfile = join(directory, 'crowd.mjs');
-  await build({
-    ...{ entryPoints: [pathOf('crowd.ts')], outfile, bundle: true, platform: 'node', format: 'esm', tsconfigRaw: '{}' },
-    alias: { engine: pathOf('../../../main/web/src/engine') },
-    nodePaths: [pathOf('../../../main/web/node_modules')],
-  });
-  return import(pathToFileURL(outfile).href);
+const [{ script }] = await prepareScripts([{ name: 'crowd', path: 'crowd.ts' }]);
+const { joinAll } = await import(pathToFileURL(script).href);
+const [server] = await privateNetwork(new Node('club'));
+const ada = await terminalUser(server);
+const browser = await launch();
+const devTools = await browser.newBrowserCDPSession();
+after(() => browser.close());
+
+let group, ben;
+const requests = [];
+
+const isPost = (request, type) =>
+  request.url().endsWith(`/${group}/messages`) && request.postDataJSON()?.msg_type === type;
+
+/** The CPU seconds of all pages, with their workers. */
+async function cpuSeconds() {
+  const { processInfo } = await devTools.send('SystemInfo.getProcessInfo');
+  return processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? cpuTime : 0), 0);
 }
 
-test('a worker seals the boxes of a new key, and the members read the message', async context => {
-  const [node, browser, { crowdWith }] = await Promise.all([new Node('crowd').start(), launch(), loadCrowd()]);
-  context.after(() => browser.close());
-  const page = await openPage(browser, node.url);
-  await start(page, 'Ada');
-  const address = await addressOf(page);
-  await press(page, 'Back');
-  const read = await crowdWith(node.url, address, MEMBERS);
-  await openRequest(page, 'Crowd');
-  await press(page, 'Accept');
-  await page.evaluate(() => {
-    const { Worker } = window;
-    window.cost = { boxes: 0, longestTaskMs: 0 };
-    window.Worker = function (url) {
-      const worker = new Worker(url);
-      worker.addEventListener('message', ({ data }) => (window.cost.boxes += data.length));
-      return worker;
-    };
-    new PerformanceObserver(tasks => {
-      window.cost.longestTaskMs = Math.max(window.cost.longestTaskMs, ...tasks.getEntries().map(one => one.duration));
-    }).observe({ type: 'longtask' });
+/** Runs in the page, and notes its longest task and the boxes that come from workers. */
+function watchCost() {
+  const { Worker } = window;
+  window.Worker = function (...parameters) {
+    const worker = new Worker(...parameters);
+    worker.addEventListener('message', ({ data }) => (window.cost.boxes += data.length ?? 0));
+    return worker;
+  };
+  new PerformanceObserver(tasks => {
+    window.cost.longestTaskMs = Math.max(window.cost.longestTaskMs, ...tasks.getEntries().map(one => one.duration));
+  }).observe({ type: 'longtask' });
+}
+
+async function costOf(name, step) {
+  await ben.evaluate(() => (window.cost = { boxes: 0, longestTaskMs: 0 }));
+  const [cpu, began, before] = [await cpuSeconds(), performance.now(), requests.length];
+  await step();
+  const made = requests.slice(before);
+  const [grants, texts] = [GRANT, TEXT].map(type => made.filter(request => isPost(request, type)));
+  const cost = {
+    seconds: Math.round(performance.now() - began) / 1000,
+    cpuSeconds: Number(((await cpuSeconds()) - cpu).toFixed(2)),
+    ...(await ben.evaluate(() => window.cost)),
+    requests: made.length,
+    grants: grants.length,
+    texts: texts.length,
+    postedBytes: [...grants, ...texts].reduce((sum, request) => sum + request.postData().length, 0),
+  };
+  console.log(name, JSON.stringify(cost));
+  assert.ok(cost.requests - cost.grants < FEW_REQUESTS, made.map(request => request.url()).join('\n'));
+  return cost;
+}
+
+const send = text =>
+  costOf(text, async () => {
+    await write(ben, text);
+    await row(ben, text).getByRole('img', { name: 'Sent' }).waitFor();
   });
-  let bytes = 0;
-  page.on('request', request => request.url().endsWith('/messages') && (bytes += request.postData()?.length ?? 0));
 
-  for (const text of ['With a new key', 'With the same key']) {
-    const [began, before] = [performance.now(), bytes];
-    await write(page, text);
-    await page.locator('.message', { hasText: text }).getByRole('img', { name: 'Sent' }).waitFor();
-    console.log(`${text}: ${Math.round(performance.now() - began)} ms, ${bytes - before} bytes`);
-  }
+test(`${MEMBERS} people join by a link`, async () => {
+  await ada.chat('join', server.firstLink);
+  group = await ada.chat('group', 'create', 'Regatta', '--history');
+  await ada.chat('send', group, 'Welcome');
+  const link = await ada.chat('group', 'link', group, '--uses', String(2 * MEMBERS));
+  await joinAll(link, MEMBERS - 2);
+  ben = await openPage(browser, link);
+  ben.setDefaultTimeout(sizeOf(1, 5) * 60_000);
+  ben.on('request', request => requests.push(request));
+  await ben.evaluate(watchCost);
 
-  const cost = await page.evaluate(() => window.cost);
-  console.log(`longest task of the page: ${cost.longestTaskMs} ms`);
-  assert.equal(cost.boxes, MEMBERS);
-  assert.deepEqual(await read(), ['With a new key', 'With the same key']);
+  await costOf('join', async () => {
+    await start(ben, 'Ben');
+    await ben.getByText(`${MEMBERS.toLocaleString('en')} members`).waitFor();
+    await until(() => requests.some(request => isPost(request, KEY_REQUEST)), 'the key request');
+  });
+
+  if (MEMBERS === MAX_MEMBERS) await assert.rejects(joinAll(link, 1), { code: 'group_full' });
+});
+
+test('the page makes a key for all in a worker, and its next text is one small request', async () => {
+  const first = await send('first key');
+  const second = await send('same key');
+  await costOf('new title', async () => {
+    await ada.chat('group', 'title', group, 'Spring regatta');
+    await ben.getByRole('heading', { name: 'Spring regatta' }).waitFor();
+  });
+  const third = await send('next key');
+
+  for (const { boxes, grants, texts } of [first, third]) assert.deepEqual([boxes, grants, texts], [MEMBERS, GRANTS, 1]);
+  assert.deepEqual([second.grants, second.texts], [0, 1]);
+  assert.ok(second.postedBytes < 2_000);
+});
+
+test('the terminal reads that, answers, and gives the newcomer the history', async () => {
+  await costOf('reading', async () => {
+    assert.match(await ada.chat('read', group), /Welcome.*first key.*same key.*next key/s);
+    await ada.chat('send', group, 'See you on Saturday');
+
+    await sees(ben, 'See you on Saturday');
+    await sees(ben, 'Welcome');
+  });
 });

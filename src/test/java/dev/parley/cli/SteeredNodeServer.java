@@ -16,7 +16,8 @@ import java.util.Map;
 
 /**
  * Runs the nodes of the web client's tests: a {@link SteeredNode} for each TCP connection. The
- * first line says how far its clock is ahead, and the second has its settings as JSON.
+ * first line says how far its clock is ahead, and the second has its settings as JSON. If the
+ * first line is {@code command}, the second has a command of {@code parley} to run instead.
  */
 final class SteeredNodeServer {
 
@@ -38,18 +39,30 @@ final class SteeredNodeServer {
       BufferedReader input =
           new BufferedReader(
               new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
-      long aheadMs = Long.parseLong(input.readLine());
-      Map<String, String> settings = new HashMap<>();
-      new JsonObject(input.readLine())
-          .getMap()
-          .forEach((name, value) -> settings.put(name, value.toString()));
-      SteeredNode.run(
-          settings,
-          aheadMs,
-          input,
-          new PrintStream(socket.getOutputStream(), true, StandardCharsets.UTF_8));
+      PrintStream output = new PrintStream(socket.getOutputStream(), true, StandardCharsets.UTF_8);
+      String first = input.readLine();
+      JsonObject second = new JsonObject(input.readLine());
+      if (first.equals("command")) {
+        output.println(run(second));
+      } else {
+        SteeredNode.run(strings(second), Long.parseLong(first), input, output);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static JsonObject run(JsonObject command) {
+    String[] words =
+        command.getJsonArray("words").stream().map(String::valueOf).toArray(String[]::new);
+    Shell.Result result =
+        new Shell().environment(strings(command.getJsonObject("variables"))).run(words);
+    return JsonObject.of("code", result.code(), "out", result.out(), "err", result.err());
+  }
+
+  private static Map<String, String> strings(JsonObject json) {
+    Map<String, String> strings = new HashMap<>();
+    json.getMap().forEach((name, value) -> strings.put(name, value.toString()));
+    return strings;
   }
 }
