@@ -8,8 +8,31 @@ import type { Group } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { joinAll } from './crowd';
 import { ManualEnvironment, random } from './environment';
-import { admin, allRecords, colleague, keyIdsIn, requestKeys, rogue, sees, shownAt, withoutAdmin } from './key-stories';
-import { addressOf, browser, closeAll, closeTabs, databaseOf, editDocuments, environmentOf, localNode, openGroup, person, say } from './people';
+import {
+  admin,
+  allRecords,
+  colleague,
+  goOffline,
+  keyIdsIn,
+  requestKeys,
+  rogue,
+  sees,
+  shownAt,
+  withoutAdmin,
+} from './key-stories';
+import {
+  addressOf,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  editDocuments,
+  environmentOf,
+  localNode,
+  openGroup,
+  person,
+  say,
+} from './people';
 import { codeOf } from './private-network';
 import { documentsOf } from './shared-settings';
 import { sizeOf } from './size.mjs';
@@ -36,7 +59,7 @@ test('a key request among many pages that are online gets few answers', async ()
   for (let i = 0; i < online; i++) pages.push(await colleague(`Rower ${i}`));
   const id = await admin.groups.create('group', 'Club', [mara.address, ...pages.map(addressOf)], true);
   await say(await openGroup(admin, id), 'hello');
-  for (const one of pages) await sees(one, id, 'hello');
+  for (const one of pages) await sees(one, id, 'hello').then(() => one.close());
   const requestAt = async (one: Parley) => (await documentsOf(one, 'keyRequests'))[0]?.standing[0];
 
   await withoutAdmin(async () => {
@@ -93,8 +116,7 @@ test('a text for more readers than can be encrypted for fails with that reason',
   await openGroup(ada, id);
   /** The page trusts the ops that it has stored, so these need no signatures. */
   const deliveryAfterAdding = async (count: number) => {
-    await idle(ada);
-    await closeTabs(ada);
+    await goOffline(ada);
     await editDocuments(ada, 'group', stored => {
       const ops = [...(stored as Group).ops];
       const { author, ts, hlc } = ops[0]!;

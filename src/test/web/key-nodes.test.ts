@@ -5,11 +5,23 @@ import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { KEY_REQUEST } from 'engine/e2ee/key-request';
 import type { Parley } from 'model';
-import { admin, allRecords, AUTHORS, colleague, keyIdsIn, reopened, sees, server, shownAt, withoutAdmin } from './key-stories';
+import {
+  admin,
+  allRecords,
+  AUTHORS,
+  colleague,
+  goOffline,
+  keyIdsIn,
+  reopened,
+  sees,
+  server,
+  shownAt,
+  withoutAdmin,
+} from './key-stories';
 import { converged, directory, Node, quickCommand } from './nodes.mjs';
-import { addressOf, browser, closeAll, closeTabs, connected, databaseOf, openGroup, say } from './people';
+import { addressOf, browser, closeAll, connected, databaseOf, openGroup, say } from './people';
 import { codeOf, newcomer } from './private-network';
-import { idle, until } from './wait.mjs';
+import { until } from './wait.mjs';
 
 after(closeAll);
 
@@ -18,11 +30,6 @@ async function without(node: Node, work: () => Promise<unknown>): Promise<void> 
   await node.keepPorts().stop();
   await work();
   await node.start();
-}
-
-async function goOffline(one: Parley): Promise<void> {
-  await idle(one);
-  await closeTabs(one);
 }
 
 for (const [client, newAuthor] of Object.entries(AUTHORS))

@@ -16,6 +16,7 @@ import {
   type Author,
   AUTHORS,
   colleague,
+  goOffline,
   groupAt,
   intercept,
   keyIdsIn,
@@ -73,14 +74,12 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
         await phone.account.startWithWords(words);
         await sees(phone, id, 'closed: waiting');
         await until(async () => (await recordsOf(api, groupAt(id))).length === 2, 'the request');
-        await idle(phone);
-        await closeTabs(phone);
+        await goOffline(phone);
 
         await ada.visit(id, async () => (await recordsOf(api, groupAt(id), address)).length > 0);
 
         await sees((phone = await reopened(phone)), id, 'hello');
-        await idle(phone);
-        await closeTabs(phone);
+        await goOffline(phone);
       });
       assert.deepEqual(await requestsOf(id, address), [1, 0]);
     });
@@ -172,6 +171,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       await ada.say(id, 'after');
 
       await sees(ben, id, 'before,after');
+      [ben, admin].forEach(one => one.close());
       await idle(ben, admin);
       const answers = (await allRecords(id, eve.address)).filter(({ to }) => to!.length === 1);
       assert.equal(new Set(answers.map(({ author }) => author)).size, answers.length, 'nobody answers twice');
@@ -189,8 +189,7 @@ test('a bad box and a junk answer are repaired by a second request', async () =>
     await postSealed(eve, groupAt(id), key, 'hello');
     await until(async () => (await requests()).length === 1, 'the request');
     await postGrant(eve, groupAt(id), junkKey().bytes, [await readerAt(eve.api, address)]);
-    await idle(ben);
-    await closeTabs(ben);
+    await goOffline(ben);
   });
   await sees(admin, id, 'hello');
   await pass(60_000);

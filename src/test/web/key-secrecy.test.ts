@@ -21,6 +21,7 @@ import {
   type Author,
   AUTHORS,
   colleague,
+  goOffline,
   groupAt,
   intercept,
   keyIdsIn,
@@ -37,6 +38,7 @@ import {
 import { terminalUser } from './nodes.mjs';
 import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say, storedIn, texts } from './people';
 import { apiOf, codeOf } from './private-network';
+import { sizeOf } from './size.mjs';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -46,7 +48,8 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
     let ada: Author;
     before(async () => void (ada = await newAuthor()));
 
-    for (const history of [false, true]) {
+    // A shared key is the harder case: its state names no readers.
+    for (const history of sizeOf([true], [false, true])) {
       const club = (...others: string[]) => admin.groups.create('group', 'Club', [ada.address, ...others], history);
       const setting = history ? 'with history' : 'without history';
 
@@ -63,19 +66,6 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
         assert.deepEqual(await readableBy(xaver, id), ['for all']);
         assert.deepEqual(await readableBy(yuri, id), ['for all', 'not for Xaver']);
         await sees(admin, id, 'for all,not for Xaver,for neither');
-      });
-
-      test(`after a join and a leave, ${setting}`, async () => {
-        const [id, xaver] = [await club(), await colleague('Xaver')];
-        const link = await admin.links.forGroup(id);
-        await ada.say(id, 'before');
-        await xaver.joining.join(codeOf(link));
-        if (history) await sees(xaver, id, 'before');
-        await xaver.groups.leave(id);
-
-        await ada.say(id, 'after');
-
-        assert.deepEqual(await readableBy(await rogueOf(xaver), id), history ? ['before'] : []);
       });
 
       test(`after an undo has made a join void, ${setting}`, async () => {
@@ -116,6 +106,23 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       });
     }
 
+    for (const history of [false, true])
+      test(`after a join and a leave, ${history ? 'with' : 'without'} history`, async () => {
+        const [id, xaver] = [
+          await admin.groups.create('group', 'Club', [ada.address], history),
+          await colleague('Xaver'),
+        ];
+        const link = await admin.links.forGroup(id);
+        await ada.say(id, 'before');
+        await xaver.joining.join(codeOf(link));
+        if (history) await sees(xaver, id, 'before');
+        await xaver.groups.leave(id);
+
+        await ada.say(id, 'after');
+
+        assert.deepEqual(await readableBy(await rogueOf(xaver), id), history ? ['before'] : []);
+      });
+
     test('if a removed member asks somebody from whom the node hides the removal', async context => {
       let cem = await colleague('Cem');
       const [xaver, eve] = [await rogue('Xaver'), await rogue('Eve')];
@@ -128,8 +135,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       await ada.say(id, 'for all');
       await sees(cem, id, 'for all');
       const [address, before] = [addressOf(cem), await eve.api.get(`/groups/${id}/ops`)];
-      await idle(cem);
-      await closeTabs(cem);
+      await goOffline(cem);
       await requestKeys(xaver, id, await keyIdsIn(id), 64);
       await admin.groups.remove(id, xaver.address);
       await ada.say(id, 'not for Xaver');
@@ -187,10 +193,11 @@ test('a text that was queued offline is not encrypted for somebody who was remov
   await admin.groups.remove(id, xaver.address);
   stop();
 
-  await reopened(ada);
+  const again = await reopened(ada);
 
   await sees(admin, id, 'for all,queued');
   assert.deepEqual(await readableBy(xaver, id), ['for all']);
+  await closeTabs(again);
 });
 
 test('a newcomer gets the edits and reactions of shared texts, and not those of others', async () => {
@@ -206,6 +213,7 @@ test('a newcomer gets the edits and reactions of shared texts, and not those of 
 
   await admin.groups.add(id, [mara.address]);
 
+  admin.close();
   await idle(admin);
   assert.deepEqual(await readableBy(mara, id), ['shared', 'shared, edited', '👍']);
 });
@@ -229,8 +237,8 @@ describe('between the page and the terminal', () => {
       terminal: {
         say: (text: string) => terminal.chat('send', peer, text),
         async delete(text: string) {
-          const lines = (await terminal.chat('read', peer, '--ids')).split('\n');
-          await terminal.chat('delete', peer, lines.find(line => line.includes(text))!.split(' ')[0]);
+          const lines: string[] = (await terminal.chat('read', peer, '--ids')).split('\n');
+          await terminal.chat('delete', peer, lines.find(line => line.includes(text))!.split(' ')[0]!);
         },
         setTimer: (seconds: number) => terminal.chat('timer', peer, `${seconds}s`),
         has: async () => `${await terminal.chat('read', peer)} ${await terminal.chat('search', 'secret')}`,
@@ -238,7 +246,10 @@ describe('between the page and the terminal', () => {
     };
   }
 
-  for (const [from, to] of [['page', 'terminal'], ['terminal', 'page']] as const)
+  for (const [from, to] of [
+    ['page', 'terminal'],
+    ['terminal', 'page'],
+  ] as const)
     test(`what the ${from} deletes or lets disappear is gone at the ${to}`, async () => {
       const { [from]: writer, [to]: reader } = await sides();
       const has = async (text: string) => (await reader.has()).includes(text);

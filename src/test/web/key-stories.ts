@@ -34,10 +34,16 @@ export async function reopened(one: Parley): Promise<Parley> {
   return again;
 }
 
+/** Closes a browser when its work is done. An open chat would keep it busy for seconds, waiting for late messages. */
+export async function goOffline(one: Parley): Promise<void> {
+  one.close();
+  await idle(one);
+  await closeTabs(one);
+}
+
 /** Runs `work` while the admin is offline, and so gives no keys. */
 export async function withoutAdmin(work: () => Promise<void>): Promise<void> {
-  await idle(admin);
-  await closeTabs(admin);
+  await goOffline(admin);
   await work();
   admin = await reopened(admin);
 }
@@ -64,8 +70,7 @@ async function pageAuthor(): Promise<Author> {
   const online = async (work: (one: Parley) => Promise<unknown>): Promise<void> => {
     const one = await reopened(page);
     await work(one);
-    await idle(one);
-    await closeTabs(one);
+    await goOffline(one);
   };
   return {
     address,

@@ -55,7 +55,8 @@ export async function quickCommand(words, variables = {}) {
 /** A new user of the terminal. `chat` runs `parley chat …` at that node. */
 export async function terminalUser(node) {
   const folder = mkdtempSync(join(directory, 'terminal-'));
-  const run = (...words) => quickCommand([...words, '--key', join(folder, 'key.json')], { PARLEY_PASSPHRASE: 'secret' });
+  const run = (...words) =>
+    quickCommand([...words, '--key', join(folder, 'key.json')], { PARLEY_PASSPHRASE: 'secret' });
   const [address] = (await run('key', 'new', '--light')).split('\n');
   return { address, chat: (...words) => run('chat', ...words, '--node', node.plainUrl) };
 }

@@ -30,9 +30,9 @@ export class Gaps {
   private readonly missing = signal<ReadonlyMap<MessageId, MessageId>>(new Map());
   private readonly requested = new Set<MessageId>();
   private readonly stops: (() => void)[];
+  private readonly closing = new AbortController();
   private isChecking = false;
   private isDue = false;
-  private isClosed = false;
 
   /** The messages before which one is missing. */
   readonly before: ReadonlySignal<ReadonlySet<MessageId>> = computed(() => new Set(this.missing.value.values()));
@@ -61,18 +61,18 @@ export class Gaps {
   }
 
   close(): void {
-    this.isClosed = true;
+    this.closing.abort();
     this.stops.forEach(stop => stop());
   }
 
   private async checkWhileDue(): Promise<void> {
     this.isChecking = true;
     try {
-      while (this.isDue && !this.isClosed) {
+      while (this.isDue && !this.closing.signal.aborted) {
         this.isDue = false;
         const messages = this.shown.peek();
-        await sleep(this.parts.session.env, GRACE_MS);
-        if (!this.isClosed) await this.check(messages);
+        await sleep(this.parts.session.env, GRACE_MS, this.closing.signal);
+        if (!this.closing.signal.aborted) await this.check(messages);
       }
     } finally {
       this.isChecking = false;
@@ -98,7 +98,7 @@ export class Gaps {
       const gap = gapWith();
       if (!gap || !this.isExpected(gap) || (await this.has(gap))) continue;
       if (!gapWith(await db.waitingChanges(tables.chat.numberOf(this.chat)!, gap.id))) continue;
-      if (this.isClosed) return;
+      if (this.closing.signal.aborted) return;
       if (!(await this.request(gap)) || (await this.has(gap))) continue;
       known.add(gap.id);
       found.set(gap.id, message.id);

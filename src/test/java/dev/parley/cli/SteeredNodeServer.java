@@ -16,8 +16,8 @@ import java.util.Map;
 
 /**
  * Runs the nodes of the web client's tests: a {@link SteeredNode} for each TCP connection. The
- * first line says how far its clock is ahead, and the second has its settings as JSON. If the
- * first line is {@code command}, the second has a command of {@code parley} to run instead.
+ * first line says how far its clock is ahead, and the second has its settings as JSON. If the first
+ * line is {@code command}, the second has a command of {@code parley} to run instead.
  */
 final class SteeredNodeServer {
 
