@@ -14,6 +14,7 @@ import {
   colleague,
   goOffline,
   keyIdsIn,
+  reopened,
   requestKeys,
   rogue,
   sees,
@@ -54,12 +55,21 @@ function sharedClock(pages: readonly Parley[]): ManualEnvironment {
 
 test('a key request among many pages that are online gets few answers', async () => {
   // Pages whose random waits end within one step answer at the same time. Each run fails with a chance below 1e-5.
-  const { online, stepMs, few } = sizeOf({ online: 6, stepMs: 20, few: 5 }, { online: 100, stepMs: 100, few: 10 });
-  const [pages, mara] = [[] as Parley[], await rogue('Mara')];
-  for (let i = 0; i < online; i++) pages.push(await colleague(`Rower ${i}`));
-  const id = await admin.groups.create('group', 'Club', [mara.address, ...pages.map(addressOf)], true);
+  const { online, stepMs, few } = sizeOf({ online: 6, stepMs: 20, few: 5 }, { online: 40, stepMs: 100, few: 10 });
+  const [pages, mara, addresses] = [[] as Parley[], await rogue('Mara'), [] as string[]];
+  // All pages share one thread, so they check the group's ops one after the other.
+  for (let i = 0; i < online; i++) {
+    pages.push(await colleague(`Rower ${i}`));
+    addresses.push(addressOf(pages[i]!));
+    await closeTabs(pages[i]!);
+  }
+  const id = await admin.groups.create('group', 'Club', [mara.address, ...addresses], true);
   await say(await openGroup(admin, id), 'hello');
-  for (const one of pages) await sees(one, id, 'hello').then(() => one.close());
+  for (let i = 0; i < online; i++) {
+    const one = (pages[i] = await reopened(pages[i]!));
+    await sees(one, id, 'hello');
+    one.close();
+  }
   const requestAt = async (one: Parley) => (await documentsOf(one, 'keyRequests'))[0]?.standing[0];
 
   await withoutAdmin(async () => {

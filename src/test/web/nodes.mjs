@@ -150,7 +150,8 @@ export class Node {
 
   /** Starts another node, which joins the network of this one. */
   async add(node) {
-    node.settings.PARLEY_JOIN = await this.manage('invite', '--for-node');
+    const invite = ['network', 'invite', '--for-node', '--data', this.data, '--node', this.plainUrl];
+    node.settings.PARLEY_JOIN = await quickCommand(invite);
     return node.start();
   }
 }
