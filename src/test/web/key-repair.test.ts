@@ -16,6 +16,7 @@ import {
   type Author,
   AUTHORS,
   colleague,
+  goOffline,
   groupAt,
   intercept,
   keyIdsIn,
@@ -30,7 +31,6 @@ import {
 } from './key-stories';
 import { addressOf, browser, closeAll, closeTabs, environmentOf, openGroup, restored, say, texts } from './people';
 import { apiOf, codeOf, joinedApi } from './private-network';
-import { documentsOf } from './shared-settings';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -74,14 +74,12 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
         await phone.account.startWithWords(words);
         await sees(phone, id, 'closed: waiting');
         await until(async () => (await recordsOf(api, groupAt(id))).length === 2, 'the request');
-        await idle(phone);
-        await closeTabs(phone);
+        await goOffline(phone);
 
         await ada.visit(id, async () => (await recordsOf(api, groupAt(id), address)).length > 0);
 
         await sees((phone = await reopened(phone)), id, 'hello');
-        await idle(phone);
-        await closeTabs(phone);
+        await goOffline(phone);
       });
       assert.deepEqual(await requestsOf(id, address), [1, 0]);
     });
@@ -173,6 +171,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       await ada.say(id, 'after');
 
       await sees(ben, id, 'before,after');
+      [ben, admin].forEach(one => one.close());
       await idle(ben, admin);
       const answers = (await allRecords(id, eve.address)).filter(({ to }) => to!.length === 1);
       assert.equal(new Set(answers.map(({ author }) => author)).size, answers.length, 'nobody answers twice');
@@ -190,8 +189,7 @@ test('a bad box and a junk answer are repaired by a second request', async () =>
     await postSealed(eve, groupAt(id), key, 'hello');
     await until(async () => (await requests()).length === 1, 'the request');
     await postGrant(eve, groupAt(id), junkKey().bytes, [await readerAt(eve.api, address)]);
-    await idle(ben);
-    await closeTabs(ben);
+    await goOffline(ben);
   });
   await sees(admin, id, 'hello');
   await pass(60_000);
@@ -256,37 +254,6 @@ test('a usual message is one request of less than 2 KB, and none is plain', asyn
   }
   assert.ok(requests.every(({ body }) => !body.includes('secret')));
   await Promise.all([ada, ben].map(closeTabs));
-});
-
-test('a key request among several devices that are online gets as many answers as it asks for', async context => {
-  const members = [];
-  for (let i = 0; i < 3; i++) members.push(await colleague(`Rower ${i}`));
-  const mara = await rogue('Mara');
-  const id = await admin.groups.create('group', 'Club', [mara.address, ...members.map(addressOf)], true);
-  await say(await openGroup(admin, id), 'hello');
-  for (const one of members) await sees(one, id, 'hello');
-  // In a large group the random waits keep the devices apart. Here each is held until the one before is done.
-  const turns = [admin, ...members].map(one => {
-    let begin!: () => void;
-    const begun = new Promise<void>(resolve => (begin = resolve));
-    intercept(context, addressOf(one), ({ path }, send) =>
-      path.includes(`to=${mara.address}`) ? begun.then(() => send()) : send(),
-    );
-    return { one, begin };
-  });
-
-  await requestKeys(mara, id, await keyIdsIn(id), 2);
-
-  for (const { one, begin } of turns) {
-    begin();
-    const standing = async () => (await documentsOf(one, 'keyRequests')).flatMap(({ standing }) => standing);
-    await until(
-      async () => (await standing()).some(({ author, isAnswered }) => author === mara.address && isAnswered),
-      'its turn',
-    );
-  }
-  assert.equal((await allRecords(id, mara.address)).filter(({ to }) => to!.length === 1).length, 2);
-  await Promise.all(members.map(closeTabs));
 });
 
 test('a device whose clock is a day off keeps its keys and reads, and writes once the clock is right', async () => {

@@ -12,6 +12,7 @@ import { hlcAt } from 'engine/records';
 import { resolve } from 'engine/rules/resolve';
 import { KeyChanges } from 'engine/succession/rules';
 import { controlOf, type WireMessage } from 'engine/wire';
+import type { Message } from 'model';
 import { keysIn, postGrant, postRecord, postSealed, readerAt, writerOf } from './dialogs';
 import { env, random } from './environment';
 import {
@@ -20,9 +21,11 @@ import {
   type Author,
   AUTHORS,
   colleague,
+  goOffline,
   groupAt,
   intercept,
   keyIdsIn,
+  networkLink,
   node,
   readableBy,
   reopened,
@@ -30,9 +33,12 @@ import {
   rogue,
   rogueOf,
   sees,
+  server,
 } from './key-stories';
-import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say } from './people';
+import { terminalUser } from './nodes.mjs';
+import { addressOf, browser, closeAll, closeTabs, databaseOf, openGroup, say, storedIn, texts } from './people';
 import { apiOf, codeOf } from './private-network';
+import { sizeOf } from './size.mjs';
 import { idle, until } from './wait.mjs';
 
 after(closeAll);
@@ -42,7 +48,8 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
     let ada: Author;
     before(async () => void (ada = await newAuthor()));
 
-    for (const history of [false, true]) {
+    // A shared key is the harder case: its state names no readers.
+    for (const history of sizeOf([true], [false, true])) {
       const club = (...others: string[]) => admin.groups.create('group', 'Club', [ada.address, ...others], history);
       const setting = history ? 'with history' : 'without history';
 
@@ -59,19 +66,6 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
         assert.deepEqual(await readableBy(xaver, id), ['for all']);
         assert.deepEqual(await readableBy(yuri, id), ['for all', 'not for Xaver']);
         await sees(admin, id, 'for all,not for Xaver,for neither');
-      });
-
-      test(`after a join and a leave, ${setting}`, async () => {
-        const [id, xaver] = [await club(), await colleague('Xaver')];
-        const link = await admin.links.forGroup(id);
-        await ada.say(id, 'before');
-        await xaver.joining.join(codeOf(link));
-        if (history) await sees(xaver, id, 'before');
-        await xaver.groups.leave(id);
-
-        await ada.say(id, 'after');
-
-        assert.deepEqual(await readableBy(await rogueOf(xaver), id), history ? ['before'] : []);
       });
 
       test(`after an undo has made a join void, ${setting}`, async () => {
@@ -112,6 +106,23 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       });
     }
 
+    for (const history of [false, true])
+      test(`after a join and a leave, ${history ? 'with' : 'without'} history`, async () => {
+        const [id, xaver] = [
+          await admin.groups.create('group', 'Club', [ada.address], history),
+          await colleague('Xaver'),
+        ];
+        const link = await admin.links.forGroup(id);
+        await ada.say(id, 'before');
+        await xaver.joining.join(codeOf(link));
+        if (history) await sees(xaver, id, 'before');
+        await xaver.groups.leave(id);
+
+        await ada.say(id, 'after');
+
+        assert.deepEqual(await readableBy(await rogueOf(xaver), id), history ? ['before'] : []);
+      });
+
     test('if a removed member asks somebody from whom the node hides the removal', async context => {
       let cem = await colleague('Cem');
       const [xaver, eve] = [await rogue('Xaver'), await rogue('Eve')];
@@ -124,8 +135,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       await ada.say(id, 'for all');
       await sees(cem, id, 'for all');
       const [address, before] = [addressOf(cem), await eve.api.get(`/groups/${id}/ops`)];
-      await idle(cem);
-      await closeTabs(cem);
+      await goOffline(cem);
       await requestKeys(xaver, id, await keyIdsIn(id), 64);
       await admin.groups.remove(id, xaver.address);
       await ada.say(id, 'not for Xaver');
@@ -183,10 +193,11 @@ test('a text that was queued offline is not encrypted for somebody who was remov
   await admin.groups.remove(id, xaver.address);
   stop();
 
-  await reopened(ada);
+  const again = await reopened(ada);
 
   await sees(admin, id, 'for all,queued');
   assert.deepEqual(await readableBy(xaver, id), ['for all']);
+  await closeTabs(again);
 });
 
 test('a newcomer gets the edits and reactions of shared texts, and not those of others', async () => {
@@ -202,6 +213,7 @@ test('a newcomer gets the edits and reactions of shared texts, and not those of 
 
   await admin.groups.add(id, [mara.address]);
 
+  admin.close();
   await idle(admin);
   assert.deepEqual(await readableBy(mara, id), ['shared', 'shared, edited', '👍']);
 });
@@ -219,6 +231,60 @@ test('a newcomer gets no edit of a shared text that was made while the history w
 
   await idle(admin);
   assert.deepEqual(await readableBy(mara, id), ['shared']);
+});
+
+describe('between the page and the terminal', () => {
+  /** The two sides of a new dialog. */
+  async function sides() {
+    const [one, terminal] = [await colleague('Ben'), await terminalUser(server)];
+    await terminal.chat('join', (await networkLink()).url!);
+    await one.open(await one.people.dialog(terminal.address!));
+    const [chat, peer] = [one.opened.value!, addressOf(one)];
+    const isText = (text: string) => (message: Message) =>
+      message.content.type === 'text' && message.content.text === text;
+    return {
+      page: {
+        say: (text: string) => say(chat, text),
+        delete: (text: string) => chat.delete([chat.messages.value.find(isText(text))!.id]),
+        setTimer: (seconds: number) => chat.setTimer(seconds),
+        has: async () => `${texts(chat)} ${await storedIn(one)}`,
+      },
+      terminal: {
+        say: (text: string) => terminal.chat('send', peer, text),
+        async delete(text: string) {
+          const lines: string[] = (await terminal.chat('read', peer, '--ids')).split('\n');
+          await terminal.chat('delete', peer, lines.find(line => line.includes(text))!.split(' ')[0]!);
+        },
+        setTimer: (seconds: number) => terminal.chat('timer', peer, `${seconds}s`),
+        has: async () => `${await terminal.chat('read', peer)} ${await terminal.chat('search', 'secret')}`,
+      },
+    };
+  }
+
+  for (const [from, to] of [
+    ['page', 'terminal'],
+    ['terminal', 'page'],
+  ] as const)
+    test(`what the ${from} deletes or lets disappear is gone at the ${to}`, async () => {
+      const { [from]: writer, [to]: reader } = await sides();
+      const has = async (text: string) => (await reader.has()).includes(text);
+      await writer.say('secret that stays');
+      await writer.say('secret by mistake');
+      await until(() => has('secret by mistake'), 'the text');
+
+      await writer.delete('secret by mistake');
+      await until(async () => !(await has('secret by mistake')), 'the delete');
+
+      // No test can move the terminal's clock. So the timer grows until the reader has seen a text in time.
+      for (let seconds = 2, wasSeen = false; !wasSeen; seconds *= 2) {
+        const [text, end] = [`secret for ${seconds} seconds`, env.now() + seconds * 1_000];
+        await writer.setTimer(seconds);
+        await writer.say(text);
+        await until(async () => (wasSeen = await has(text)) || env.now() > end, 'the text or its end');
+      }
+      await until(async () => !(await has('secret for')), 'that it disappears');
+      assert.ok(await has('secret that stays'));
+    });
 });
 
 async function rosterChanges(): Promise<KeyChanges> {
