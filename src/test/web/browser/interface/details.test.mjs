@@ -47,7 +47,7 @@ test('an admin adds people, and decides in the details or beside the link whethe
     const name = /^New members see earlier messages/;
     await steps(details('Harbour crew'), addTwo, closed, see('2 people added'))(page);
     await page.getByRole('switch', { name }).click();
-    await see('You let new members see messages')(page);
+    await see('You let new members see earlier messages')(page);
 
     await pressInDetails('Invite with a link')(page);
     await page.getByRole('dialog').getByRole('switch', { name, checked: true }).click();

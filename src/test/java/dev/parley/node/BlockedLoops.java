@@ -25,6 +25,9 @@ public final class BlockedLoops {
   private static final List<String> WAITING =
       List.of("org.rocksdb.", "jdk.internal.misc.Unsafe.park", "java.lang.Object.wait", "sleep");
 
+  /** When a server stops, Vert.x closes all its connections in one turn. */
+  private static final String STOPPING = "ConnectionGroup.shutdown";
+
   private static final long LIMIT_MILLIS = 100;
   private static final long SAMPLING_MILLIS = 20;
 
@@ -77,7 +80,7 @@ public final class BlockedLoops {
     String stack = Arrays.toString(thread.getStackTrace());
     if (WAITING.stream().anyMatch(stack::contains)) {
       caught.add(thread.getName() + " waits: " + stack);
-    } else if (work && workMillis > LIMIT_MILLIS) {
+    } else if (work && workMillis > LIMIT_MILLIS && !stack.contains(STOPPING)) {
       caught.add(thread.getName() + " works for long: " + stack);
     }
   }
