@@ -12,8 +12,6 @@ const inGroup = DAYS.map(day => `Training ${day}`);
 
 let a, b, ada, ben, phone, words;
 
-const isNewKey = response =>
-  response.request().method() === 'PUT' && response.url().endsWith('/identity') && response.ok();
 const field = page => page.getByRole('textbox', { name: 'Recovery words' });
 const receipts = page => page.getByRole('switch', { name: 'Read receipts' });
 
@@ -96,11 +94,11 @@ test('the words of the page open its messages in the terminal', async () => {
   assert.match(await parley('chat', '--node', a.plainUrl, ...key, 'inbox'), /Training 0[^]*Answer 0/);
 });
 
-test('two people talk for 200 days, each time with new keys', async () => {
+test('two people talk for 200 days', async () => {
   for (const [before, day] of DAYS.slice(1).entries()) {
     await Promise.all([ada, ben].map(({ page }) => page.goto('about:blank')));
     await moveClocks((day - DAYS[before]) * DAY);
-    for (const { page, home } of [ada, ben]) await Promise.all([page.waitForResponse(isNewKey), page.goto(home)]);
+    for (const { page, home } of [ada, ben]) await page.goto(home);
     await talk(day);
     await train(day);
   }

@@ -53,7 +53,7 @@ test('an admin adds people, and decides in the details or beside the link whethe
     await page.getByRole('dialog').getByRole('switch', { name, checked: true }).click();
     await steps(see('You hid earlier messages'), pressInSheet('Close'), closed, details('Node news'))(page);
 
-    await page.locator('.details .row', { hasText: name }).getByText('Off').waitFor();
+    await page.locator('.details .row', { hasText: name }).getByText('Off', { exact: true }).waitFor();
     assert.equal(await page.getByRole('switch', { name }).count(), 0);
   }));
 

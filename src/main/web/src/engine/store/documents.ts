@@ -76,7 +76,7 @@ export interface Account {
   readonly key: string;
   /** The entropy of the recovery words. Only the device that made them has it, until the user has written them down. */
   readonly entropy?: string | undefined;
-  /** The same for the second set of words, from which the secret of a new beginning derives. */
+  /** The same for the second set of words, from which a new secret derives. */
   readonly secondEntropy?: string | undefined;
   /** Whether the keys are derived from a browser wallet. */
   readonly wallet: boolean;
