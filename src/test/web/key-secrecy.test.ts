@@ -186,9 +186,13 @@ test('a text that was queued offline is not encrypted for somebody who was remov
   const id = await admin.groups.create('group', 'Club', [addressOf(ada), xaver.address], true);
   const chat = await openGroup(ada, id);
   await say(chat, 'for all');
-  const stop = intercept(context, addressOf(ada), () => Promise.reject(new TypeError('offline')));
+  let hasTried = false;
+  const stop = intercept(context, addressOf(ada), ({ method, body }) => {
+    hasTried ||= method === 'POST' && body.includes('"msg_type":0');
+    return Promise.reject(new TypeError('offline'));
+  });
   await chat.send({ text: 'queued' });
-  await until(() => ada.connection.value.state === 'offline', 'that Ada is offline');
+  await until(() => hasTried, 'that Ada tries to send');
   await closeTabs(ada);
   await admin.groups.remove(id, xaver.address);
   stop();
