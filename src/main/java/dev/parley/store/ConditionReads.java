@@ -8,6 +8,7 @@ import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
 import dev.parley.store.db.Database;
 import dev.parley.store.group.RosterTracker;
+import dev.parley.store.purge.PurgeFilter;
 import dev.parley.store.rows.Column;
 import dev.parley.store.rows.DirectiveRows;
 import dev.parley.store.rows.GroupRows;
@@ -24,17 +25,20 @@ final class ConditionReads {
   private final GroupRows groups;
   private final RosterTracker roster;
   private final OpCursors cursors;
+  private final PurgeFilter purged;
   private final Function<Address, Identity> identities;
 
   ConditionReads(
       Database database,
       RosterTracker roster,
       OpCursors cursors,
+      PurgeFilter purged,
       Function<Address, Identity> identities) {
     this.database = database;
     this.groups = new GroupRows(database);
     this.roster = roster;
     this.cursors = cursors;
+    this.purged = purged;
     this.identities = identities;
   }
 
@@ -60,7 +64,7 @@ final class ConditionReads {
     if (believed.identities().stream().anyMatch(this::hasNewer)) {
       changed.add(Part.IDENTITIES);
     }
-    if (believed.record() != null && !has(chat, believed.record())) {
+    if (believed.record() != null && !isServed(chat, believed.record())) {
       changed.add(Part.RECORD);
     }
     return new Conditions.Changed(changed);
@@ -69,6 +73,15 @@ final class ConditionReads {
   private boolean has(Hash chat, Hash message) {
     byte[] seen = database.get(Column.SEEN_MSG, message.view());
     return seen != null && MessageKeys.chatOf(IndexEntry.of(seen).place()).equals(chat);
+  }
+
+  /** Nobody gets a purged message, even while it still waits for its deletion. */
+  private boolean isServed(Hash chat, Hash message) {
+    if (!purged.isHiding()) {
+      return has(chat, message);
+    }
+    StoredMessage held = StoredMessage.find(database, message);
+    return held != null && held.message().chat().equals(chat) && !purged.hides(held.message());
   }
 
   private boolean hasOpsAfter(Hash chat, Bytes cursor) {

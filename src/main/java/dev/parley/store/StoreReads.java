@@ -105,7 +105,7 @@ public final class StoreReads {
     NodeIdCache origins = new NodeIdCache();
     messages = new MessageReads(database, groups, origins);
     opCursors = new OpCursors(database);
-    conditions = new ConditionReads(database, roster, opCursors, this::identity);
+    conditions = new ConditionReads(database, roster, opCursors, purged, this::identity);
     files = new FileReads(database, purged);
     inbox = new InboxReads(database, groups, origins, recentMessages);
     notifications = new NotificationReads(database, groups, origins, recentMessages);

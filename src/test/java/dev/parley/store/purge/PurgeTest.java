@@ -11,6 +11,7 @@ import static dev.parley.store.purge.PrivateStore.ROOT;
 import static dev.parley.store.purge.PrivateStore.STRANGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.parley.bus.Conditions;
 import dev.parley.bus.Conversation;
 import dev.parley.bus.ConversationsPage;
 import dev.parley.bus.MessageRange;
@@ -271,6 +272,11 @@ class PurgeTest {
     assertThat(((MessagesPage) club.store.answer(page)).messages()).isEmpty();
     assertThat(club.store.answer(new Query.IdentityOf(BEN)))
         .isEqualTo(new OptionalAnswer.Profile(null));
+    Conditions needsIt = new Conditions(null, null, List.of(), message.key());
+    assertThat(
+            club.store.answer(
+                new Conditions.Check(identity.key(), CLEO, message.chat(), true, needsIt)))
+        .isEqualTo(new Conditions.Changed(List.of(Conditions.Part.RECORD)));
   }
 
   @Test
