@@ -11,7 +11,7 @@ const FIRST = ['ui/app', 'engine/index'];
 /** In the order in which users need them. A module belongs to the first bundle whose pattern matches its path. */
 const BUNDLES = [
   // What everybody with an account needs at once.
-  ['chats', /^ui\/main-layout|^engine\/(user|actions\/messages|e2ee\/|files|keys\/words|node\/(chat-list|push))/],
+  ['chats', /^ui\/main-layout|^engine\/(user|sync\/(e2ee|chat-list)|features\/(actions\/messages|files|keys\/words|push\/subscription))/],
   ['screens', /^(?!.*operator)/],
   ['operator', /operator/],
 ];
@@ -35,7 +35,7 @@ export function bundleLazyModules(directory) {
   const nameOf = module => `part${modules.indexOf(module)}`;
 
   // A bundle that cannot be fetched fails with an error that the page expects.
-  const handlerImport = `import { notLoaded as bundleNotLoaded } from ${JSON.stringify(join(directory, 'engine/errors'))};`;
+  const handlerImport = `import { notLoaded as bundleNotLoaded } from ${JSON.stringify(join(directory, 'engine/base/errors'))};`;
 
   /** A bundle imports all that comes before it. So each of them is one file, whatever parts of it the later ones use. */
   const contentsOf = bundle =>

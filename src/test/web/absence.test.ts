@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { Api } from 'engine/node/api';
-import { keySigner, newPrivateKey } from 'engine/signing';
+import { Api } from 'engine/sync/node/api';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import { env, random } from './environment';
 import { announce } from './dialogs';
 import { closeAll, environmentOf, localNode, person } from './people';

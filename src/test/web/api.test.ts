@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'node:test';
-import { Api } from 'engine/node/api';
-import { NodeOperator } from 'engine/node/operator';
-import { keySigner, newPrivateKey } from 'engine/signing';
+import { Api } from 'engine/sync/node/api';
+import { NodeOperator } from 'engine/features/operator';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import { env, random } from './environment';
 
 const HOUR = 3_600_000;

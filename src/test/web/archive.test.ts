@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { unbase64 } from 'engine/bytes';
+import { unbase64 } from 'engine/base/bytes';
 import { type Parley, Refusal } from 'model';
 import { fileProxy, fileWith, loaded, newFile, refuse, settled, talk } from './files';
 import { browser, closeAll, dialog, person, rowOf, say, storedIn, texts } from './people';

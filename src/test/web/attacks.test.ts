@@ -3,18 +3,18 @@ import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { after, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import { AccountActions } from 'engine/actions/account';
-import { Api, Unreachable } from 'engine/node/api';
-import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/bytes';
+import { AccountActions } from 'engine/features/actions/account';
+import { Api, Unreachable } from 'engine/sync/node/api';
+import { base64, concat, hex, Malformed, unbase64, utf8 } from 'engine/base/bytes';
 import { Device } from 'engine/device';
-import { sealBox } from 'engine/e2ee/hpke';
-import { derive, PUBLIC_KEY_BYTES } from 'engine/e2ee/keys';
-import { readEvents } from 'engine/node/events';
-import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
-import { parseCode } from 'engine/keys/device-code';
-import { distinctTags, isMisleading, skeleton } from 'engine/names';
-import { dialogId, identityContent, messageContent, messageId } from 'engine/records';
-import { keySigner, newPrivateKey } from 'engine/signing';
+import { sealBox } from 'engine/protocol/e2ee/hpke';
+import { derive, PUBLIC_KEY_BYTES } from 'engine/protocol/e2ee/keys';
+import { readEvents } from 'engine/sync/node/events';
+import { encodeIdentity, NO_IDENTITY, withName } from 'engine/protocol/identity';
+import { parseCode } from 'engine/features/keys/device-code';
+import { distinctTags, isMisleading, skeleton } from 'engine/protocol/names';
+import { dialogId, identityContent, messageContent, messageId } from 'engine/protocol/records';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import {
   checkIdentity,
   checkMessage,
@@ -24,7 +24,7 @@ import {
   type WireIdentity,
   type WireMessage,
   type WireOp,
-} from 'engine/wire';
+} from 'engine/protocol/wire';
 import type { Address, Chat, Parley, Refusal } from 'model';
 import { recordsOf } from './dialogs';
 import { env, random } from './environment';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { plain } from 'engine/conversation/markdown';
+import { plain } from 'engine/protocol/conversation/markdown';
 import type { Chat, Message, Parley } from 'model';
 import { heldBy, loaded, newFile, NOTHING_HELD } from './files';
 import {

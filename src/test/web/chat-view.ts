@@ -2,14 +2,14 @@
  * The texts and timers of a whole chat as they are shown. It depends on the set of messages, the group's state and the
  * time, and not on the order of arrival.
  */
+import { append } from 'engine/base/lists';
+import { type Previous, targetsOf, TEXT, TIMER } from 'engine/protocol/content';
+import { type ChatFacts, isHidden, mayWrite } from 'engine/protocol/conversation/chat-facts';
+import { gapBefore } from 'engine/protocol/conversation/gaps';
+import { type MessageView, messageView } from 'engine/protocol/conversation/message-view';
+import { compareIds, type Posted } from 'engine/protocol/conversation/posted';
+import { compareHlc } from 'engine/protocol/records';
 import type { MessageId, Time } from 'model';
-import { type Previous, targetsOf, TEXT, TIMER } from 'engine/content';
-import { compareHlc } from 'engine/records';
-import { append } from 'engine/rules/graph';
-import { type ChatFacts, isHidden, mayWrite } from 'engine/conversation/chat-facts';
-import { gapBefore } from 'engine/conversation/gaps';
-import { type MessageView, messageView } from 'engine/conversation/message-view';
-import { compareIds, type Posted } from 'engine/conversation/posted';
 
 export interface Row {
   readonly message: Posted;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { base64, hex, unhex } from 'engine/bytes';
+import { base64, hex, unhex } from 'engine/base/bytes';
 import {
   ALL,
   decodeContent,
@@ -11,10 +11,10 @@ import {
   type Text,
   TEXT,
   TIMER,
-} from 'engine/content';
-import { isOneEmoji } from 'engine/conversation/emoji';
-import { NO_REACTIONS } from 'engine/conversation/reactions';
-import { MAX_CONTENT } from 'engine/e2ee/sealed';
+} from 'engine/protocol/content';
+import { isOneEmoji } from 'engine/protocol/conversation/emoji';
+import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
+import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { base64, concat, utf8 } from 'engine/bytes';
-import { parseIdentity } from 'engine/identity';
-import { controlOf } from 'engine/wire';
+import { base64, concat, utf8 } from 'engine/base/bytes';
+import { parseIdentity } from 'engine/protocol/identity';
+import { controlOf } from 'engine/protocol/wire';
 import { postRecord, publishBlob } from './dialogs';
 import { env, random } from './environment';
 import {

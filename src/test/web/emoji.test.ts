@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { isOneEmoji } from 'engine/conversation/emoji';
+import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 
 /** The directory of the client's sources; set by run.mjs. */
 declare const SOURCES: string;

@@ -1,7 +1,7 @@
 /** Clocks, timers and randomness for the engine in tests. */
 import { inspect } from 'node:util';
 import { randomBytes } from '@noble/hashes/utils.js';
-import type { Cancel, Environment, Random } from 'engine/environment';
+import type { Cancel, Environment, Random } from 'engine/base/environment';
 
 /** Longer timers, such as the timeouts of finished requests, do not keep the process alive. */
 const SHORT_MS = 5_000;

@@ -1,15 +1,15 @@
 /** Senders and nodes that lie about files. */
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { base64, concat, hex, unhex } from 'engine/bytes';
-import { encodeContent, TEXT } from 'engine/content';
-import { Connections } from 'engine/files/connections';
-import { FileApi, filePath } from 'engine/files/file-api';
-import type { FileItem } from 'engine/files/item';
-import { idOfBytes, indexesOf, recordSize, sealPiece } from 'engine/files/pieces';
-import { Api } from 'engine/node/api';
-import { dialogId, messageContent } from 'engine/records';
-import { keySigner, newPrivateKey } from 'engine/signing';
+import { base64, concat, hex, unhex } from 'engine/base/bytes';
+import { encodeContent, TEXT } from 'engine/protocol/content';
+import { Connections } from 'engine/features/files/connections';
+import { FileApi, filePath } from 'engine/features/files/file-api';
+import type { FileItem } from 'engine/protocol/files/item';
+import { idOfBytes, indexesOf, recordSize, sealPiece } from 'engine/protocol/files/pieces';
+import { Api } from 'engine/sync/node/api';
+import { dialogId, messageContent } from 'engine/protocol/records';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import { type Parley, Refusal } from 'model';
 import { env, random } from './environment';
 import { fileProxy, fileWith, heldBy, loaded, NOTHING_HELD, pattern, settled, SLICE } from './files';

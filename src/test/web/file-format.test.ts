@@ -1,11 +1,11 @@
 /** The bytes of files and their items, without a node. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { base64, concat, hex, unhex } from 'engine/bytes';
-import { decodeFiles, encodeContent, TEXT } from 'engine/content';
-import { Connections } from 'engine/files/connections';
-import { type FileItem, fileName } from 'engine/files/item';
-import { idOfBytes, indexesOf, openPiece, recordSize, sealPiece } from 'engine/files/pieces';
+import { base64, concat, hex, unhex } from 'engine/base/bytes';
+import { decodeFiles, encodeContent, TEXT } from 'engine/protocol/content';
+import { Connections } from 'engine/features/files/connections';
+import { type FileItem, fileName } from 'engine/protocol/files/item';
+import { idOfBytes, indexesOf, openPiece, recordSize, sealPiece } from 'engine/protocol/files/pieces';
 import type { Message } from 'engine/store/documents';
 import { firstWith, photosAround } from 'engine/views/attachments';
 import { formatOf } from '../../main/web/src/file-format';

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { newChat } from 'engine/chats';
-import type { People } from 'engine/people';
-import { hlcAt } from 'engine/records';
+import { newChat } from 'engine/sync/chats';
+import type { People } from 'engine/sync/people';
+import { hlcAt } from 'engine/protocol/records';
 import { readingOf } from 'engine/views/delivery';
-import type { WireMessage } from 'engine/wire';
+import type { WireMessage } from 'engine/protocol/wire';
 import { type Chat, type Parley, Refusal, type SearchFilter } from 'model';
 import { env } from './environment';
 import { addressOf, browser, closeAll, dialog, localNode, openGroup, person, rowOf, say, texts } from './people';

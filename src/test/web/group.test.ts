@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { hex } from 'engine/bytes';
-import { type GroupState, memberSince, type Op, roleOf } from 'engine/group';
-import { MAX_OPS, resolve } from 'engine/rules/resolve';
-import { groupId, KINDS, opContent, opId, OPS, ROLES, signingString } from 'engine/records';
-import { isSignedBy } from 'engine/signing';
+import { hex } from 'engine/base/bytes';
+import { type GroupState, memberSince, type Op, roleOf } from 'engine/protocol/group';
+import { MAX_OPS, resolve } from 'engine/protocol/rules/resolve';
+import { groupId, KINDS, opContent, opId, OPS, ROLES, signingString } from 'engine/protocol/records';
+import { isSignedBy } from 'engine/protocol/signing';
 import { vectors } from './vectors';
 
 const examples = vectors('groups');

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { Api } from 'engine/node/api';
-import { keySigner } from 'engine/signing';
+import { Api } from 'engine/sync/node/api';
+import { keySigner } from 'engine/protocol/signing';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
 import { startProxy } from './proxy';

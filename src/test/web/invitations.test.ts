@@ -1,14 +1,14 @@
 /** Links and nodes in the rules of groups. */
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { base64, hex, Malformed, Reader, unhex } from 'engine/bytes';
-import { type GroupState, membersOf, type Op } from 'engine/group';
-import { JoinLink } from 'engine/network/link';
-import { codeIn } from 'engine/network/pending-link';
-import { hash, KINDS, opContent, opId, OPS, ROLES } from 'engine/records';
-import { MAX_OPS, resolve, withoutFlood } from 'engine/rules/resolve';
-import { addressOf } from 'engine/signing';
-import { checkOp, type WireOp } from 'engine/wire';
+import { base64, hex, Malformed, Reader, unhex } from 'engine/base/bytes';
+import { type GroupState, membersOf, type Op } from 'engine/protocol/group';
+import { JoinLink } from 'engine/features/network/link';
+import { codeIn } from 'engine/features/network/pending-link';
+import { hash, KINDS, opContent, opId, OPS, ROLES } from 'engine/protocol/records';
+import { MAX_OPS, resolve, withoutFlood } from 'engine/protocol/rules/resolve';
+import { addressOf } from 'engine/protocol/signing';
+import { checkOp, type WireOp } from 'engine/protocol/wire';
 import { randomHistory, resolveSlowly } from './slow-rules';
 import { vectors } from './vectors';
 

@@ -1,9 +1,9 @@
 /** What chat keys cost when many people join, or are online. */
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { hex } from 'engine/bytes';
-import { MAX_READERS } from 'engine/e2ee/audience';
-import type { Op } from 'engine/group';
+import { hex } from 'engine/base/bytes';
+import { MAX_READERS } from 'engine/protocol/e2ee/audience';
+import type { Op } from 'engine/protocol/group';
 import type { Group } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { joinAll } from './crowd';

@@ -1,8 +1,8 @@
 /** Writes the key files that the page reads, as the terminal client does, but with a cheap key derivation. */
 import { scryptSync } from 'node:crypto';
 import { ctr } from '@noble/ciphers/aes.js';
-import { concat, hex } from 'engine/bytes';
-import { type Keys, macOf, secretCipher } from 'engine/keys/copy';
+import { concat, hex } from 'engine/base/bytes';
+import { type Keys, macOf, secretCipher } from 'engine/features/keys/copy';
 import { random } from './environment';
 
 export function keyFile({ key, secret }: Keys, passphrase: string): string {

@@ -1,12 +1,12 @@
 /** Messages open without a tap, whatever was lost on the way. */
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { concat, hex, utf8 } from 'engine/bytes';
-import { newKey } from 'engine/e2ee/chat-key';
-import { encodeGrant, GRANT } from 'engine/e2ee/grant';
-import { KEY_REQUEST } from 'engine/e2ee/key-request';
-import { encodeIdentity } from 'engine/identity';
-import { controlOf } from 'engine/wire';
+import { concat, hex, utf8 } from 'engine/base/bytes';
+import { newKey } from 'engine/protocol/e2ee/chat-key';
+import { encodeGrant, GRANT } from 'engine/protocol/e2ee/grant';
+import { KEY_REQUEST } from 'engine/protocol/e2ee/key-request';
+import { encodeIdentity } from 'engine/protocol/identity';
+import { controlOf } from 'engine/protocol/wire';
 import type { ChatId } from 'model';
 import { announce, postGrant, postRecord, postSealed, publishBlob, readerAt, recordsOf, type Writer } from './dialogs';
 import { env, random } from './environment';

@@ -1,17 +1,17 @@
 /** What stays closed for somebody who has all records of the node, and all keys that they ever had. */
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { utf8 } from 'engine/bytes';
-import { groupAudience } from 'engine/e2ee/audience';
-import { newKey } from 'engine/e2ee/chat-key';
-import { encodeGrant, GRANT, parseGrant } from 'engine/e2ee/grant';
-import type { Op } from 'engine/group';
-import { entropyOf, secretOf } from 'engine/keys/words';
-import { postOps, signOp } from 'engine/op-sender';
-import { hlcAt } from 'engine/records';
-import { resolve } from 'engine/rules/resolve';
-import { KeyChanges } from 'engine/succession/rules';
-import { controlOf, type WireMessage } from 'engine/wire';
+import { utf8 } from 'engine/base/bytes';
+import { groupAudience } from 'engine/protocol/e2ee/audience';
+import { newKey } from 'engine/protocol/e2ee/chat-key';
+import { encodeGrant, GRANT, parseGrant } from 'engine/protocol/e2ee/grant';
+import type { Op } from 'engine/protocol/group';
+import { entropyOf, secretOf } from 'engine/features/keys/words';
+import { postOps, signOp } from 'engine/sync/op-sender';
+import { hlcAt } from 'engine/protocol/records';
+import { resolve } from 'engine/protocol/rules/resolve';
+import { KeyChanges } from 'engine/protocol/rules/key-changes';
+import { controlOf, type WireMessage } from 'engine/protocol/wire';
 import type { Message } from 'model';
 import { keysIn, postGrant, postRecord, postSealed, readerAt, writerOf } from './dialogs';
 import { env, random } from './environment';

@@ -1,12 +1,12 @@
 /** The cast of the stories about chat keys, at a private node. */
 import type { TestContext } from 'node:test';
-import { Malformed } from 'engine/bytes';
-import type { ChatKey } from 'engine/e2ee/chat-key';
-import { encodeKeyRequest, KEY_REQUEST } from 'engine/e2ee/key-request';
-import { isSealed, open, parse } from 'engine/e2ee/sealed';
-import { entropyOf, secretOf } from 'engine/keys/words';
+import { Malformed } from 'engine/base/bytes';
+import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
+import { encodeKeyRequest, KEY_REQUEST } from 'engine/protocol/e2ee/key-request';
+import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
+import { entropyOf, secretOf } from 'engine/features/keys/words';
 import type { ChatAddress } from 'engine/store/documents';
-import { controlOf, type WireMessage } from 'engine/wire';
+import { controlOf, type WireMessage } from 'engine/protocol/wire';
 import type { Address, ChatId, Parley } from 'model';
 import { keysIn, postRecord, recordsOf, type Writer, writerOf } from './dialogs';
 import { env } from './environment';

@@ -2,17 +2,17 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, test, type TestContext } from 'node:test';
-import { AccountActions } from 'engine/actions/account';
-import { GroupActions } from 'engine/actions/groups';
+import { AccountActions } from 'engine/features/actions/account';
+import { GroupActions } from 'engine/features/actions/groups';
 import { Device } from 'engine/device';
-import type { Op } from 'engine/group';
-import { revokeEndedLinks } from 'engine/network/cleanup';
-import { JoinLink } from 'engine/network/link';
-import { LinkActions } from 'engine/network/links';
-import { Api } from 'engine/node/api';
-import { signOp } from 'engine/op-sender';
-import { MAX_OPS } from 'engine/rules/resolve';
-import { hlcAt } from 'engine/records';
+import type { Op } from 'engine/protocol/group';
+import { revokeEndedLinks } from 'engine/features/network/cleanup';
+import { JoinLink } from 'engine/features/network/link';
+import { LinkActions } from 'engine/features/network/links';
+import { Api } from 'engine/sync/node/api';
+import { signOp } from 'engine/sync/op-sender';
+import { MAX_OPS } from 'engine/protocol/rules/resolve';
+import { hlcAt } from 'engine/protocol/records';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
 import {

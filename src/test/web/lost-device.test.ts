@@ -1,9 +1,9 @@
 /** Lost devices, in a private network of their own at the link in PARLEY_SECOND_LINK. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { hex } from 'engine/bytes';
-import { sendOps } from 'engine/op-sender';
-import { groupId } from 'engine/records';
+import { hex } from 'engine/base/bytes';
+import { sendOps } from 'engine/sync/op-sender';
+import { groupId } from 'engine/protocol/records';
 import type { Chat, Content, Parley, Replacement } from 'model';
 import type { Admin } from 'network';
 import { recordsOf } from './dialogs';

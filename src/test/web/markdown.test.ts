@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as Markdown from 'engine/conversation/markdown';
-import { MarkdownParser } from 'engine/conversation/markdown-parser';
+import * as Markdown from 'engine/protocol/conversation/markdown';
+import { MarkdownParser } from 'engine/protocol/conversation/markdown-parser';
 import { vectors } from './vectors';
 
 const STEPS_PER_CHARACTER = 30;

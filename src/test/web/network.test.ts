@@ -1,12 +1,12 @@
 /** People in a private network. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { base64 } from 'engine/bytes';
-import { encodeIdentity, NO_IDENTITY, withName } from 'engine/identity';
-import { JoinLink } from 'engine/network/link';
-import { sendOps } from 'engine/op-sender';
-import { writeTerms } from 'engine/terms';
-import type { WireIdentity, WireMessage } from 'engine/wire';
+import { base64 } from 'engine/base/bytes';
+import { encodeIdentity, NO_IDENTITY, withName } from 'engine/protocol/identity';
+import { JoinLink } from 'engine/features/network/link';
+import { sendOps } from 'engine/sync/op-sender';
+import { writeTerms } from 'engine/protocol/terms';
+import type { WireIdentity, WireMessage } from 'engine/protocol/wire';
 import type { Parley } from 'model';
 import type { Admin } from 'network';
 import { Node, privateNetwork } from './nodes.mjs';

@@ -6,7 +6,7 @@ import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { openDB } from 'idb';
 import type { Device } from 'engine/device';
 import { openParley } from 'engine/index';
-import { entropyOf, signingKey } from 'engine/keys/words';
+import { entropyOf, signingKey } from 'engine/features/keys/words';
 import { Database } from 'engine/store/database';
 import type { DocumentType } from 'engine/store/documents';
 import { RowCipher } from 'engine/store/row-cipher';

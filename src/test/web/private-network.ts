@@ -1,10 +1,10 @@
 /** What people do in a private network. */
 import { computed } from '@preact/signals';
-import { JoinLink } from 'engine/network/link';
-import { codeIn } from 'engine/network/pending-link';
-import { Api } from 'engine/node/api';
-import { signOp } from 'engine/op-sender';
-import { keySigner, newPrivateKey } from 'engine/signing';
+import { JoinLink } from 'engine/features/network/link';
+import { codeIn } from 'engine/features/network/pending-link';
+import { Api } from 'engine/sync/node/api';
+import { signOp } from 'engine/sync/op-sender';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
 import type { Address, Parley } from 'model';
 import type { Link } from 'network';
 import { env, random } from './environment';

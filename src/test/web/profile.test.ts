@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { base64, concat, uint } from 'engine/bytes';
-import { encodeIdentity, NO_IDENTITY, nameOf, parseIdentity, pictureOf, withName, withPicture } from 'engine/identity';
-import { pictureUrl } from 'engine/profile-picture';
-import { FRESH_MS } from 'engine/people';
+import { base64, concat, uint } from 'engine/base/bytes';
+import { encodeIdentity, NO_IDENTITY, nameOf, parseIdentity, pictureOf, withName, withPicture } from 'engine/protocol/identity';
+import { pictureUrl } from 'engine/protocol/profile-picture';
+import { FRESH_MS } from 'engine/sync/people';
 import { addressOf, closeAll, dialog, environmentOf, openGroup, person, rowOf, say, texts } from './people';
 import { idle, until } from './wait.mjs';
 

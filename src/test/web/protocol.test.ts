@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { hex, unhex } from 'engine/bytes';
+import { hex, unhex } from 'engine/base/bytes';
 import {
   dialogId,
   identityContent,
@@ -10,8 +10,8 @@ import {
   readContent,
   type RecordKind,
   signingString,
-} from 'engine/records';
-import { addressOf, isSignedBy, keySigner } from 'engine/signing';
+} from 'engine/protocol/records';
+import { addressOf, isSignedBy, keySigner } from 'engine/protocol/signing';
 import { vectors } from './vectors';
 
 const protocol = vectors('protocol-v1');

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { after, describe, test } from 'node:test';
-import { hex } from 'engine/bytes';
-import { entropyOf, newEntropy, secretOf, signingKey, wordsOf } from 'engine/keys/words';
-import { addressOf, newPrivateKey } from 'engine/signing';
+import { hex } from 'engine/base/bytes';
+import { entropyOf, newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
+import { addressOf, newPrivateKey } from 'engine/protocol/signing';
 import type { Parley } from 'model';
 import { announce, fill, sender } from './dialogs';
 import { random } from './environment';

@@ -1,12 +1,12 @@
 /** What the page concludes from a roster's ops, also from those that only a hostile node would store. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hex, uint } from 'engine/bytes';
-import type { Op } from 'engine/group';
-import { hlcAt, type OpRole } from 'engine/records';
-import { resolve } from 'engine/rules/resolve';
-import { KeyChanges } from 'engine/succession/rules';
-import { type TermValues, writeTerms } from 'engine/terms';
+import { hex, uint } from 'engine/base/bytes';
+import type { Op } from 'engine/protocol/group';
+import { hlcAt, type OpRole } from 'engine/protocol/records';
+import { resolve } from 'engine/protocol/rules/resolve';
+import { KeyChanges } from 'engine/protocol/rules/key-changes';
+import { type TermValues, writeTerms } from 'engine/protocol/terms';
 
 const EMPTY = new Uint8Array();
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { hex, unhex } from 'engine/bytes';
-import { newChat } from 'engine/chats';
-import { nameOfBrowser } from 'engine/devices/device-list';
-import { beats, decodeEntries, encodeEntries, entriesIn, type Entry, inMessages, Kind } from 'engine/devices/entries';
-import { CHAT_FIELDS, type Field, PERSON_FIELDS, SETTING_FIELDS } from 'engine/devices/fields';
-import { newPerson } from 'engine/people';
+import { hex, unhex } from 'engine/base/bytes';
+import { newChat } from 'engine/sync/chats';
+import { nameOfBrowser } from 'engine/features/devices/device-list';
+import { beats, decodeEntries, encodeEntries, entriesIn, type Entry, inMessages, Kind } from 'engine/protocol/shared-entries';
+import { CHAT_FIELDS, type Field, PERSON_FIELDS, SETTING_FIELDS } from 'engine/features/devices/fields';
+import { newPerson } from 'engine/sync/people';
 import type { StoredEntry } from 'engine/store/documents';
 import type { Parley } from 'model';
 import { env, random } from './environment';

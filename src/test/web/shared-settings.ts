@@ -1,15 +1,15 @@
 /** Reads and forges the messages in which a user's devices share their map. */
-import { base64, unhex } from 'engine/bytes';
-import { SHARED } from 'engine/content';
-import { decodeEntries, encodeEntries, type Entry, Kind } from 'engine/devices/entries';
-import { selfKey } from 'engine/e2ee/chat-key';
-import { open, parse, seal } from 'engine/e2ee/sealed';
-import { Api } from 'engine/node/api';
-import { dialogId, messageContent } from 'engine/records';
-import { keySigner } from 'engine/signing';
+import { base64, unhex } from 'engine/base/bytes';
+import { SHARED } from 'engine/protocol/content';
+import { decodeEntries, encodeEntries, type Entry, Kind } from 'engine/protocol/shared-entries';
+import { selfKey } from 'engine/protocol/e2ee/chat-key';
+import { open, parse, seal } from 'engine/protocol/e2ee/sealed';
+import { Api } from 'engine/sync/node/api';
+import { dialogId, messageContent } from 'engine/protocol/records';
+import { keySigner } from 'engine/protocol/signing';
 import { Database } from 'engine/store/database';
 import type { DocumentType } from 'engine/store/documents';
-import { controlOf, type WireMessage } from 'engine/wire';
+import { controlOf, type WireMessage } from 'engine/protocol/wire';
 import type { Address, Parley } from 'model';
 import { env, random } from './environment';
 import { databaseOf, localNode } from './people';

@@ -1,8 +1,8 @@
 /** The rules of groups as the protocol words them, with no regard for speed, and random histories to try them on. */
-import { hex, unhex } from 'engine/bytes';
-import type { Op } from 'engine/group';
-import { isLimited, type OpRole, ROLES } from 'engine/records';
-import { readTerms, Term, writeTerms } from 'engine/terms';
+import { hex, unhex } from 'engine/base/bytes';
+import type { Op } from 'engine/protocol/group';
+import { isLimited, type OpRole, ROLES } from 'engine/protocol/records';
+import { readTerms, Term, writeTerms } from 'engine/protocol/terms';
 
 function remembered<T>(compute: (op: Op) => T): (op: Op) => T {
   const results = new Map<Op, T>();

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { concat, hex, uint, unhex } from 'engine/bytes';
+import { concat, hex, uint, unhex } from 'engine/base/bytes';
 import {
   type Content,
   decodeContent,
@@ -18,17 +18,17 @@ import {
   type Text,
   TEXT,
   TIMER,
-} from 'engine/content';
-import { actionsOn } from 'engine/conversation/actions';
-import type { ChatFacts } from 'engine/conversation/chat-facts';
-import { dialogTimer } from 'engine/conversation/chat-timer';
-import { erasedOf, messageView } from 'engine/conversation/message-view';
-import type { Posted } from 'engine/conversation/posted';
-import { MAX_EMOJI } from 'engine/conversation/reactions';
-import type { Op } from 'engine/group';
-import { hash, hlcAt } from 'engine/records';
-import { resolve } from 'engine/rules/resolve';
-import { writeTerms } from 'engine/terms';
+} from 'engine/protocol/content';
+import { actionsOn } from 'engine/protocol/conversation/actions';
+import type { ChatFacts } from 'engine/protocol/conversation/chat-facts';
+import { dialogTimer } from 'engine/protocol/conversation/chat-timer';
+import { erasedOf, messageView } from 'engine/protocol/conversation/message-view';
+import type { Posted } from 'engine/protocol/conversation/posted';
+import { MAX_EMOJI } from 'engine/protocol/conversation/reactions';
+import type { Op } from 'engine/protocol/group';
+import { hash, hlcAt } from 'engine/protocol/records';
+import { resolve } from 'engine/protocol/rules/resolve';
+import { writeTerms } from 'engine/protocol/terms';
 import { chatView, type Row } from './chat-view';
 
 declare const SOURCES: string;

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import { hex } from 'engine/bytes';
-import { Api } from 'engine/node/api';
-import type { Session } from 'engine/session';
-import { keySigner, newPrivateKey } from 'engine/signing';
-import { Notes } from 'engine/transfer/notes';
-import { isPart, PART_BYTES } from 'engine/transfer/parts';
+import { hex } from 'engine/base/bytes';
+import { Api } from 'engine/sync/node/api';
+import type { Session } from 'engine/sync/session';
+import { keySigner, newPrivateKey } from 'engine/protocol/signing';
+import { Notes } from 'engine/features/transfer/notes';
+import { isPart, PART_BYTES } from 'engine/features/transfer/parts';
 import type { ChatId, Parley, Refusal } from 'model';
 import { env, random } from './environment';
 import { fileWith, heldBy, loaded, newFile, NOTHING_HELD, pattern, talk } from './files';

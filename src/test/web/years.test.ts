@@ -1,8 +1,8 @@
 /** These tests put the clocks of a node and of all devices forward. The node keeps messages for a year. */
 import assert from 'node:assert/strict';
 import { after, afterEach, before, describe, test } from 'node:test';
-import { addCovered } from 'engine/backfill/coverage';
-import { Tabs } from 'engine/browser/tabs';
+import { addCovered } from 'engine/store/coverage';
+import { Tabs } from 'engine/store/tabs';
 import { Database } from 'engine/store/database';
 import { Store, type WriteNotice } from 'engine/store/store';
 import type { Parley } from 'model';

@@ -4,8 +4,8 @@
  */
 import { filesCache } from './base-url';
 import { browserEnvironment } from './engine/browser/environment';
-import { base64 } from './engine/bytes';
-import { isStorageFull, tolerate } from './engine/errors';
+import { base64 } from './engine/base/bytes';
+import { isStorageFull, tolerate } from './engine/base/errors';
 import { answerRange, isMediaUrl } from './media-range';
 import { isShare, ShareInbox } from './share-target';
 import { PushHandler } from './ui/notifications/push-handler';

@@ -1,13 +1,13 @@
 /** Fills this browser with two long dialogs through the engine's own storage code, and then starts the real page. */
-import { Tabs } from 'engine/browser/tabs';
-import { base64, hex } from 'engine/bytes';
-import { newChat } from 'engine/chats';
-import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/content';
-import { Groups } from 'engine/groups';
+import { Tabs } from 'engine/store/tabs';
+import { base64, hex } from 'engine/base/bytes';
+import { newChat } from 'engine/sync/chats';
+import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/protocol/content';
+import { Groups } from 'engine/sync/groups';
 import { openParley } from 'engine/index';
-import { Messages } from 'engine/messages/messages';
-import { dialogId, hlcAt } from 'engine/records';
-import type { Session } from 'engine/session';
+import { Messages } from 'engine/store/messages/messages';
+import { dialogId, hlcAt } from 'engine/protocol/records';
+import type { Session } from 'engine/sync/session';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
 import { Store, type WriteNotice } from 'engine/store/store';

@@ -1,10 +1,10 @@
 /** What the benchmark of a new device needs: a user with many chats, and the least that reading them can cost. */
-import { hex } from 'engine/bytes';
-import { type ChatKey, newKey } from 'engine/e2ee/chat-key';
-import { open, parse } from 'engine/e2ee/sealed';
-import { type Change, sendOps } from 'engine/op-sender';
-import { groupId } from 'engine/records';
-import { checkMessage, controlOf, type WireMessage } from 'engine/wire';
+import { hex } from 'engine/base/bytes';
+import { type ChatKey, newKey } from 'engine/protocol/e2ee/chat-key';
+import { open, parse } from 'engine/protocol/e2ee/sealed';
+import { type Change, sendOps } from 'engine/sync/op-sender';
+import { groupId } from 'engine/protocol/records';
+import { checkMessage, controlOf, type WireMessage } from 'engine/protocol/wire';
 import { fill, keysIn, postGrant, postSealed, sender, type Writer } from '../dialogs';
 import { env, random } from '../environment';
 

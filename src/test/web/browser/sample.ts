@@ -47,8 +47,8 @@ import {
 } from './people';
 import { filesIn, SampleFiles } from './sample-files';
 import { sampleDevices } from './sample-devices';
-import { entropyOf } from '../../../main/web/src/engine/keys/words';
-import { pictureUrl } from '../../../main/web/src/engine/profile-picture';
+import { entropyOf } from '../../../main/web/src/engine/features/keys/words';
+import { pictureUrl } from '../../../main/web/src/engine/protocol/profile-picture';
 
 const PEOPLE = [mara, ada, ken, noor, long, unnamed, imitator, ...ROWERS];
 const WORDS = 'ozone drill grab fiber curtain grace pudding thank cruise elder eight picnic';

@@ -3,15 +3,15 @@ import { effect, type Signal, signal } from '@preact/signals';
 import { deleteDB } from 'idb';
 import type { Arrival } from '../model';
 import { Refusal } from '../model';
-import { allIdle } from './activity';
+import { allIdle } from './base/activity';
 import { removeWorker } from './browser/offline';
-import { type Environment, within } from './environment';
-import { reportIfUnexpected, tolerate } from './errors';
-import { Siblings } from './node/siblings';
+import { type Environment, within } from './base/environment';
+import { reportIfUnexpected, tolerate } from './base/errors';
+import { Siblings } from './sync/node/siblings';
 import { Database } from './store/database';
 import { Store, type WriteNotice } from './store/store';
 import { generationOf, type Lock, lockedVault, newVaultKey, openVault } from './store/vault';
-import { Tabs } from './browser/tabs';
+import { Tabs } from './store/tabs';
 import type { User } from './user';
 
 export type Phase = 'loading' | 'welcome' | 'locked' | 'ready' | 'removed' | 'failed';
@@ -116,7 +116,7 @@ export class Device {
       this.user.value = undefined;
     }
     if ('secrets' in stored.peek()!) await (await import('./store/one-secret')).keepOneSecret(this.store);
-    if (stored.peek()!.carryOver) await (await import('./succession/carry-over')).carryOver(this.store);
+    if (stored.peek()!.carryOver) await (await import('./features/succession/carry-over')).carryOver(this.store);
     const account = stored.peek();
     // A write that finishes after the removal must not restore the user.
     if (!account || this.user.peek() || this.phase.peek() === 'removed') return;
@@ -157,7 +157,7 @@ export class Device {
   private async endPush(): Promise<void> {
     const api = this.user.peek()?.session.api;
     const id = this.store.tables.account.at('me').peek()?.push;
-    if (api && id) await import('./node/push').then(push => push.end(api, id)).catch(tolerate(this.env));
+    if (api && id) await import('./features/push/subscription').then(push => push.end(api, id)).catch(tolerate(this.env));
   }
 
   private gone(): void {

@@ -1,23 +1,23 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
-import { activeUser } from './errors';
+import { activeUser } from './base/errors';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
-import { AccountActions } from './actions/account';
-import { ChatActions } from './actions/chats';
-import { PeopleActions } from './actions/people';
-import { Search } from './actions/search';
+import { AccountActions } from './features/actions/account';
+import { ChatActions } from './features/actions/chats';
+import { PeopleActions } from './features/actions/people';
+import { Search } from './features/actions/search';
 import { DEFAULT_SETTINGS } from './default-settings';
 import { Device } from './device';
-import { moveIn, removeWhenMoved } from './devices/moving';
-import { endTransfer, transfersIn } from './devices/transfers';
-import type { Environment } from './environment';
-import { MAX_FILE_BYTES } from './files/item';
+import { moveIn, removeWhenMoved } from './features/devices/moving';
+import { endTransfer, transfersIn } from './features/devices/transfers';
+import type { Environment } from './base/environment';
+import { MAX_FILE_BYTES } from './protocol/files/item';
 import { installWorker } from './browser/offline';
 import { originOf } from './browser/location';
-import { networkParts } from './network';
-import { PendingLink } from './network/pending-link';
-import { CONNECTING } from './node/status';
+import { networkParts } from './features/network';
+import { PendingLink } from './features/network/pending-link';
+import { CONNECTING } from './sync/status';
 
 /**
  * Opens the engine with the data in this browser.
@@ -38,7 +38,7 @@ export async function openParley(
   const account = new AccountActions(device);
   const search = new Search(user);
   // Loaded on first use, so that the first screen does not wait for it.
-  const groups = async () => new (await import('./actions/groups')).GroupActions(user);
+  const groups = async () => new (await import('./features/actions/groups')).GroupActions(user);
   const status = computed(() => user()?.status.value ?? CONNECTING);
   const problems = computed(() => [
     ...status.value.problems,
@@ -115,12 +115,12 @@ export async function openParley(
       recreate: async (...args) => (await groups()).recreate(...args),
     },
     ...networkParts(device, account, link),
-    operate: async () => (await import('./node/operator')).operatorOf(activeUser(user()).session.api),
+    operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),
     open: async id => user()?.open(id),
     close: () => user()?.close(),
     search: (text, filter) => search.search(text, filter),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
-    setPush: async on => (await import('./node/push'))[on ? 'start' : 'stop'](activeUser(user()).session),
+    setPush: async on => (await import('./features/push/subscription'))[on ? 'start' : 'stop'](activeUser(user()).session),
     onArrival(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

@@ -1,61 +1,62 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
-import { Activity } from './activity';
-import { isAbort, isStorageFull, reportIfUnexpected, tolerate } from './errors';
-import { Api } from './node/api';
-import type { Siblings } from './node/siblings';
-import { unbase64, unhex } from './bytes';
-import { Search } from './actions/search';
-import { Arrivals } from './arrivals';
-import { Progress } from './backfill/progress';
-import { Chats } from './chats';
-import { Deletions } from './deletions';
-import type { Shared } from './devices';
-import type { DeviceList } from './devices/device-list';
-import type { DeviceMap } from './devices/device-map';
-import { watchTransfers } from './devices/transfers';
-import { Audiences } from './e2ee/audiences';
-import { GrantReader } from './e2ee/grant-reader';
-import { GrantWriter } from './e2ee/grant-writer';
-import { exchangeKeys } from './e2ee/key-exchange';
-import { KeyGiver } from './e2ee/key-giver';
-import { KeyStore } from './e2ee/key-store';
-import { Failover, othersIn } from './node/failover';
-import { Files } from './files/files';
-import { Groups } from './groups';
-import { History } from './history';
-import { nameOf } from './identity';
-import { Eraser } from './messages/eraser';
-import { Messages } from './messages/messages';
-import type { Place } from './network/invitations';
-import { Newcomers } from './network/newcomers';
-import { NetworkState } from './network/state';
-import { Opener } from './e2ee/opener';
-import { isTemporary, Outbox } from './outbox';
-import { OwnIdentity } from './own-identity';
-import { identityOf, People } from './people';
-import { keepFilesAtHand } from './browser/offline';
+import { Activity } from './base/activity';
+import { unbase64, unhex } from './base/bytes';
+import { isAbort, isStorageFull, reportIfUnexpected, tolerate } from './base/errors';
 import { invitationOf } from './browser/location';
-import { pictureUrl } from './profile-picture';
-import { Reader } from './reader';
-import { Sealer } from './e2ee/sealer';
-import type { Session } from './session';
-import { keySigner } from './signing';
-import { CONNECTING, type Status } from './node/status';
+import { keepFilesAtHand } from './browser/offline';
+import { Search } from './features/actions/search';
+import { Deletions } from './features/deletions';
+import type { Shared } from './features/devices';
+import type { DeviceList } from './features/devices/device-list';
+import type { DeviceMap } from './features/devices/device-map';
+import { watchTransfers } from './features/devices/transfers';
+import { Eraser } from './features/eraser';
+import { Files } from './features/files/files';
+import type { Place } from './features/network/invitations';
+import { Newcomers } from './features/network/newcomers';
+import { Successors } from './features/succession/successors';
+import { RosterWatch } from './features/succession/watch';
+import { Typing } from './features/typing';
+import { nameOf } from './protocol/identity';
+import { pictureUrl } from './protocol/profile-picture';
+import { keySigner } from './protocol/signing';
 import type { Account, Chat } from './store/documents';
+import { Messages } from './store/messages/messages';
 import { Room } from './store/room';
 import type { Store } from './store/store';
-import { Successors } from './succession/successors';
-import { RosterWatch } from './succession/watch';
-import { Sync } from './node/sync';
-import { Typing } from './typing';
+import { Chats } from './sync/chats';
+import { Audiences } from './sync/e2ee/audiences';
+import { GrantReader } from './sync/e2ee/grant-reader';
+import { GrantWriter } from './sync/e2ee/grant-writer';
+import { exchangeKeys } from './sync/e2ee/key-exchange';
+import { KeyGiver } from './sync/e2ee/key-giver';
+import { KeyStore } from './sync/e2ee/key-store';
+import { Opener } from './sync/e2ee/opener';
+import { Sealer } from './sync/e2ee/sealer';
+import { Groups } from './sync/groups';
+import { History } from './sync/history';
+import { NetworkState } from './sync/network';
+import { Api } from './sync/node/api';
+import { Failover, othersIn } from './sync/node/failover';
+import { isTemporary } from './sync/node/problems';
+import type { Siblings } from './sync/node/siblings';
+import { Outbox } from './sync/outbox';
+import { OwnIdentity } from './sync/own-identity';
+import { identityOf, People } from './sync/people';
+import { Reader } from './sync/reader';
+import type { Session } from './sync/session';
+import { CONNECTING, type Status } from './sync/status';
+import { Sync } from './sync/sync';
+import { Arrivals } from './views/arrivals';
 import { ChatView, type Parts } from './views/chat';
 import { Clock } from './views/clock';
 import { Contacts } from './views/contacts';
 import { Contents } from './views/contents';
 import { Conversations } from './views/conversations';
 import { GroupView } from './views/group';
+import { Progress } from './views/progress';
 
 const CHECK_LINKS_MS = 15 * 60_000;
 
@@ -154,7 +155,7 @@ export class User {
       arrived,
     );
     const list = async () =>
-      new (await import('./node/chat-list')).ChatList(
+      new (await import('./sync/chat-list')).ChatList(
         session,
         this.chats,
         this.people,
@@ -210,7 +211,7 @@ export class User {
   }
 
   private shared(): Promise<Shared> {
-    return (this.loadedShared ??= import('./devices')
+    return (this.loadedShared ??= import('./features/devices')
       .then(({ loadShared }) => loadShared(this))
       .then(shared => {
         this.devices.value = shared.devices;
@@ -318,7 +319,7 @@ export class User {
       if (!awaitsKeys && tables.outgoing.ids.value.some(id => tables.outgoing.get(id)!.problem?.code === 'no_key')) {
         awaitsKeys = true;
         this.session.background(
-          import('./e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
+          import('./sync/e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
         );
       }
       const waits = this.outbox.ready.length > 0;
@@ -337,7 +338,7 @@ export class User {
       this.rosterWatch.start(),
     ];
     this.end.signal.addEventListener('abort', () => stops.forEach(one => one()));
-    this.session.background(import('./backfill/backfill').then(part => new part.Backfill(this).run(this.end.signal)));
+    this.session.background(import('./sync/backfill').then(part => new part.Backfill(this).run(this.end.signal)));
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
   }
@@ -364,7 +365,7 @@ export class User {
       for (const { id, kind, role, hasLinks } of chat.ids.peek().map(id => chat.at(id).peek()!)) {
         if (kind !== 'dm' && role === 'admin' && hasLinks) places.push({ id, kind });
       }
-      if (places.length > 0) await (await import('./network/cleanup')).revokeEndedLinks(this.session, places);
+      if (places.length > 0) await (await import('./features/network/cleanup')).revokeEndedLinks(this.session, places);
     };
     const isLive = computed(() => this.status.value.state === 'live');
     return effect(() => {
@@ -383,7 +384,7 @@ export class User {
       return canRename && newName?.network === roster.id ? newName.name : undefined;
     });
     const rename = async (name: string): Promise<void> =>
-      new (await import('./network/admin')).AdminActions(this).rename(name);
+      new (await import('./features/network/admin')).AdminActions(this).rename(name);
     return effect(() => {
       if (due.value) this.session.background(rename(due.value));
     });
@@ -396,14 +397,14 @@ export class User {
     const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
     const promote = async (roster: ChatId): Promise<void> => {
       // A device that has made a link for an admin has the roster's ops. The others need not load them.
-      if (await group.read(roster)) await new (await import('./network/admin')).AdminActions(this).promoteNewcomers();
+      if (await group.read(roster)) await new (await import('./features/network/admin')).AdminActions(this).promoteNewcomers();
     };
     return effect(() => {
       if (!people.value) return;
       const { id, role } = this.network.roster!;
       if (role === 'admin') this.session.background(promote(id));
       if (awaitsFriends.value)
-        this.session.background(import('./network/friends').then(({ checkLinks }) => checkLinks(this, id)));
+        this.session.background(import('./features/network/friends').then(({ checkLinks }) => checkLinks(this, id)));
     });
   }
 
@@ -417,10 +418,10 @@ export class User {
     const stops = [
       effect(() => {
         if ([...continuations.value.keys()].some(id => !continuedIn(id).value))
-          this.session.background(import('./succession/dialogs').then(({ continueDialogs }) => continueDialogs(this)));
+          this.session.background(import('./features/succession/dialogs').then(({ continueDialogs }) => continueDialogs(this)));
       }),
       resumes.subscribe(isDue => {
-        if (isDue) this.session.background(import('./succession/lock-out').then(({ resume }) => resume(this)));
+        if (isDue) this.session.background(import('./features/succession/lock-out').then(({ resume }) => resume(this)));
       }),
     ];
     return () => stops.forEach(stop => stop());
@@ -447,7 +448,7 @@ export class User {
     const group = chat.kind === 'dm' ? undefined : new GroupView(session, people, groups, this.successors, id);
     const isContinued = this.successors.earlier(id).peek().length > 0;
     const view = isContinued
-      ? (await import('./succession/continued-chat')).continuedChat(this, id)
+      ? (await import('./features/succession/continued-chat')).continuedChat(this, id)
       : new ChatView(id, new Search(() => this, id), this.partsOf(id, group));
     this.opened.peek()?.close();
     this.opened.value = view;
@@ -471,7 +472,7 @@ export class User {
       messages: this.messages,
       contents: this.contents,
       files: this.files,
-      actions: async () => new (await import('./actions/messages')).MessageActions(this, id),
+      actions: async () => new (await import('./features/actions/messages')).MessageActions(this, id),
       status,
       typing: this.typing,
       conversation: this.conversations.at(id),

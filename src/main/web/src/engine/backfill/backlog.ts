@@ -3,8 +3,8 @@
  * which all nodes agree on, so they stay valid at another node.
  */
 import type { Time } from '../../model';
-import { IN_TRANSIT_MS } from '../chat-state';
-import { hlcAt, laterHlc, timeOf } from '../records';
+import { IN_TRANSIT_MS } from '../store/chat-state';
+import { hlcAt, laterHlc, timeOf } from '../protocol/records';
 import type { Chat, Range } from '../store/documents';
 
 /** A message can reach a node long after its stamp, so this much before a break in the events is compared again. */

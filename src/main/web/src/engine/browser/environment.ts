@@ -1,7 +1,7 @@
 /** The only part of the engine that uses the browser's clocks, timers, randomness and threads. */
 import { randomBytes } from '@noble/hashes/utils.js';
 import { type ErrorSummary, summaryOf } from '../../diagnostics';
-import type { Environment } from '../environment';
+import type { Environment } from '../base/environment';
 import { scriptUrl } from './script-urls';
 
 /** @param keep gets what the diagnostics may say about a reported error */

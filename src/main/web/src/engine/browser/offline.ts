@@ -3,7 +3,7 @@
  */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { filesCache, pushCache } from '../../base-url';
-import type { Environment } from '../environment';
+import type { Environment } from '../base/environment';
 import { scriptUrl } from './script-urls';
 
 const workers = (): ServiceWorkerContainer | undefined => globalThis.navigator?.serviceWorker;

@@ -1,8 +1,8 @@
 /** The database of this browser: documents, and the messages of each chat in their order. */
 import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
-import { Activity } from '../activity';
-import type { Environment } from '../environment';
+import { Activity } from '../base/activity';
+import type { Environment } from '../base/environment';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
 import { deleteUnsent, markSent } from './held';

@@ -14,15 +14,15 @@ import type {
   TransferOutcome,
 } from '../../model';
 import type { Network } from '../../network';
-import type { Offer } from '../network/offer';
-import type { NodeAddress, SignedWrite } from '../node/api';
-import type { Content, Markup, Previous } from '../content';
-import type { Erased, Posted } from '../conversation/posted';
-import type { Entry } from '../devices/entries';
-import type { KeyRequest } from '../e2ee/key-request';
-import type { FileItem, OldFile } from '../files/item';
-import type { Op } from '../group';
-import type { Kind } from '../records';
+import type { Offer } from '../features/network/offer';
+import type { NodeAddress, SignedWrite } from '../sync/node/api';
+import type { Content, Markup, Previous } from '../protocol/content';
+import type { Erased, Posted } from '../protocol/conversation/posted';
+import type { Entry } from '../protocol/shared-entries';
+import type { KeyRequest } from '../protocol/e2ee/key-request';
+import type { FileItem, OldFile } from '../protocol/files/item';
+import type { Op } from '../protocol/group';
+import type { Kind } from '../protocol/records';
 
 /** The document types; the comment on each names its id. */
 export interface Documents {

@@ -1,6 +1,6 @@
 /** Erases what the user has deleted of a chat. This module is loaded lazily. */
-import { isDeleted } from '../chat-state';
-import { DELETE } from '../content';
+import { isDeleted } from './chat-state';
+import { DELETE } from '../protocol/content';
 import type { Chat } from './documents';
 import type { Store } from './store';
 

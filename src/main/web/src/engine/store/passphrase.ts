@@ -1,8 +1,8 @@
 /** Encrypts and decrypts the vault's key with a passphrase. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { scryptAsync } from '@noble/hashes/scrypt.js';
-import { utf8 } from '../bytes';
-import type { Random } from '../environment';
+import { utf8 } from '../base/bytes';
+import type { Random } from '../base/environment';
 import { generationOf, type Lock, NONCE_BYTES } from './vault';
 
 const COST = { N: 2 ** 17, r: 8, p: 1, dkLen: 32 };

@@ -1,7 +1,7 @@
 /** Knows whether the browser's storage is full, and finds out when it has room again. */
 import { signal } from '@preact/signals';
-import type { Cancel } from '../environment';
-import { tolerate } from '../errors';
+import type { Cancel } from '../base/environment';
+import { tolerate } from '../base/errors';
 import type { Store } from './store';
 
 const PROBE_EVERY_MS = 5_000;

@@ -6,8 +6,8 @@
  * old key is destroyed. What the browser has left behind is then unreadable.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
-import { fromUtf8, utf8 } from '../bytes';
-import type { Random } from '../environment';
+import { fromUtf8, utf8 } from '../base/bytes';
+import type { Random } from '../base/environment';
 import type { DocumentType } from './documents';
 import { decrypt, encrypt, type Vault } from './vault';
 

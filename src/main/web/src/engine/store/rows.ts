@@ -1,9 +1,9 @@
 /** Reads and writes the messages of one chat, within one transaction. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { ChatId, MessageId, Time } from '../../model';
-import { hex } from '../bytes';
-import { filesOf, TEXT } from '../content';
-import { heldName } from '../files/item';
+import { hex } from '../base/bytes';
+import { filesOf, TEXT } from '../protocol/content';
+import { heldName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, Outgoing } from './documents';
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';

@@ -1,9 +1,9 @@
 /** This device's data: stored on disk, mirrored in memory as signals, and synchronized between tabs. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId, MessageId, Time } from '../../model';
-import type { Environment } from '../environment';
-import type { Status } from '../node/status';
-import type { Tabs } from '../browser/tabs';
+import type { Environment } from '../base/environment';
+import type { Status } from '../sync/status';
+import type { Tabs } from './tabs';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
 

@@ -1,9 +1,9 @@
 /** Runs transactions with the current keys of the rows, and renews the keys of what was erased. */
 import type { IDBPDatabase } from 'idb';
-import { Activity } from '../activity';
-import { hex } from '../bytes';
-import type { Cancel, Environment } from '../environment';
-import { ExpectedError, isAbort, tolerate } from '../errors';
+import { Activity } from '../base/activity';
+import { hex } from '../base/bytes';
+import type { Cancel, Environment } from '../base/environment';
+import { ExpectedError, isAbort, tolerate } from '../base/errors';
 import { RowCipher, WrongRowKey } from './row-cipher';
 import { resealAll } from './rows';
 import { CURRENT, type Schema, SEALED_STORES, STORES, type Write, type WriteTransaction } from './schema';

@@ -1,8 +1,8 @@
 /** Encrypts what is stored on this device, once there is a passphrase. */
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { blake3 } from '@noble/hashes/blake3.js';
-import { concat, fromUtf8, hex, utf8 } from '../bytes';
-import type { Random } from '../environment';
+import { concat, fromUtf8, hex, utf8 } from '../base/bytes';
+import type { Random } from '../base/environment';
 
 /** How documents are stored: as plaintext, or encrypted with a key that is never stored unencrypted. */
 export interface Vault {

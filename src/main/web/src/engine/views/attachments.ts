@@ -1,8 +1,8 @@
 /** Lists the messages of a chat that have files. This module is loaded lazily. */
 import { type FileKind, kindOf } from '../../file-format';
 import type { Chat, MessageId } from '../../model';
-import { filesOf } from '../content';
-import { idOf } from '../messages/stored';
+import { filesOf } from '../protocol/content';
+import { idOf } from '../store/messages/stored';
 import type { Message } from '../store/documents';
 
 const MAX_PER_SIDE = 1_000;

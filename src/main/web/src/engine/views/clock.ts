@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { Time } from '../../model';
-import type { Cancel, Environment } from '../environment';
+import type { Cancel, Environment } from '../base/environment';
 
 /** Timers stand still while a device sleeps, so a long wait is made of short ones. */
 const LONGEST_WAIT_MS = 60_000;

@@ -4,10 +4,10 @@
  */
 import { computed } from '@preact/signals';
 import type { Address, ChatId } from '../../model';
-import { makesContacts } from '../chats';
-import { computedFor, computedList } from '../signals';
-import type { People } from '../people';
-import { isOwn, type Session } from '../session';
+import { makesContacts } from '../sync/chats';
+import { computedFor, computedList } from '../base/signals';
+import type { People } from '../sync/people';
+import { isOwn, type Session } from '../sync/session';
 
 export class Contacts {
   private readonly acceptedPeer = computedFor(id =>

@@ -1,22 +1,22 @@
 /** Converts messages to the form that the page shows: after their changes, also those that wait in the outbox. */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from '../../model';
-import { hex, unbase64 } from '../bytes';
-import { MOVED } from '../chat-state';
-import { ALL, type Text, TEXT, TIMER } from '../content';
-import { plain } from '../conversation/markdown';
-import { type MessageView, messageView } from '../conversation/message-view';
-import type { Posted } from '../conversation/posted';
-import { attachmentOf, oldItem } from '../files/item';
-import type { Messages } from '../messages/messages';
-import { isUnsigned, postedToBe } from '../messages/outgoing';
-import { idOf, MENTION_MARK, viewOf } from '../messages/stored';
-import type { People } from '../people';
-import { timeOf } from '../records';
-import { append } from '../rules/graph';
-import { isOwn, type Session } from '../session';
-import { computedList } from '../signals';
-import type { Outgoing, Preview, Message as Stored } from '../store/documents';
+import { hex, unbase64 } from '../base/bytes';
+import { append } from '../base/lists';
+import { computedList } from '../base/signals';
+import { ALL, type Text, TEXT, TIMER } from '../protocol/content';
+import { plain } from '../protocol/conversation/markdown';
+import { type MessageView, messageView } from '../protocol/conversation/message-view';
+import type { Posted } from '../protocol/conversation/posted';
+import { attachmentOf, oldItem } from '../protocol/files/item';
+import { timeOf } from '../protocol/records';
+import { MOVED } from '../store/chat-state';
+import type { Message as Stored, Outgoing, Preview } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+import { isUnsigned, postedToBe } from '../store/messages/outgoing';
+import { idOf, MENTION_MARK, viewOf } from '../store/messages/stored';
+import type { People } from '../sync/people';
+import { isOwn, type Session } from '../sync/session';
 
 type Fields = Pick<Stored, 'type' | 'text' | 'closed'> & Partial<Pick<Stored, 'control'>>;
 type QuoteOf = (id: MessageId) => Quote;

@@ -1,10 +1,10 @@
 /** How far a message of the user has come. */
 import type { Address, Delivery } from '../../model';
-import { type GroupState, roleOf } from '../group';
-import { bytesToSend } from '../messages/outgoing';
-import type { Status } from '../node/status';
-import type { People } from '../people';
-import { compareHlc, timeOf } from '../records';
+import { type GroupState, roleOf } from '../protocol/group';
+import { bytesToSend } from '../store/messages/outgoing';
+import type { Status } from '../sync/status';
+import type { People } from '../sync/people';
+import { compareHlc, timeOf } from '../protocol/records';
 import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
 
 /**

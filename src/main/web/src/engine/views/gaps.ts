@@ -1,16 +1,16 @@
 /** Finds the messages that are missing before those on the page. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
-import { IN_TRANSIT_MS } from '../chat-state';
-import { type Previous, TEXT } from '../content';
-import { gapBefore } from '../conversation/gaps';
-import { sleep } from '../environment';
-import { reportIfUnexpected } from '../errors';
-import type { History } from '../history';
-import type { Messages } from '../messages/messages';
-import { viewOf } from '../messages/stored';
-import type { Status } from '../node/status';
-import type { Session } from '../session';
+import { IN_TRANSIT_MS } from '../store/chat-state';
+import { type Previous, TEXT } from '../protocol/content';
+import { gapBefore } from '../protocol/conversation/gaps';
+import { sleep } from '../base/environment';
+import { reportIfUnexpected } from '../base/errors';
+import type { History } from '../sync/history';
+import type { Messages } from '../store/messages/messages';
+import { viewOf } from '../store/messages/stored';
+import type { Status } from '../sync/status';
+import type { Session } from '../sync/session';
 import type { Message } from '../store/documents';
 
 /** Messages overtake each other between nodes, so a gap gets this long to close by itself. */

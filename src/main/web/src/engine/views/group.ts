@@ -1,17 +1,17 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message, Replacement } from '../../model';
-import { timerIn } from '../conversation/chat-timer';
-import { type GroupState, memberSince, membershipsOf, membersOf, type Op } from '../group';
-import type { Groups } from '../groups';
-import { clean } from '../names';
-import type { People } from '../people';
-import { pictureChanges } from '../profile-picture';
-import { compareHlc, isLimited, timeOf } from '../records';
-import { isOwn, type Session } from '../session';
-import { lastLeave, vacanciesIn } from '../succession/groups';
-import type { Successors } from '../succession/successors';
-import { historyIn } from '../terms';
+import { timerIn } from '../protocol/conversation/chat-timer';
+import { type GroupState, memberSince, membershipsOf, membersOf, type Op } from '../protocol/group';
+import type { Groups } from '../sync/groups';
+import { clean } from '../protocol/names';
+import type { People } from '../sync/people';
+import { pictureChanges } from '../protocol/profile-picture';
+import { compareHlc, isLimited, timeOf } from '../protocol/records';
+import { isOwn, type Session } from '../sync/session';
+import { lastLeave, vacanciesIn } from '../features/succession/groups';
+import type { Successors } from '../features/succession/successors';
+import { historyIn } from '../protocol/terms';
 
 /** For how many members, and of how many of the latest events, the names are fetched. */
 const MAX_NAMED = 256;

@@ -1,10 +1,10 @@
 /** Fetches a quoted message. A quote names only an id, and the node lists messages only by time. */
 import { type ChatId, type MessageId, Refusal, type Time } from '../../model';
-import type { History } from '../history';
-import { problemOf } from '../outbox';
-import { timeOf } from '../records';
-import type { Session } from '../session';
+import { timeOf } from '../protocol/records';
 import type { Message } from '../store/documents';
+import type { History } from '../sync/history';
+import { problemOf } from '../sync/node/problems';
+import type { Session } from '../sync/session';
 
 const PAGE = 200;
 /** A reply can name any id, so one tap must not download a whole chat. */

@@ -2,9 +2,9 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { placeOf } from '../backfill/backlog';
-import { reportIfUnexpected } from '../errors';
-import type { History } from '../history';
-import type { Session } from '../session';
+import { reportIfUnexpected } from '../base/errors';
+import type { History } from '../sync/history';
+import type { Session } from '../sync/session';
 import { orderAfter, LAST, orderOf } from '../store/database';
 import type { Message } from '../store/documents';
 import { isAside } from '../store/rows';

@@ -1,6 +1,6 @@
 /** The reactions in a bubble, and the ways to add one. */
 import type { ComponentChildren, JSX, TargetedMouseEvent, TargetedPointerEvent } from 'preact';
-import { withoutSelectors } from '../../engine/conversation/emoji';
+import { withoutSelectors } from '../../engine/protocol/conversation/emoji';
 import type { Chat, Message, Reaction } from '../../model';
 import { type MessageContext } from '../chat/message-actions';
 import { canReact } from '../chat/read-only';

@@ -2,7 +2,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- declarations of modules cannot be imported
 /// <reference path="./modules.d.ts" />
 import listUrl from 'emoji-list';
-import { NotLoaded } from '../../engine/errors';
+import { NotLoaded } from '../../engine/base/errors';
 import { fold } from '../../fold';
 import type { Language } from '../shared/texts';
 import { createDrawingTest } from './drawable';

@@ -1,6 +1,6 @@
 /** The blurred previews of photos and videos: https://evanw.github.io/thumbhash/. This module is loaded lazily. */
 import { rgbaToDataURL, rgbaToThumbHash, thumbHashToRGBA } from 'thumbhash';
-import { base64, unbase64 } from '../../engine/bytes';
+import { base64, unbase64 } from '../../engine/base/bytes';
 
 /** A preview has only a few colours, so more pixels would add nothing. */
 const SIDE = 48;

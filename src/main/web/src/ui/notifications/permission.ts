@@ -1,4 +1,4 @@
-import { tolerate } from '../../engine/errors';
+import { tolerate } from '../../engine/base/errors';
 import { type Parley, Refusal } from '../../model';
 import { pageEnvironment } from '../shared/errors';
 

@@ -1,8 +1,8 @@
 /** Turns pushes into notifications, in the service worker. Every push shows something, or Safari ends the subscription. */
 import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
-import { type Environment, timeoutSignal } from '../../engine/environment';
-import { reportIfUnexpected, tolerate } from '../../engine/errors';
-import { NewsReader, type WireNews } from '../../engine/push/news';
+import { type Environment, timeoutSignal } from '../../engine/base/environment';
+import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
+import { NewsReader, type WireNews } from '../../engine/features/push/news';
 import { preferred, setLanguage, t } from '../shared/texts';
 import { wordingOf } from './wording';
 

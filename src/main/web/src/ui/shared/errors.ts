@@ -2,7 +2,7 @@
 import { pageBase } from '../../base-url';
 import { ErrorLog, type ErrorSummary, summaryOf } from '../../diagnostics';
 import { browserEnvironment } from '../../engine/browser/environment';
-import { isAbort, isExpected, isStorageFull, NotLoaded, reportIfUnexpected, tolerate } from '../../engine/errors';
+import { isAbort, isExpected, isStorageFull, NotLoaded, reportIfUnexpected, tolerate } from '../../engine/base/errors';
 import { type Parley, type Problem, Refusal } from '../../model';
 import { receiveErrors } from '../../worker-errors';
 import { showToast } from '../components/toast';

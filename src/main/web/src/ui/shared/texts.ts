@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { notLoaded } from '../../engine/errors';
+import { notLoaded } from '../../engine/base/errors';
 import en from '../../texts/en.json';
 
 type Plural = { one: string; other: string };

@@ -1,5 +1,5 @@
 /** The author of a message must not be able to make a row so high that it blocks the page. */
-import type { Block, Run } from '../../engine/conversation/markdown';
+import type { Block, Run } from '../../engine/protocol/conversation/markdown';
 
 /** So much of a long text is shown at first. */
 const FIRST_LINES = 20;

@@ -9,7 +9,7 @@ import {
   type MarkedText,
   type Run,
   STRIKE,
-} from '../../engine/conversation/markdown';
+} from '../../engine/protocol/conversation/markdown';
 import type { Mention } from '../../model';
 import { IconButton } from '../components/button';
 import { copyText } from '../shared/clipboard';

@@ -1,6 +1,6 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import type { MarkedText } from '../../engine/conversation/markdown';
+import type { MarkedText } from '../../engine/protocol/conversation/markdown';
 import type { Mention } from '../../model';
 import { Button } from '../components/button';
 import { findWords, type Span } from '../shared/find-words';

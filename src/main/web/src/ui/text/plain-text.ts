@@ -1,4 +1,4 @@
-import { type MarkedText, plain } from '../../engine/conversation/markdown';
+import { type MarkedText, plain } from '../../engine/protocol/conversation/markdown';
 import type { Mention } from '../../model';
 import { nameOf } from '../shared/person';
 

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { endsInCodeBlock } from '../../engine/conversation/markdown';
+import { endsInCodeBlock } from '../../engine/protocol/conversation/markdown';
 import type { Chat } from '../../model';
 import { useParley } from '../shared/context';
 import { type Completion, completionAt, MENTION_LIST, optionId, withTypedAll } from './completion';

@@ -1,5 +1,5 @@
 /** A text that the user is writing, and how its mentions follow the changes. */
-import { isUsedIn, type MarkedText } from '../../engine/conversation/markdown';
+import { isUsedIn, type MarkedText } from '../../engine/protocol/conversation/markdown';
 import type { Draft, DraftMention, Mention } from '../../model';
 
 export interface Written {

@@ -1,0 +1,45 @@
+import { effect, type ReadonlySignal } from '@preact/signals';
+import { type Environment, sleep } from './environment';
+
+const FIRST_PAUSE_MS = 250;
+const LONGEST_PAUSE_MS = 30_000;
+
+/** Waits longer after each failure, and at least `leastMs`. An abort ends the wait. */
+export function backOff(env: Environment, failures: number, signal: AbortSignal, leastMs = 0): Promise<void> {
+  return sleep(env, Math.min(LONGEST_PAUSE_MS, Math.max(leastMs, FIRST_PAUSE_MS * 2 ** failures)), signal);
+}
+
+/** What runs work in the background. */
+interface Runner {
+  readonly env: Environment;
+  readonly background: (work: Promise<unknown>) => void;
+}
+
+/**
+ * Runs `work` while `isDue` holds, one run at a time. After a run that fails or returns false it pauses, longer each
+ * time, unless `isDue` has changed meanwhile. A run that returns a number pauses for so many milliseconds.
+ * Returns how to stop.
+ */
+export function whileDue(
+  { env, background }: Runner,
+  isDue: ReadonlySignal<boolean>,
+  work: (signal: AbortSignal) => Promise<boolean | number>,
+): () => void {
+  let last = Promise.resolve();
+  const repeat = async (signal: AbortSignal): Promise<void> => {
+    for (let failures = 0; !signal.aborted;) {
+      const run = work(signal);
+      background(run);
+      const outcome = await run.catch(() => false);
+      if (outcome === false) await backOff(env, failures++, signal);
+      else failures = 0;
+      if (typeof outcome === 'number') await sleep(env, outcome, signal);
+    }
+  };
+  return effect(() => {
+    if (!isDue.value) return undefined;
+    const stop = new AbortController();
+    last = last.then(() => repeat(stop.signal));
+    return () => stop.abort();
+  });
+}

@@ -1,0 +1,72 @@
+import { activeUser } from '../../base/errors';
+import type { ChatId, Chats, Deletion, ExportWords, Time } from '../../../model';
+import { laterHlc } from '../../protocol/records';
+import type { Chat } from '../../store/documents';
+import type { User } from '../../user';
+
+/** The user's actions on the list of conversations. The map takes them to the other devices. */
+export class ChatActions implements Chats {
+  /** Keeps the order of pins that are made in the same millisecond. */
+  private lastPin: Time = 0;
+
+  constructor(private readonly user: () => User | undefined) {}
+
+  async exportPage(id: ChatId, words: ExportWords): Promise<Blob> {
+    return (await import('../archive/chat-export')).exportPage(activeUser(this.user()), id, words);
+  }
+
+  async exportJson(id: ChatId): Promise<Blob> {
+    return (await import('../archive/chat-export')).exportJson(activeUser(this.user()), id);
+  }
+
+  pin(id: ChatId, pinned: boolean): void {
+    const time = (this.lastPin = Math.max(activeUser(this.user()).session.env.now(), this.lastPin + 1));
+    this.change(id, old =>
+      pinned ? { pinned: old.pinned ?? time, archived: false, archivedUpTo: undefined } : { pinned: undefined },
+    );
+  }
+
+  archive(id: ChatId, archived: boolean): void {
+    this.change(id, old => ({
+      archived,
+      archivedUpTo: archived ? (old.last?.hlc ?? '0') : undefined,
+      ...(archived && { pinned: undefined }),
+    }));
+  }
+
+  mute(id: ChatId, until: Time): void {
+    this.change(id, old => ({
+      // JSON has no Infinity.
+      muted: until === Infinity || until,
+      // Else a new device would put a chat back that a message has taken out of the archive.
+      ...(!old.archived && { archivedUpTo: undefined }),
+    }));
+  }
+
+  /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
+  markRead(id: ChatId): void {
+    const { session, chats, successors } = activeUser(this.user());
+    for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
+    const marked = session.store.tables.chat.change(id, old => {
+      if (!old) return old;
+      const position = laterHlc(old.position, old.last?.hlc ?? '0');
+      const untold = old.untold || (position !== old.position && chats.tellsReads);
+      return { ...old, position, untold, unread: 0, unreadCapped: false };
+    });
+    session.background(marked.then(() => chats.sendReadReceipts()));
+  }
+
+  delete(id: ChatId): Deletion {
+    const { deletions, successors } = activeUser(this.user());
+    const all = [id, ...successors.earlier(id).peek()].map(one => deletions.begin(one));
+    return {
+      undo: () => all.forEach(one => one.undo()),
+      commit: async () => void (await Promise.all(all.map(one => one.commit()))),
+    };
+  }
+
+  private change(id: ChatId, edit: (old: Chat) => Partial<Chat>): void {
+    const { session } = activeUser(this.user());
+    session.background(session.store.tables.chat.change(id, old => old && { ...old, ...edit(old) }));
+  }
+}

@@ -1,0 +1,159 @@
+import { type Address, type ChatId, type Groups, Refusal, type Role, type Time, type Undo } from '../../../model';
+import { base64, hex, uint, unhex } from '../../base/bytes';
+import { activeUser } from '../../base/errors';
+import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
+import { type GroupState, membersOf } from '../../protocol/group';
+import { clean } from '../../protocol/names';
+import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-picture';
+import { groupId, type GroupKind } from '../../protocol/records';
+import { type TermValues, writeTerms } from '../../protocol/terms';
+import { MOVED } from '../../store/chat-state';
+import { newOutgoing } from '../../store/messages/outgoing';
+import { GroupWriter } from '../../sync/group-writer';
+import { problemOf } from '../../sync/node/problems';
+import type { Change } from '../../sync/op-sender';
+import type { User } from '../../user';
+import { planUndo } from '../undo';
+
+const historyTerm = (isOn: boolean): Uint8Array => uint(Number(isOn), 1);
+
+function requireRoom(members: Iterable<Address>): void {
+  if (new Set(members).size > MAX_MEMBERS) throw new Refusal({ code: 'group_full', limit: MAX_MEMBERS });
+}
+
+/** The user's actions in groups and channels. The node checks the permissions. */
+export class GroupActions implements Groups {
+  constructor(private readonly user: () => User | undefined) {}
+
+  private get present(): User {
+    return activeUser(this.user());
+  }
+
+  private get writer(): GroupWriter {
+    return new GroupWriter(this.present.session, this.present.groups);
+  }
+
+  async create(kind: GroupKind, title: string, members: readonly Address[], history = false): Promise<ChatId> {
+    const terms = { history: history ? historyTerm(true) : undefined };
+    return this.found(kind, title, new Map(members.map(member => [member, 'member'])), terms);
+  }
+
+  private async found(
+    kind: GroupKind,
+    title: string,
+    members: ReadonlyMap<Address, Role>,
+    values: TermValues,
+  ): Promise<ChatId> {
+    const { self } = this.present.session;
+    requireRoom([self, ...members.keys()]);
+    const terms = writeTerms({ ...values, responses: kind === 'channel' ? new Uint8Array() : undefined });
+    const nonce = hex(this.present.session.env.random(16));
+    const chat = groupId(self, kind, nonce);
+    const adds = [...members]
+      .filter(([member]) => member !== self)
+      .map(([target, role]): Change => ({ op: 'add', target, role, kind }));
+    const create: Change = {
+      op: 'create',
+      target: self,
+      role: 'admin',
+      kind,
+      nonce,
+      title: clean(title),
+      ...(terms && { terms }),
+    };
+    await this.write(chat, () => this.writer.create(chat, [create, ...adds]));
+    return chat;
+  }
+
+  /** Runs a write, then updates the group on the page. */
+  private async write(chat: ChatId, work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (e) {
+      throw new Refusal(problemOf(this.present.session.env, e));
+    }
+    await this.present.chats.group(chat);
+  }
+
+  private change(chat: ChatId, changes: (kind: GroupKind, state: GroupState) => readonly Change[]): Promise<void> {
+    return this.write(chat, () => this.writer.change(chat, state => changes(state.create.kind, state)));
+  }
+
+  async add(chat: ChatId, people: readonly Address[], role: Role = 'member'): Promise<void> {
+    let newcomers: Address[] = [];
+    await this.change(chat, (kind, state) => {
+      const members = membersOf(state);
+      newcomers = people.filter(one => !members.has(one));
+      if (newcomers.length > 0) requireRoom([...members.keys(), ...newcomers]);
+      return people.map(target => ({ op: 'add', target, role, kind }));
+    });
+    const { session, keyGiver } = this.present;
+    const stored = session.store.tables.chat.at(chat).peek();
+    if (stored?.history) session.background(keyGiver.welcome(stored, newcomers));
+  }
+
+  setRole(chat: ChatId, member: Address, role: Role): Promise<void> {
+    return this.add(chat, [member], role);
+  }
+
+  remove(chat: ChatId, member: Address): Promise<void> {
+    return this.change(chat, kind => [{ op: 'remove', target: member, role: 'member', kind }]);
+  }
+
+  rename(chat: ChatId, title: string): Promise<void> {
+    return this.write(chat, () => this.writer.retitle(chat, { title: clean(title) }));
+  }
+
+  setTimer(chat: ChatId, seconds: number): Promise<void> {
+    return this.write(chat, () => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
+  }
+
+  setHistory(chat: ChatId, isOn: boolean): Promise<void> {
+    return this.write(chat, () => this.writer.retitle(chat, { history: historyTerm(isOn) }));
+  }
+
+  async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
+    requireFitting(picture);
+    await this.write(chat, () => this.writer.retitle(chat, { picture }));
+  }
+
+  async leave(chat: ChatId): Promise<void> {
+    await this.write(chat, () => this.writer.leave(chat));
+    await this.present.session.store.tables.chat.change(chat, old => old && { ...old, role: undefined });
+  }
+
+  async undo(chat: ChatId, admin: Address, since: Time): Promise<Undo> {
+    const { groups, people, session } = this.present;
+    const { ops } = await groups.refresh(chat);
+    const now = groups.resolve(ops);
+    const plan = now && planUndo(ops, now, session.self, admin, since, session.env.now());
+    if (!plan) throw new Refusal({ code: 'group_changed' });
+    const { removal, seen, after } = plan;
+    const [before, then] = [now, after].map(membersOf);
+    const missingIn = (some: ReadonlyMap<Address, Role>, all: ReadonlyMap<Address, Role>) =>
+      [...all.keys()].filter(user => !some.has(user)).map(user => people.at(user).peek());
+    return {
+      back: missingIn(before!, then!),
+      gone: missingIn(then!, before!),
+      apply: () => this.write(chat, () => this.writer.send(chat, [removal], seen, true)),
+    };
+  }
+
+  async recreate(chat: ChatId, without: readonly Address[]): Promise<ChatId> {
+    const state = await this.present.groups
+      .current(chat)
+      .catch(e => Promise.reject(new Refusal(problemOf(this.present.session.env, e))));
+    const members = new Map([...membersOf(state)].filter(([member]) => !without.includes(member)));
+    const picture = pictureOfOp(state.titled);
+    const terms = {
+      picture: pictureUrl(picture) ? picture : undefined,
+      timer: state.timer ? uint(state.timer, 4) : undefined,
+      history: state.history ? historyTerm(true) : undefined,
+    };
+    const next = await this.found(state.create.kind, state.title, members, terms);
+    const text = `This group goes on as ${next}`;
+    const moved = newOutgoing(this.present.session.env, chat, { type: MOVED, text, control: base64(unhex(next)) });
+    await this.present.session.store.tables.outgoing.change(moved.id, () => moved);
+    return next;
+  }
+}

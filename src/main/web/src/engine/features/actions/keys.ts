@@ -1,0 +1,172 @@
+import type { Copy, DeviceOffer, Time, UnsavedWords } from '../../../model';
+import { Refusal } from '../../../model';
+import { Merge } from '../archive/merge';
+import { hex, unhex } from '../../base/bytes';
+import type { Device } from '../../device';
+import { activeUser, tolerate } from '../../base/errors';
+import { keyOf, NO_IDENTITY } from '../../protocol/identity';
+import { isSecretOf } from '../../sync/e2ee/own-key';
+import { readCopy } from '../keys/copy';
+import { parseCode } from '../keys/device-code';
+import { join, Offer } from '../keys/link';
+import { requireAccount } from '../keys/recover';
+import { askWallet } from '../keys/wallet';
+import { entropyOf, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
+import { clean } from '../../protocol/names';
+import { identityOf } from '../../sync/people';
+import { originOf } from '../../browser/location';
+import { addressOf } from '../../protocol/signing';
+import type { Account as Stored, Transfer } from '../../store/documents';
+import type { AccountActions } from './account';
+
+/** Far more than a key file has. A video that was picked by mistake is not read whole. */
+const MAX_KEY_FILE_BYTES = 64 * 1024;
+
+const ignore = (_share: number): void => undefined;
+
+/** Imports, exports and resets the user's keys. */
+export class KeyActions {
+  constructor(
+    private readonly device: Device,
+    private readonly account: AccountActions,
+  ) {}
+
+  private get stored(): Stored {
+    return this.device.store.tables.account.at('me').peek()!;
+  }
+
+  /** Refuses plain HTTP from another machine: others in the network could steal the secrets entered here. */
+  private requireSafePage(): void {
+    if (originOf(this.device.base) === 'exposed') throw new Refusal({ code: 'exposed' });
+  }
+
+  async startWithWallet(name: string): Promise<void> {
+    this.requireSafePage();
+    await this.account.create({ wallet: true }, await askWallet());
+    const { identity, me, people, session } = activeUser(this.device.user.peek());
+    // A returning user already has a name.
+    await people.ask(session.self, 0).catch(tolerate(session.env));
+    if (!me.peek().name) await identity.rename(clean(name)).catch(tolerate(session.env));
+  }
+
+  async readCopy(file: Blob, passphrase: string, progress = ignore): Promise<Copy> {
+    this.requireSafePage();
+    const { isArchive, openArchive } = await import('../archive');
+    if (await isArchive(file)) return openArchive(this.device, file, passphrase, progress);
+    const keys = await readCopy(await file.slice(0, MAX_KEY_FILE_BYTES).text(), passphrase);
+    const address = addressOf(keys.key);
+    const present = this.device.store.tables.account.at('me').peek();
+    return {
+      address,
+      replaces: present !== undefined && present.address !== address,
+      use: () => this.account.begin(keys),
+    };
+  }
+
+  async saveCopy(passphrase: string, progress = ignore): Promise<Blob> {
+    return (await import('../archive')).saveArchive(activeUser(this.device.user.peek()), passphrase, progress);
+  }
+
+  async proposePassphrase(): Promise<string> {
+    return newPassphrase(this.device.env.random);
+  }
+
+  async words(): Promise<UnsavedWords> {
+    const { entropy, secondEntropy } = this.stored;
+    return { first: entropy && wordsOf(unhex(entropy)), second: secondEntropy && wordsOf(unhex(secondEntropy)) };
+  }
+
+  async confirmWords(words: string): Promise<void> {
+    const entropy = entropyOf(words);
+    const { address, secret } = this.stored;
+    const isOwn = addressOf(await signingKey(entropy)) === address || hex(secretOf(entropy)) === secret;
+    if (!isOwn) throw new Refusal({ code: 'wrong_words' });
+    // A join that was interrupted has left them here too.
+    await this.device.store.tables.joining.change('current', old => old && { ...old, entropy: undefined });
+    await activeUser(this.device.user.peek()).identity.change(old => ({
+      ...old,
+      ...(old.entropy === hex(entropy) && { entropy: undefined }),
+      ...(old.secondEntropy === hex(entropy) && { secondEntropy: undefined }),
+    }));
+  }
+
+  async startWithWords(words: string, { anyway = false } = {}): Promise<void> {
+    this.requireSafePage();
+    const entropy = entropyOf(words);
+    const key = await signingKey(entropy);
+    if (!anyway) await requireAccount(this.device.env, this.device.base, key);
+    await this.account.begin({ key, secret: secretOf(entropy) });
+  }
+
+  /** Imports the secret that another device uses now. */
+  async useWords(words: string): Promise<void> {
+    this.requireSafePage();
+    const user = activeUser(this.device.user.peek());
+    const secret = hex(secretOf(entropyOf(words)));
+    const known = await user.people.ask(user.session.self, 0);
+    if (!isSecretOf(secret, keyOf(identityOf(known)))) throw new Refusal({ code: 'wrong_words' });
+    await user.identity.change(old => ({ ...old, secret, secondEntropy: undefined, identityTs: known!.ts }));
+    user.checkKeys();
+  }
+
+  /**
+   * Replaces the announced key with a new one; if none is announced, announces this device's key. The messages and chat
+   * keys on this device stay.
+   */
+  async resetEncryptionKey(): Promise<void> {
+    const { people, session, identity: own } = activeUser(this.device.user.peek());
+    const served = await people.fetch(session.self);
+    const identity = identityOf(session.store.tables.person.at(session.self).peek()) ?? NO_IDENTITY;
+    const { secret } = this.stored;
+    const keepsSecret = keyOf(identity) ? !served && isSecretOf(secret, keyOf(identity)) : secret !== undefined;
+    if (!keepsSecret) {
+      const entropy = newEntropy(session.env.random);
+      // It is stored first, so that all that is encrypted for the announced key is readable.
+      await own.change(old => ({ ...old, secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) }));
+    }
+    await own.publish(identity);
+  }
+
+  async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {
+    this.requireSafePage();
+    const { api } = activeUser(this.device.user.peek()).session;
+    const { transfer, settings } = this.device.store.tables;
+    const [id, history] = [hex(this.device.env.random(16)), hex(this.device.env.random(32))];
+    const movesTo = purpose === 'move' ? api.url : undefined;
+    return Offer.start(new URL(api.url), api, purpose, async () => {
+      await transfer.change(id, old => old ?? { ...newTransfer('old', history, this.device.env.now()), movesTo });
+      const { key, secret } = this.stored;
+      return JSON.stringify({ key, secret, history, file_budget: settings.at('settings').peek()?.fileBudget });
+    });
+  }
+
+  async joinDevice(code: string, show: (digits: string) => void, signal?: AbortSignal): Promise<void> {
+    this.requireSafePage();
+    const answer = JSON.parse(await join(this.device.env, this.device.base, parseCode(code), show, signal));
+    const { key, secret, history, file_budget: fileBudget } = answer;
+    const { store } = this.device;
+    const address = addressOf(unhex(key));
+    // One transaction, so that a device never has the account without waiting for the history.
+    const merged = await store.db.write(async write => {
+      const merge = new Merge(store, write, address);
+      await merge.change('transfer', hex(this.device.env.random(16)), () =>
+        newTransfer('new', history, this.device.env.now()),
+      );
+      // A lower limit would delete files as they arrive.
+      if (fileBudget >= 0) await merge.change('settings', 'settings', old => ({ ...old, fileBudget }));
+      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
+      const kept = (await merge.change('account', 'me', old => old ?? fresh))!.value;
+      if (kept.address !== address) throw new Refusal({ code: 'other_user', address: kept.address });
+      // The other page would delete a secret that this one lacks, or it is a thief's from before a key reset.
+      if (kept.secret !== secret) throw new Refusal({ code: 'other_secret' });
+      return merge;
+    });
+    merged.publish();
+    await this.device.start();
+    void globalThis.navigator?.storage?.persist?.().catch(() => false);
+  }
+}
+
+function newTransfer(role: Transfer['role'], secret: string, now: Time): Transfer {
+  return { role, secret, began: now, active: now, count: 0, share: 0 };
+}

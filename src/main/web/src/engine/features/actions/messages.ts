@@ -1,0 +1,121 @@
+/** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
+import { type ChatId, type Draft, type MessageId, type NewFile, Refusal } from '../../../model';
+import { utf8 } from '../../base/bytes';
+import { chunks } from '../../base/lists';
+import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, TEXT, TIMER } from '../../protocol/content';
+import { isOneEmoji } from '../../protocol/conversation/emoji';
+import type { MessageView } from '../../protocol/conversation/message-view';
+import { attachmentOf } from '../../protocol/files/item';
+import { backInList } from '../../store/chat-state';
+import type { Message, Outgoing } from '../../store/documents';
+import { markupOf, newOutgoing } from '../../store/messages/outgoing';
+import { idOf } from '../../store/messages/stored';
+import { changesOf, discard } from '../../sync/outbox';
+import type { User } from '../../user';
+
+/** A message on this device, or else in the outbox. */
+export type Target = Message | Outgoing;
+
+const isStored = (target: Target): target is Message => 'author' in target;
+
+/** The ids of a text's edits by its author, also those that later ones have replaced. */
+const editsOf = ({ author, changes = [], replacedEdits = [] }: Message): MessageId[] => [
+  ...changes.filter(one => one.type === EDIT && one.author === author).map(({ id }) => id),
+  ...replacedEdits,
+];
+
+/** For how many of those who have reacted the names are fetched. */
+const NAMED = 100;
+
+export class MessageActions {
+  constructor(
+    private readonly user: User,
+    private readonly chat: ChatId,
+  ) {}
+
+  private get tables() {
+    return this.user.session.store.tables;
+  }
+
+  private async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
+    const outgoing = newOutgoing(this.user.session.env, chat, fields);
+    await this.tables.outgoing.change(outgoing.id, () => outgoing);
+    await this.user.chats.accept(chat);
+  }
+
+  private viewOf(target: Target): MessageView {
+    const { contents } = this.user;
+    return isStored(target) ? contents.view(this.chat, target) : contents.viewOfOutgoing(target);
+  }
+
+  async react(target: Target, emoji: string): Promise<void> {
+    if (emoji && !isOneEmoji(emoji)) throw new Refusal({ code: 'refused', detail: 'not one emoji' });
+    if (this.viewOf(target).state !== 'shown') return;
+    await this.enqueue(this.chat, { type: REACTION, text: emoji, targets: [target.id] });
+  }
+
+  reactors(target: Target) {
+    const { reactors } = this.viewOf(target).reactions;
+    this.user.session.background(this.user.people.askAll(reactors.slice(0, NAMED).map(({ user }) => user)));
+    return reactors.map(({ user, emoji }) => ({ person: this.user.people.at(user).peek(), emoji }));
+  }
+
+  async edit(target: Target, draft: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void> {
+    const bytes = utf8(draft.text).length;
+    if (bytes > MAX_TEXT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_TEXT });
+    if (this.viewOf(target).state !== 'shown') return;
+    await this.enqueue(this.chat, { type: EDIT, text: draft.text, markup: markupOf(draft), targets: [target.id] });
+  }
+
+  /** A message that no node can have is only taken out of the outbox. */
+  async delete(targets: readonly Target[]): Promise<void> {
+    const { session } = this.user;
+    const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids });
+    for (const { id } of targets.filter(one => !isStored(one))) {
+      if (!(await discard(session, id, ({ signed, problem }) => !signed || problem !== undefined)))
+        await send([id, ...this.unsentEdits(id)].slice(0, MAX_TARGETS));
+    }
+    const stored = targets.filter(isStored);
+    // The nodes erase the user's own messages, and their edits with them.
+    const own = stored
+      .filter(({ author }) => author === session.self)
+      .flatMap(one => [one.id, ...editsOf(one), ...this.unsentEdits(one.id)]);
+    const others = stored.filter(({ author }) => author !== session.self).map(({ id }) => id);
+    for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
+  }
+
+  /** They are sent before the delete, which then names the ids that they got. */
+  private unsentEdits(target: MessageId): string[] {
+    return changesOf(this.user.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
+  }
+
+  /** The copy has no quote and no mentions, and the timer of its chat. Its files get new keys in each chat. */
+  async forward(target: Target, to: readonly ChatId[]): Promise<void> {
+    const { files, conversations } = this.user;
+    const { content } = this.viewOf(target);
+    if (content?.type !== TEXT) return;
+    const { markdown } = content;
+    // The words under a mention were never shown to the user.
+    const text = this.user.contents.withNames({ ...content, markdown: false }, true);
+    const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
+    const copies: NewFile[] = [];
+    for (const [index, file] of (content.files ?? []).entries())
+      copies.push({ ...attachmentOf(file), blob: await files.file(this.chat, id, index, stored).blob() });
+    for (const chat of to) {
+      const { timer } = conversations.at(chat).peek();
+      await files.send(
+        newOutgoing(this.user.session.env, chat, { text, markup: { markdown }, forwarded: true, timer }),
+        copies,
+      );
+      await this.user.chats.accept(chat);
+      await this.tables.chat.change(chat, old => old && backInList(old, this.user.session.env.now()));
+    }
+  }
+
+  async setTimer(seconds: number): Promise<void> {
+    const { kind, timer } = this.user.conversations.at(this.chat).peek();
+    if (seconds === timer) return;
+    if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds });
+    await new (await import('./groups')).GroupActions(() => this.user).setTimer(this.chat, seconds);
+  }
+}

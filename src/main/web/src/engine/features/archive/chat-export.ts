@@ -1,0 +1,135 @@
+/** One chat as JSON or as a web page, for people and programs. */
+import type { Address, ChatId, ExportWords } from '../../../model';
+import { isDeleted } from '../../store/chat-state';
+import { ALL, TEXT, type Text } from '../../protocol/content';
+import { isHidden } from '../../protocol/conversation/chat-facts';
+import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversation/markdown';
+import type { MessageView } from '../../protocol/conversation/message-view';
+import { viewOf } from '../../store/messages/stored';
+import type { Message } from '../../store/documents';
+import type { User } from '../../user';
+
+interface Line {
+  readonly message: Message;
+  readonly view: MessageView;
+  /** Absent if the message was deleted. */
+  readonly text: Text | undefined;
+}
+
+const TAGS = [
+  [CODE, 'code'],
+  [STRIKE, 's'],
+  [ITALIC, 'em'],
+  [BOLD, 'strong'],
+] as const;
+const BLOCKS = { text: 'p', item: 'p', quote: 'blockquote', code: 'pre' };
+const STYLE = `:root{color-scheme:light dark}body{font:1rem/1.4 system-ui;max-width:44rem;margin:auto;padding:1rem}
+article{border-top:1px solid #8884;padding:.6rem 0}small{display:block;opacity:.75}
+p,pre,blockquote{margin:.2rem 0;white-space:pre-wrap;overflow-wrap:anywhere}
+blockquote{border-inline-start:3px solid #888;padding-inline-start:.6rem}`;
+
+/** The texts of a chat in pages, oldest first, without those that disappear. */
+async function* pagesOf(user: User, id: ChatId): AsyncGenerator<Line[]> {
+  const timeOf = (one: ChatId): number => user.session.store.tables.chat.at(one).peek()!.time;
+  // The dialogs with earlier keys are shown as a part of this one.
+  const earlier = [...user.successors.earlier(id).peek()].sort((a, b) => timeOf(a) - timeOf(b));
+  for (const one of [...earlier, id]) yield* storedPagesOf(user, one);
+}
+
+async function* storedPagesOf({ session, messages }: User, id: ChatId): AsyncGenerator<Line[]> {
+  const { db, tables } = session.store;
+  const facts = await messages.loadFacts(id);
+  for await (const page of db.allPages(tables.chat.numberOf(id)!)) {
+    const chat = tables.chat.at(id).peek()!;
+    yield page.flatMap(message => {
+      if (message.type !== TEXT || message.closed || isDeleted(chat, message) || isHidden(facts, message.author))
+        return [];
+      const view = viewOf(message, facts, session.env.now());
+      const text = view.content?.type === TEXT ? view.content : undefined;
+      const isLeftOut = view.disappearsAt || view.state === 'disappeared' || (view.state === 'shown' && !text);
+      return isLeftOut ? [] : [{ message, view, text }];
+    });
+  }
+}
+
+export async function exportJson(user: User, id: ChatId): Promise<Blob> {
+  const { self, store } = user.session;
+  const { kind, peer, title } = store.tables.chat.at(id).peek()!;
+  const named = new Set([self, peer ?? self]);
+  const name = (address: Address): Address => (named.add(address), address);
+  const jsonOf = ({ message: { id, author, ts, encrypted }, view, text }: Line) => ({
+    ...{ msg_id: id, author: name(author), ts, encrypted },
+    ...(text
+      ? {
+          ...{ text: text.text, markdown: text.markdown, reply_to: text.replyTo, forwarded: text.forwarded },
+          mentions: text.mentions?.map(({ user }) => (user === ALL ? 'all' : name(user))),
+          edited_ts: view.editedAt,
+          files: text.files?.map(({ name, size }) => ({ name, size })),
+        }
+      : { deleted_by: name(view.admin ?? author) }),
+    ...(view.reactions.reactors.length > 0 && {
+      reactions: view.reactions.reactors.map(({ emoji, user }) => ({ emoji, user: name(user) })),
+    }),
+  });
+  const head = {
+    chat_id: id,
+    kind,
+    ...(peer ? { peer } : { title }),
+    exported_by: self,
+    exported_ts: user.session.env.now(),
+  };
+  const parts: BlobPart[] = [`${JSON.stringify(head).slice(0, -1)},"messages":[`];
+  let count = 0;
+  for await (const lines of pagesOf(user, id))
+    parts.push(new Blob(lines.map(line => `${count++ > 0 ? ',' : ''}\n${JSON.stringify(jsonOf(line))}`)));
+  const people = [...named].map(address => {
+    const { name, tag } = user.people.show(address, true);
+    return { address, name, tag };
+  });
+  return new Blob([...parts, `\n],"people":${JSON.stringify(people)}}\n`], { type: 'application/json' });
+}
+
+const escape = (text: string): string => text.replace(/[&<>"']/g, char => `&#${char.charCodeAt(0)};`);
+
+export async function exportPage(user: User, id: ChatId, words: ExportWords): Promise<Blob> {
+  const nameOf = (address: Address): string => {
+    const { name, tag } = user.people.show(address, true);
+    // People without a name differ by their addresses alone.
+    const label = name ? escape(name) + (tag ? ` #${tag}` : '') : `${escape(words.unknown)} ${address}`;
+    return `<bdi title="${address}">${label}</bdi>`;
+  };
+  const body = (text: Text): string[] =>
+    blocksOf(text).map(({ kind, label, runs }) => {
+      const html = runs.map(({ text, styles, mention }) =>
+        TAGS.reduce(
+          (inner, [style, tag]) => (styles & style ? `<${tag}>${inner}</${tag}>` : inner),
+          mention ? `@${mention.user === ALL ? 'all' : nameOf(mention.user)}` : escape(text),
+        ),
+      );
+      const start = kind === 'item' ? `${escape(label)} ` : '';
+      return `<${BLOCKS[kind]} dir="auto">${start}${html.join('')}</${BLOCKS[kind]}>`;
+    });
+  const times = new Intl.DateTimeFormat(words.locale, { dateStyle: 'medium', timeStyle: 'short' });
+  const article = ({ message, view, text }: Line): string => {
+    const notes = [times.format(message.ts), text?.forwarded && words.forwarded, view.editedAt && words.edited];
+    const reactions = view.reactions.reactors.map(({ emoji, user }) => `${escape(emoji)} ${nameOf(user)}`);
+    return [
+      `<article id="m${message.id}"><b>${nameOf(message.author)}</b>`,
+      `<small>${escape(notes.filter(Boolean).join(' · '))}</small>`,
+      text?.replyTo ? `<small><a href="#m${text.replyTo}">${escape(words.reply)}</a></small>` : '',
+      ...(text ? body(text) : [`<small>${escape(words.deleted)}</small>`]),
+      ...(text?.files ?? []).map(({ name }) => `<small>📎 <bdi>${escape(name)}</bdi></small>`),
+      reactions.length > 0 ? `<small>${reactions.join(', ')}</small>` : '',
+      '</article>\n',
+    ].join('');
+  };
+  const title = escape(words.title);
+  const parts: BlobPart[] = [
+    `<!doctype html><html lang="${escape(words.locale)}"><meta charset="utf-8">`,
+    `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
+    `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${STYLE}</style>`,
+    `<h1 dir="auto">${title}</h1>\n`,
+  ];
+  for await (const lines of pagesOf(user, id)) parts.push(new Blob(lines.map(article)));
+  return new Blob(parts, { type: 'text/html' });
+}

@@ -1,0 +1,104 @@
+/** The encryption of an archive: a header, and then chunks that can be neither reordered nor cut off unnoticed. */
+import { scryptAsync } from '@noble/hashes/scrypt.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { Refusal } from '../../../model';
+import { concat, equal, Malformed, Reader, uint, utf8 } from '../../base/bytes';
+import { derive } from '../../protocol/e2ee/keys';
+import { cipher } from '../../protocol/e2ee/sealed';
+import type { Random } from '../../base/environment';
+import { isScrypt } from '../keys/copy';
+import { ByteQueue } from './byte-queue';
+
+const MAGIC = utf8('parley-archive-1');
+const HEADER_BYTES = 71;
+const CHECKSUM_BYTES = 4;
+const CHUNK_BYTES = 65_536;
+const SEALED_BYTES = CHUNK_BYTES + 16;
+/** So many chunks are read at once, or handed to the browser, which moves large Blobs to the disk. */
+const CHUNKS_AT_ONCE = 16;
+
+/** The parameters of scrypt: the logarithm of N, r and p. */
+type Cost = readonly [number, number, number];
+const COST: Cost = [17, 8, 1];
+
+const checksumOf = (bytes: Uint8Array): Uint8Array => sha256(bytes).subarray(0, CHECKSUM_BYTES);
+
+async function keysOf(passphrase: string, [logN, r, p]: Cost, salt: Uint8Array) {
+  const stretched = await scryptAsync(utf8(passphrase), salt, { N: 2 ** logN, r, p, dkLen: 32 });
+  const derived = derive(new Uint8Array(), stretched, 'archive', [], 48);
+  return { key: derived.subarray(0, 32), check: derived.subarray(32) };
+}
+
+const chunkCipher = (key: Uint8Array, index: number, isLast: boolean) =>
+  cipher(concat(key, uint(index, 11), uint(Number(isLast), 1)));
+
+export async function encrypt(
+  content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  passphrase: string,
+  random: Random,
+  cost = COST,
+): Promise<Blob> {
+  const salt = random(32);
+  const { key, check } = await keysOf(passphrase, cost, salt);
+  const header = concat(MAGIC, Uint8Array.from(cost), salt, check);
+  const [queue, blobs, sealed] = [new ByteQueue(), [] as Blob[], [header, checksumOf(header)]];
+  let index = 0;
+  for await (const bytes of content) {
+    queue.add(bytes);
+    while (queue.length > CHUNK_BYTES) sealed.push(chunkCipher(key, index++, false).encrypt(queue.take(CHUNK_BYTES)));
+    if (sealed.length >= CHUNKS_AT_ONCE) blobs.push(new Blob(sealed.splice(0) as BlobPart[]));
+  }
+  sealed.push(chunkCipher(key, index, true).encrypt(queue.take(queue.length)));
+  return new Blob([...blobs, ...(sealed as BlobPart[])], { type: 'application/octet-stream' });
+}
+
+const read = (file: Blob, from: number, length: number): Promise<Uint8Array> =>
+  file
+    .slice(from, from + length)
+    .arrayBuffer()
+    .then(
+      buffer => new Uint8Array(buffer),
+      () => Promise.reject(new Refusal({ code: 'file_unreadable' })),
+    );
+
+export const isArchive = async (file: Blob): Promise<boolean> => equal(await read(file, 0, MAGIC.length), MAGIC);
+
+/** Checks the passphrase, and returns the key of the chunks. Throws {@link Malformed} if the header is damaged. */
+export async function unlock(file: Blob, passphrase: string): Promise<Uint8Array> {
+  const header = new Reader(await read(file, 0, HEADER_BYTES));
+  const fields = header.take(HEADER_BYTES - CHECKSUM_BYTES);
+  if (!equal(checksumOf(fields), header.rest())) throw new Malformed('the checksum of the header');
+  const reader = new Reader(fields.subarray(MAGIC.length));
+  const cost: Cost = [reader.uint(1), reader.uint(1), reader.uint(1)];
+  if (!isScrypt(2 ** cost[0], cost[1], cost[2])) throw new Malformed('the cost of scrypt');
+  const { key, check } = await keysOf(passphrase, cost, reader.take(32));
+  if (!equal(check, reader.rest())) throw new Refusal({ code: 'wrong_passphrase' });
+  return key;
+}
+
+/**
+ * The content of an archive. Throws {@link Malformed} at the first chunk that is not the right one.
+ * @param progress gets the share of the file that was read
+ */
+export async function* decrypt(
+  file: Blob,
+  key: Uint8Array,
+  progress: (share: number) => void = () => undefined,
+): AsyncGenerator<Uint8Array> {
+  const count = Math.max(1, Math.ceil((file.size - HEADER_BYTES) / SEALED_BYTES));
+  let buffer: Uint8Array = new Uint8Array();
+  for (let index = 0; index < count; index++) {
+    const at = (index % CHUNKS_AT_ONCE) * SEALED_BYTES;
+    if (at === 0) buffer = await read(file, HEADER_BYTES + index * SEALED_BYTES, CHUNKS_AT_ONCE * SEALED_BYTES);
+    yield open(key, index, index === count - 1, buffer.subarray(at, at + SEALED_BYTES));
+    progress((index + 1) / count);
+  }
+}
+
+function open(key: Uint8Array, index: number, isLast: boolean, chunk: Uint8Array): Uint8Array {
+  try {
+    return chunkCipher(key, index, isLast).decrypt(chunk);
+  } catch {
+    throw new Malformed(`chunk ${index}`);
+  }
+}

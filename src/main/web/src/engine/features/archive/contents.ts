@@ -1,0 +1,151 @@
+/** What a device puts into an archive, read from its database page by page. */
+import type { ChatId, MessageId } from '../../../model';
+import { coveredPeriods } from '../../store/coverage';
+import { base64 } from '../../base/bytes';
+import { isDeleted } from '../../store/chat-state';
+import { DELETE, encodeContent, filesOf, SHARED } from '../../protocol/content';
+import { encodeEntries, inMessages } from '../../protocol/shared-entries';
+import { heldName } from '../../protocol/files/item';
+import { indexesOf } from '../../protocol/files/pieces';
+import { LINKING } from '../keys/link';
+import { viewOf } from '../../store/messages/stored';
+import type { Database } from '../../store/database';
+import type { Change, Message } from '../../store/documents';
+import { LIST } from '../../store/held';
+import type { User } from '../../user';
+import type { ArchivedKey, ArchiveRecord } from './records';
+
+/** A record takes no further item beyond so many characters, which keeps it below its limit in bytes. */
+const BATCH_CHARS = 128 * 1024;
+
+/** A device erases messages with a timer when they are due. An archive cannot, so it gets only the lasting ones. */
+type Which = 'lasting' | 'all';
+
+export function* batches<T>(items: readonly T[]): Generator<T[]> {
+  let [batch, chars] = [[] as T[], 0];
+  for (const item of items) {
+    batch.push(item);
+    if ((chars += JSON.stringify(item).length) < BATCH_CHARS) continue;
+    yield batch;
+    [batch, chars] = [[], 0];
+  }
+  if (batch.length > 0) yield batch;
+}
+
+function asMessage({ id, author, ts, hlc, encrypted, isErasure, content }: Change): Message {
+  const { type, text, control } = encodeContent(content);
+  // An erasure counts for an encrypted text, as only an encrypted delete does.
+  return { id, author, ts, hlc, encrypted: encrypted || isErasure === true, type, text, control: base64(control) };
+}
+
+/** A device stores a delete once for each of its targets. */
+function joinDeletes(changes: readonly Change[]): Message[] {
+  const byId = new Map<MessageId, Change>();
+  for (const change of changes) {
+    if (change.content.type !== DELETE) continue;
+    const before = byId.get(change.id)?.content;
+    const targets = [...(before?.type === DELETE ? before.targets : []), ...change.content.targets];
+    byId.set(change.id, { ...change, content: { type: DELETE, targets } });
+  }
+  return [...byId.values()].map(asMessage);
+}
+
+/** The stored messages of a chat that are readable. */
+export async function* messagesOf({ session, messages }: User, id: ChatId, which: Which): AsyncGenerator<Message[]> {
+  const { db, tables } = session.store;
+  const facts = await messages.loadFacts(id);
+  for await (const page of db.allPages(tables.chat.numberOf(id)!))
+    yield page.filter(message => {
+      if (message.closed || [LINKING, SHARED].includes(message.type)) return false;
+      const { state, disappearsAt } = viewOf(message, facts, session.env.now());
+      const isLasting = state !== 'disappeared' && !disappearsAt;
+      return (isLasting || which === 'all') && !isDeleted(tables.chat.at(id).peek()!, message);
+    });
+}
+
+export function chatOf({ session }: User, id: ChatId): ArchiveRecord & { type: 'chat' } {
+  const chat = session.store.tables.chat.at(id).peek()!;
+  return { ...chat, type: 'chat' };
+}
+
+/** The keys of a chat that have opened a message. The others are still in their grants. */
+async function keysOf({ session, chatKeys }: User, chat: ChatId): Promise<ArchivedKey[]> {
+  const [stored = [], held] = [await session.store.tables.keys.read(chat), await chatKeys.of(chat)];
+  const keys: ArchivedKey[] = [];
+  for (const key of stored.filter(({ id }) => held.get(id)?.writers))
+    keys.push({ ...key, readers: await chatKeys.notedReaders(chat, held.get(key.id)!) });
+  return keys;
+}
+
+export async function* historyOf(user: User, chat: ChatId, which: Which): AsyncGenerator<ArchiveRecord> {
+  const { db, tables } = user.session.store;
+  yield chatOf(user, chat);
+  for (const ops of batches((await tables.group.read(chat))?.ops ?? [])) yield { type: 'ops', chat, ops };
+  for (const keys of batches(await keysOf(user, chat))) yield { type: 'keys', chat, keys };
+  const waiting = await db.withRows(tables.chat.numberOf(chat)!, rows => rows.allWaiting());
+  const deletes = waiting.flatMap(({ changes }) => changes);
+  for await (const page of messagesOf(user, chat, which)) {
+    const changes = page.flatMap(({ changes = [] }) => changes);
+    deletes.push(...changes.filter(({ type }) => type === DELETE));
+    const texts = page.map(({ changes: _, ...message }) => message);
+    const others = changes.filter(({ type }) => type !== DELETE).map(asMessage);
+    for (const messages of batches([...texts, ...others])) yield { type: 'messages', chat, messages };
+  }
+  for (const messages of batches(joinDeletes(deletes))) yield { type: 'messages', chat, messages };
+}
+
+export async function* piecesOf(db: Database, chat: ChatId, message: Message): AsyncGenerator<ArchiveRecord> {
+  for (const file of filesOf(message).filter(({ isOld }) => !isOld)) {
+    const name = heldName({ chat, author: message.author }, file);
+    const number = await db.read(raw => raw.getKeyFromIndex('held', 'name', name));
+    if (number === undefined) continue;
+    for (const index of [LIST, ...indexesOf(file.size)]) {
+      const bytes = await db.read(raw => raw.get('pieces', [number, index]));
+      if (bytes) yield { type: 'piece', chat, message: message.id, file: file.id, index, bytes };
+      else if (index === LIST) break;
+    }
+  }
+}
+
+export function accountOf(user: User): ArchiveRecord {
+  const { tables } = user.session.store;
+  const { key, secret } = tables.account.at('me').peek()!;
+  const former = user.successors.former.peek();
+  return {
+    type: 'account',
+    key,
+    secret,
+    former,
+    saved: user.session.env.now(),
+    covered: coveredPeriods(user.session.store),
+  };
+}
+
+/** The map, and the people whom the device knows. */
+export async function* settingsOf(user: User): AsyncGenerator<ArchiveRecord> {
+  const { tables } = user.session.store;
+  for (const entries of inMessages((await user.map()).entries()))
+    yield { type: 'map', entries: encodeEntries(entries) };
+  const known = tables.person.ids.peek().map(address => tables.person.at(address).peek()!);
+  for (const people of batches(known.filter(({ ts }) => ts > 0))) yield { type: 'people', people };
+}
+
+/** @param progress gets the share of the work that is done */
+export async function* contentsOf(user: User, progress: (share: number) => void): AsyncGenerator<ArchiveRecord> {
+  const { db, tables } = user.session.store;
+  yield accountOf(user);
+  yield* settingsOf(user);
+  const chats = tables.chat.ids.peek();
+  const holding = new Set((await db.read(raw => raw.getAll('held'))).map(({ chat }) => chat));
+  const withFiles = chats.filter(id => holding.has(tables.chat.numberOf(id)!));
+  let done = 0;
+  for (const id of chats) {
+    yield* historyOf(user, id, 'lasting');
+    progress(++done / (chats.length + withFiles.length));
+  }
+  for (const id of withFiles) {
+    for await (const page of messagesOf(user, id, 'lasting'))
+      for (const message of page) yield* piecesOf(db, id, message);
+    progress(++done / (chats.length + withFiles.length));
+  }
+}

@@ -1,0 +1,91 @@
+/** Saves an archive, and restores one. This folder is loaded lazily. */
+import { type Address, type Copy, Refusal } from '../../../model';
+import { Malformed, unhex } from '../../base/bytes';
+import type { Device } from '../../device';
+import { decodeEntries } from '../../protocol/shared-entries';
+import { activeUser, isStorageFull } from '../../base/errors';
+import { dialogId } from '../../protocol/records';
+import { wasOwn } from '../../sync/session';
+import { addressOf } from '../../protocol/signing';
+import { changeDocument } from '../../store/database';
+import type { User } from '../../user';
+import { require } from '../../protocol/wire';
+import { decrypt, encrypt, unlock } from './container';
+import { contentsOf } from './contents';
+import { Merge } from './merge';
+import { type ArchivedAccount, type ArchiveRecord, decodeRecords, encodeRecord } from './records';
+
+export { isArchive } from './container';
+
+type Progress = (share: number) => void;
+
+export function saveArchive(user: User, passphrase: string, progress: Progress): Promise<Blob> {
+  async function* content(): AsyncGenerator<Uint8Array> {
+    for await (const record of contentsOf(user, progress)) yield encodeRecord(record);
+  }
+  return encrypt(content(), passphrase, user.session.env.random).catch(explain);
+}
+
+function explain(e: unknown): never {
+  if (e instanceof Malformed) throw new Refusal({ code: 'archive_damaged' });
+  throw isStorageFull(e) ? new Refusal({ code: 'archive_no_space' }) : e;
+}
+
+/** Reads all records, and checks their order. Returns the account. */
+async function check(records: AsyncGenerator<ArchiveRecord>): Promise<ArchivedAccount> {
+  const { value: account } = await records.next();
+  require(account?.type === 'account', 'the account is not first');
+  const own: string[] = [addressOf(unhex(account.key)), ...account.former];
+  const chats = new Set<string>();
+  for await (const record of records) {
+    require(record.type !== 'account', 'a second account');
+    if (record.type === 'map') decodeEntries(record.entries);
+    if ('chat' in record) require(chats.has(record.chat), 'a record before its chat');
+    if (record.type !== 'chat') continue;
+    const { id, peer } = record;
+    require(!peer || own.some(self => dialogId(self, peer) === id), 'a dialog of others');
+    chats.add(id);
+  }
+  return account;
+}
+
+/** A thief can write an archive of a former key. So nothing is taken from one that decides who can read new messages. */
+async function* historyIn(records: AsyncGenerator<ArchiveRecord>): AsyncGenerator<ArchiveRecord> {
+  for await (const record of records) if (['chat', 'messages', 'piece'].includes(record.type)) yield record;
+}
+
+/** Checks a whole archive. Nothing changes before `use`. */
+export async function openArchive(device: Device, file: Blob, passphrase: string, progress: Progress): Promise<Copy> {
+  const fileKey = await unlock(file, passphrase).catch(explain);
+  const { key, secret } = await check(decodeRecords(decrypt(file, fileKey, progress))).catch(explain);
+  const address = addressOf(unhex(key));
+  const { db, tables } = device.store;
+  const belongsTo = (self: Address): boolean => self === address || wasOwn(tables.person.at(address).peek());
+  const use = async (progress?: Progress): Promise<void> => {
+    const merging = db.write(async write => {
+      const present = await changeDocument(write, 'account', 'me', old => old);
+      const self = present?.value.address ?? address;
+      if (!belongsTo(self)) throw new Refusal({ code: 'other_user', address: self });
+      const merge = new Merge(device.store, write, self);
+      const records = decodeRecords(decrypt(file, fileKey, progress));
+      const aborted = write.tx.done.catch(() => undefined);
+      await merge.addAll(self === address ? records : historyIn(records)).catch(async e => {
+        // The requests of a transaction that the browser has aborted do not say why.
+        if (e?.name === 'AbortError') await aborted;
+        throw write.tx.error ?? e;
+      });
+      // The account is published last, because the engine starts as soon as it is there.
+      const fresh = { address, key, secret, wallet: false, madeHere: false, identityTs: 0 };
+      await merge.change('account', 'me', old => old ?? fresh);
+      return merge;
+    });
+    (await merging.catch(explain)).publish();
+    await device.start();
+    void globalThis.navigator?.storage?.persist?.().catch(() => false);
+    const { chats, files, session } = activeUser(device.user.peek());
+    files.afterImport();
+    for (const id of tables.chat.ids.peek()) if (!tables.chat.at(id).peek()!.peer) session.background(chats.group(id));
+  };
+  const present = tables.account.at('me').peek();
+  return { address, replaces: present !== undefined && !belongsTo(present.address), use };
+}

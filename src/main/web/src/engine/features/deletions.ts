@@ -1,0 +1,146 @@
+/**
+ * Deletes chats from this device in two steps. The first marks the messages as deleted, and can be undone. The second
+ * erases them.
+ */
+import { type ReadonlySignal, signal } from '@preact/signals';
+import type { ChatId, Deletion } from '../../model';
+import { deleteAll, IN_TRANSIT_MS, isDeleted } from '../store/chat-state';
+import { tolerate } from '../base/errors';
+import type { Messages } from '../store/messages/messages';
+import { compareHlc, hlcAt, timeOf } from '../protocol/records';
+import type { Session } from '../sync/session';
+import { orderAfter } from '../store/database';
+import type { Chat, Deleted } from '../store/documents';
+
+function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat {
+  const { unlisted, last, unread, unreadCapped, untold, draft, draftMentions, pinned, archived, archivedUpTo } = chat;
+  // It has arrived since the user deleted the chat.
+  const newer = last && !isDeleted({ deleted }, last) ? last : undefined;
+  const unreadSince = newer ? Math.min(unread, 1) : 0;
+  return {
+    ...chat,
+    deleted,
+    deleting: {
+      before: {
+        deleted: chat.deleted,
+        unlisted,
+        last,
+        unread: unread - unreadSince,
+        unreadCapped,
+        untold,
+        draft,
+        draftMentions,
+        pinned,
+        archived,
+        archivedUpTo,
+      },
+      outgoing,
+    },
+    unlisted: !newer,
+    last: newer,
+    unread: unreadSince,
+    unreadCapped: false,
+    untold: untold && chat.accepted,
+    draft: '',
+    draftMentions: undefined,
+    pinned: undefined,
+    archived: false,
+    archivedUpTo: undefined,
+  };
+}
+
+/** Undoes `marked`, and keeps what has happened since. */
+function restored({ deleting, ...chat }: Chat): Chat {
+  if (!deleting) return chat;
+  const { before } = deleting;
+  const last = compareHlc(chat.last?.hlc ?? '0', before.last?.hlc ?? '0') > 0 ? chat.last : before.last;
+  const hasReadSince = compareHlc(chat.position, before.last?.hlc ?? '0') >= 0;
+  return {
+    ...chat,
+    deleted: before.deleted,
+    unlisted: before.unlisted && chat.unlisted,
+    last,
+    time: last ? timeOf(last.hlc) : chat.time,
+    ...(!hasReadSince && { unread: before.unread + chat.unread, unreadCapped: before.unreadCapped }),
+    untold: before.untold || chat.untold,
+    ...(!chat.draft && { draft: before.draft, draftMentions: before.draftMentions }),
+    pinned: before.pinned,
+    archived: before.archived && chat.unlisted,
+    archivedUpTo: before.archivedUpTo,
+    // Older messages that were fetched meanwhile were not stored.
+    complete: undefined,
+  };
+}
+
+export class Deletions {
+  private readonly marking = signal<readonly ChatId[]>([]);
+  private readonly latest = new Map<ChatId, Deletion>();
+
+  /** The chats whose deletion is not stored yet. They are hidden already. */
+  readonly beginning: ReadonlySignal<readonly ChatId[]> = this.marking;
+
+  constructor(
+    private readonly session: Session,
+    private readonly messages: Messages,
+  ) {}
+
+  private get chats() {
+    return this.session.store.tables.chat;
+  }
+
+  begin(id: ChatId): Deletion {
+    const { outgoing } = this.session.store.tables;
+    const unsent = outgoing.ids.peek().filter(one => outgoing.at(one).peek()!.chat === id);
+    const prepared = Promise.all([
+      this.presentMessages(id),
+      this.latest.get(id)?.commit().catch(tolerate(this.session.env)),
+    ]);
+    let decide: (erase: boolean) => void;
+    const decision = new Promise<boolean>(resolve => (decide = resolve));
+    this.marking.value = [...this.marking.peek(), id];
+    const done = this.exclusively(id, async () => {
+      try {
+        const [deleted] = await prepared;
+        await this.erase(id);
+        await this.chats.change(id, old => old && marked(old, deleted, unsent));
+      } finally {
+        this.marking.value = this.marking.peek().filter((_, i, all) => i !== all.indexOf(id));
+      }
+      if (await decision) await this.erase(id);
+      else await this.messages.changeChat(id, restored);
+    });
+    this.session.background(done);
+    const deletion = { undo: () => decide(false), commit: () => (decide(true), done) };
+    this.latest.set(id, deletion);
+    return deletion;
+  }
+
+  /** Completes the deletions of pages that were closed. A deletion in another open tab can still be undone there. */
+  async finish(among = this.chats.ids.peek()): Promise<void> {
+    const begun = among.filter(id => this.chats.at(id).peek()!.deleting);
+    await Promise.all(begun.map(id => this.exclusively(id, () => this.erase(id))));
+  }
+
+  private exclusively(id: ChatId, work: () => Promise<void>): Promise<void> {
+    return this.session.store.tabs.exclusively(`delete-${id}`, work);
+  }
+
+  /** Describes the messages that a chat has at this moment. */
+  private async presentMessages(id: ChatId): Promise<Deleted> {
+    const { store, api } = this.session;
+    const [chat, number] = [this.chats.at(id).peek()!, this.chats.numberOf(id)!];
+    const now = Math.round(this.session.env.now() + api.clockErrorMs);
+    const settled = orderAfter(hlcAt(now - IN_TRANSIT_MS));
+    const newest = await Promise.all([
+      store.db.messagesBefore(number, settled, 1),
+      store.db.messagesAfter(number, settled),
+    ]);
+    return deleteAll(chat, newest.flat(), now);
+  }
+
+  private async erase(id: ChatId): Promise<void> {
+    // Read from the disk, since the notice of another tab's undo may still be on its way.
+    const chat = (await this.session.store.db.get('chat', id))?.value;
+    if (chat?.deleting) await (await import('../store/erase')).erase(this.session.store, chat);
+  }
+}

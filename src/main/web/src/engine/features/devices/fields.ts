@@ -1,0 +1,239 @@
+/** How the fields of chats, people and settings become values of entries, and back. Everything here is pure. */
+import type { Address, ChatId, Settings, Time } from '../../../model';
+import { fromUtf8, hex, Malformed, Reader, uint, unhex, utf8 } from '../../base/bytes';
+import { isDeleted, mutedUntil } from '../../store/chat-state';
+import { TIMER } from '../../protocol/content';
+import { latestTimer } from '../../protocol/conversation/chat-timer';
+import { bySignedTime } from '../../protocol/conversation/posted';
+import { DEFAULT_SETTINGS } from '../../default-settings';
+import { clean } from '../../protocol/names';
+import { compareHlc, dialogId, laterHlc, timeOf, LATEST } from '../../protocol/records';
+import type { Chat, Deleted, Person } from '../../store/documents';
+import { type Entry, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+
+const MAX_NAME_BYTES = 256;
+/** How many single messages the entry of a deleted chat names. */
+const MAX_SINGLES = 32;
+
+export interface Field<T> {
+  readonly kind: number;
+  /** The entry's key, if that is not the document's. */
+  readonly key?: string;
+  /** The value in hex; undefined if the document says nothing about it now. */
+  read(document: T, now: Time): string | undefined;
+  /** Throws {@link Malformed} if the value cannot be read. */
+  write(document: T, entry: Entry, now: Time): T;
+  /**
+   * The time of a value that a device also finds out by itself, perhaps long after the user has changed it elsewhere.
+   * Without this, a value is a choice that the user has just made.
+   */
+  time?(document: T, replaced: Entry | undefined, now: Time): Time;
+}
+
+export const u64 = (value: number | string): string => hex(uint(value, 8));
+
+export function readTime(reader: Reader): Time {
+  const [high, time] = [reader.uint(2), reader.uint(6)];
+  if (high > 0 || time > LATEST) throw new Malformed('not a time');
+  return time;
+}
+
+function readHlc(reader: Reader): string {
+  const bytes = reader.take(8);
+  if (bytes[0]! > 0x7f) throw new Malformed('not a stamp');
+  return String(BigInt(`0x${hex(bytes)}`));
+}
+
+/** Reads all of a value; undefined for a removal. */
+export function parse<T>({ value }: Entry, read: (reader: Reader) => T): T | undefined {
+  if (!value) return undefined;
+  const reader = new Reader(unhex(value));
+  const result = read(reader);
+  if (reader.left > 0) throw new Malformed('too long');
+  return result;
+}
+
+export function readName(reader: Reader): string {
+  if (reader.left > MAX_NAME_BYTES) throw new Malformed('too long');
+  return clean(fromUtf8(reader.rest()));
+}
+
+/** A character has at most four bytes. */
+export const encodeName = (name: string): string => hex(utf8([...name].slice(0, MAX_NAME_BYTES / 4).join('')));
+
+const optional = (value: number | string | undefined): string => (value === undefined ? '' : u64(value));
+
+function encodeDeleted({ upTo, also }: Deleted, isBack: boolean): string {
+  const singles = also.map(stamp => stamp.split(' ')).map(([hlc, author]) => u64(hlc!) + author!.slice(2));
+  return u64(upTo) + (isBack ? '01' : '00') + singles.sort().slice(-MAX_SINGLES).join('');
+}
+
+function readDeleted(reader: Reader) {
+  const [upTo, isBack] = [readHlc(reader), reader.uint(1) === 1];
+  const also: string[] = [];
+  while (reader.left > 0 && also.length < MAX_SINGLES) also.push(`${readHlc(reader)} 0x${hex(reader.take(20))}`);
+  return { upTo, isBack, also };
+}
+
+/** Marks messages as deleted. `deleting` makes the device erase them, also after a crash. */
+function withDeleted(chat: Chat, entry: Entry): Chat {
+  const theirs = parse(entry, readDeleted);
+  // A stamp in the future would hide what others write next, and nothing undoes a deletion.
+  if (!theirs || timeOf(theirs.upTo) > entry.time + MAX_AHEAD_MS) return chat;
+  const upTo = laterHlc(theirs.upTo, chat.deleted?.upTo ?? '0');
+  const also = [...new Set([...(chat.deleted?.also ?? []), ...theirs.also])].filter(
+    stamp => compareHlc(stamp.split(' ')[0]!, upTo) > 0,
+  );
+  const isKnown = upTo === chat.deleted?.upTo && also.length === chat.deleted.also.length;
+  const deleted = isKnown ? chat.deleted! : { upTo, also, time: Math.max(entry.time, (chat.deleted?.time ?? 0) + 1) };
+  const last = chat.last && !isDeleted({ deleted }, chat.last) ? chat.last : undefined;
+  const hasJoinedSince = chat.role !== undefined && timeOf(chat.joined ?? '0') > entry.time;
+  const next = {
+    ...chat,
+    deleted,
+    last,
+    unlisted: !last && !hasJoinedSince && !(theirs.isBack && theirs.upTo === upTo),
+    ...(!last && { unread: 0, unreadCapped: false }),
+  };
+  return isKnown ? next : { ...next, deleting: { before: next, outgoing: [] } };
+}
+
+/** In the order in which they are applied. */
+export const CHAT_FIELDS: readonly Field<Chat>[] = [
+  {
+    kind: Kind.accepted,
+    read: ({ accepted, peer, joined }) => (accepted && (peer || joined) ? u64(joined ?? 0) : undefined),
+    write(chat, entry) {
+      const joined = parse(entry, readHlc);
+      if (chat.accepted || !joined || compareHlc(joined, chat.joined ?? '0') < 0) return chat;
+      return { ...chat, accepted: true, time: chat.last ? chat.time : entry.time };
+    },
+    time: ({ joined, time }, _, now) => Math.min(now, joined ? timeOf(joined) : time),
+  },
+  {
+    kind: Kind.muted,
+    read: chat => optional(Math.min(LATEST, Math.round(mutedUntil(chat))) || undefined),
+    write(chat, entry) {
+      const until = parse(entry, readTime) ?? false;
+      return { ...chat, muted: until === LATEST || until };
+    },
+  },
+  {
+    kind: Kind.pinned,
+    read: ({ pinned }) => optional(pinned),
+    write(chat, entry) {
+      const pinned = parse(entry, readTime);
+      return { ...chat, pinned, archived: chat.archived && pinned === undefined };
+    },
+  },
+  {
+    kind: Kind.archived,
+    read: ({ archivedUpTo }) => optional(archivedUpTo),
+    write(chat, entry, now) {
+      const archivedUpTo = parse(entry, readHlc);
+      const stays = (hlc: string) => mutedUntil(chat) > now || compareHlc(chat.last?.hlc ?? '0', hlc) <= 0;
+      const archived = archivedUpTo !== undefined && chat.pinned === undefined && stays(archivedUpTo);
+      return { ...chat, archivedUpTo, archived };
+    },
+  },
+  {
+    kind: Kind.deleted,
+    read: ({ deleted, unlisted }) => deleted && encodeDeleted(deleted, !unlisted),
+    write: withDeleted,
+    time: ({ deleted }, replaced) => Math.max(deleted!.time, replaced?.time ?? 0),
+  },
+  {
+    kind: Kind.timer,
+    read({ timers = [] }, now) {
+      const timer = latestTimer(timers, now);
+      return timer?.content?.type === TIMER
+        ? u64(timer.ts) + timer.id + hex(uint(timer.content.seconds, 4))
+        : undefined;
+    },
+    write(chat, entry) {
+      const timer = parse(entry, reader => ({
+        ts: readTime(reader),
+        id: hex(reader.take(32)),
+        content: { type: TIMER, seconds: reader.uint(4) } as const,
+      }));
+      if (!timer || !chat.peer || chat.timers?.some(({ id }) => id === timer.id)) return chat;
+      return { ...chat, timers: [...(chat.timers ?? []), timer].sort(bySignedTime) };
+    },
+    time: ({ timers }, _, now) => latestTimer(timers!, now)!.ts,
+  },
+];
+
+export const PERSON_FIELDS: readonly Field<Person>[] = [
+  {
+    kind: Kind.name,
+    read: ({ nickname = '' }) => encodeName(nickname),
+    write: (person, entry) => ({ ...person, nickname: parse(entry, readName) || undefined }),
+  },
+  {
+    kind: Kind.verified,
+    read: ({ checked }) => optional(checked),
+    write: (person, entry) => ({ ...person, checked: parse(entry, readTime) }),
+  },
+  {
+    kind: Kind.blocked,
+    read: ({ blocked }) => (blocked ? '01' : ''),
+    write(person, { value }) {
+      if (value && value !== '01') throw new Malformed('not a flag');
+      return { ...person, blocked: value !== '' };
+    },
+  },
+  {
+    kind: Kind.formerSelf,
+    read: ({ formerSelf }) => (formerSelf ? '01' : undefined),
+    write: (person, { value }) => (value === '01' ? { ...person, formerSelf: true } : person),
+  },
+  {
+    kind: Kind.continuedAs,
+    read: ({ continuedAs = '' }) => continuedAs.slice(2),
+    write: (person, entry) => ({ ...person, continuedAs: parse(entry, reader => `0x${hex(reader.take(20))}`) }),
+  },
+];
+
+/** @param choices each value of the setting, with its form in an entry */
+function setting<K extends keyof Settings>(
+  key: string,
+  name: K,
+  choices: readonly (readonly [Settings[K], unknown])[],
+): Field<Partial<Settings>> {
+  const values = new Map(choices.map(([choice, json]) => [choice, hex(utf8(JSON.stringify(json)))]));
+  return {
+    kind: Kind.setting,
+    key: hex(utf8(key)),
+    read: ({ [name]: choice = DEFAULT_SETTINGS[name] }) =>
+      choice === DEFAULT_SETTINGS[name] ? '' : values.get(choice as Settings[K]),
+    write(settings, { value }) {
+      const choice = value ? [...values].find(([, known]) => known === value)?.[0] : DEFAULT_SETTINGS[name];
+      if (choice === undefined) throw new Malformed('an unknown choice');
+      return { ...settings, [name]: choice };
+    },
+  };
+}
+
+const plain = <T>(...choices: T[]) => choices.map(choice => [choice, choice] as const);
+
+export const SETTING_FIELDS: readonly Field<Partial<Settings>>[] = [
+  setting('read_receipts', 'tellReads', plain(true, false)),
+  setting('enter_sends', 'enterSends', plain(true, false)),
+  setting('single_keys', 'singleKeys', plain(true, false)),
+  setting('notification_text', 'notifyWithText', plain(true, false)),
+  setting('language', 'language', plain('en', 'de')),
+  setting('skin_tone', 'skinTone', plain(0, 1, 2, 3, 4, 5)),
+  setting('theme', 'theme', [
+    ['day', 'light'],
+    ['night', 'dark'],
+  ]),
+];
+
+/** The address that the key of an entry names; undefined if it is none. */
+export const addressIn = (key: string): Address | undefined => (key.length === 40 ? `0x${key}` : undefined);
+
+/** The chat that the key of an entry names; undefined if it is none. */
+export function chatIn(key: string, self: Address): ChatId | undefined {
+  const peer = addressIn(key);
+  return peer ? dialogId(self, peer) : key.length === 64 ? key : undefined;
+}

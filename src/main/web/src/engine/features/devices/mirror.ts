@@ -1,0 +1,134 @@
+/**
+ * Keeps the documents of one type and their entries equal. Each entry remembers the value that its document had last.
+ * If the document differs from that, it was changed here. Otherwise an entry from elsewhere is applied. Both steps can be
+ * repeated after a crash, and the code that changes documents need not know the map.
+ */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Time } from '../../../model';
+import { Malformed } from '../../base/bytes';
+import { computedFor } from '../../base/signals';
+import type { Edit } from '../../store/database';
+import type { Documents, StoredEntry } from '../../store/documents';
+import type { Store } from '../../store/store';
+import { changed } from './device-map';
+import { beats, type Entry, idOf } from '../../protocol/shared-entries';
+import type { Field } from './fields';
+
+type Mirrored = 'chat' | 'person' | 'settings';
+
+export interface Mapping<T extends Mirrored> {
+  readonly type: T;
+  readonly fields: readonly Field<Documents[T]>[];
+  /** The key of a document's entries. */
+  keyOf(document: Documents[T]): string;
+  /** The id of the document that a key names; undefined if it can name none. */
+  idOf(key: string): string | undefined;
+  /** A new document for a key; undefined if its entries must wait until there is one. */
+  create(key: string): Documents[T] | undefined;
+  /** Whether a document is in a state that may be undone. It is left alone until then. */
+  isUnsettled?(document: Documents[T]): boolean;
+}
+
+function applied<D>(field: Field<D>, document: D, entry: Entry, now: Time): D {
+  try {
+    return field.write(document, entry, now);
+  } catch (e) {
+    if (e instanceof Malformed) return document;
+    throw e;
+  }
+}
+
+export class Mirror<T extends Mirrored> {
+  private readonly valuesOf = computedFor(id => {
+    const document = this.table.get(id);
+    if (!document || this.mapping.isUnsettled?.(document)) return undefined;
+    return this.mapping.fields.map(field => field.read(document, this.store.env.now())).join();
+  });
+
+  /** A new object whenever a shared field changes or a document appears, but not with other changes of documents. */
+  readonly revision: ReadonlySignal<unknown> = computed(() => this.table.ids.value.map(id => this.valuesOf(id).value));
+
+  constructor(
+    private readonly store: Store,
+    private readonly mapping: Mapping<T>,
+  ) {}
+
+  private get table() {
+    return this.store.tables[this.mapping.type];
+  }
+
+  /** Turns the changes that were made on this device into entries. */
+  async collect(): Promise<void> {
+    const edits = new Map<string, Edit<'entry'>>();
+    for (const id of this.table.ids.peek()) {
+      if (this.changesOf(this.table.at(id).peek()).length === 0) continue;
+      // Read from the disk, since the notice of another tab may be older than the document.
+      const stored = await this.store.db.get(this.mapping.type, id);
+      for (const [entry, edit] of this.changesOf(stored?.value)) edits.set(entry, edit);
+    }
+    if (edits.size > 0) await this.store.tables.entry.changeAll(edits);
+  }
+
+  private changesOf(document: Documents[T] | undefined): [string, Edit<'entry'>][] {
+    if (!document || this.mapping.isUnsettled?.(document)) return [];
+    return this.mapping.fields.flatMap((field): [string, Edit<'entry'>][] => {
+      const [name, value] = [
+        { kind: field.kind, key: field.key ?? this.mapping.keyOf(document) },
+        field.read(document, this.store.env.now()),
+      ];
+      if (value === undefined || value === (this.store.tables.entry.at(idOf(name)).peek()?.local ?? '')) return [];
+      const edit: Edit<'entry'> = old => {
+        const next = changed(
+          old,
+          { ...name, value },
+          this.store.env.now(),
+          field.time?.(document, old, this.store.env.now()),
+        );
+        return old && (old.value === value || !beats(next, old)) ? { ...old, local: value } : next;
+      };
+      return [[idOf(name), edit]];
+    });
+  }
+
+  /** Applies entries from elsewhere to their documents. Returns the entries that were applied. */
+  async apply(pending: readonly StoredEntry[]): Promise<Entry[]> {
+    const due = new Map<string, [Field<Documents[T]>, StoredEntry][]>();
+    for (const field of this.mapping.fields) {
+      for (const entry of pending.filter(({ kind, key }) => kind === field.kind && key === (field.key ?? key))) {
+        const id = this.mapping.idOf(entry.key);
+        if (id && this.isReady(this.table.at(id).peek() ?? this.mapping.create(entry.key)))
+          due.set(id, [...(due.get(id) ?? []), [field, entry]]);
+      }
+    }
+    if (due.size === 0) return [];
+    const done = new Map<StoredEntry, string>();
+    const edits = new Map<string, Edit<T>>();
+    due.forEach((all, id) =>
+      edits.set(id, old => {
+        const before = old ?? this.mapping.create(all[0]![1].key);
+        if (!before || !this.isReady(before)) return old;
+        // A field that was changed here meanwhile is collected first.
+        const unchanged = all.filter(
+          ([field, { local }]) => (field.read(before, this.store.env.now()) ?? local) === local,
+        );
+        const after = unchanged.reduce(
+          (document, [field, entry]) => applied(field, document, entry, this.store.env.now()),
+          before,
+        );
+        for (const [field, entry] of unchanged) done.set(entry, field.read(after, this.store.env.now()) ?? entry.local);
+        return after;
+      }),
+    );
+    await this.table.changeAll(edits);
+    const marks = [...done].map(([entry, local]): [string, Edit<'entry'>] => [
+      idOf(entry),
+      old => old && { ...old, local, pending: beats(old, entry) && old.pending },
+    ]);
+    if (marks.length > 0) await this.store.tables.entry.changeAll(new Map(marks));
+    return [...done.keys()];
+  }
+
+  private isReady(document: Documents[T] | undefined): boolean {
+    return document !== undefined && !this.mapping.isUnsettled?.(document);
+  }
+}

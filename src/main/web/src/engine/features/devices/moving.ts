@@ -1,0 +1,37 @@
+/** The end of a move: the page deletes itself from the browser, once nothing is left that only it has. */
+import { effect } from '@preact/signals';
+import type { Move } from '../../../model';
+import { allIdle } from '../../base/activity';
+import type { Device } from '../../device';
+import type { Store } from '../../store/store';
+
+/** After this time the user is asked first: the other page may have lost its data since it confirmed. */
+const FRESH_MS = 10 * 60_000;
+
+/** The latest move that has not failed. It is reactive. */
+export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: Store): Move | undefined {
+  const id = transfer.ids.value.findLast(id => {
+    const { movesTo, outcome = 'done', dismissed } = transfer.get(id)!;
+    return movesTo && outcome === 'done' && !dismissed;
+  });
+  const me = account.get('me');
+  if (!id || !me) return undefined;
+  const step = (): Move['step'] => {
+    if (transfer.ids.value.some(one => transfer.get(one)!.secret) || withdrawal.ids.value.length > 0) return 'copying';
+    if (me.entropy || me.secondEntropy || me.lockOut) return 'words';
+    return outgoing.ids.value.length > 0 ? 'unsent' : 'ready';
+  };
+  return { id, to: transfer.get(id)!.movesTo!, step: step() };
+}
+
+export function removeWhenMoved(device: Device): void {
+  effect(() => {
+    const move = device.phase.value === 'ready' ? moveIn(device.store) : undefined;
+    if (move?.step !== 'ready' || device.env.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS)
+      return;
+    // The write that has led here must end first: it tells the other tabs, and may leave files to withdraw.
+    void allIdle(() => [device.store.db.activity]).then(async () => {
+      if (moveIn(device.store)?.step === 'ready') await device.remove();
+    });
+  });
+}

@@ -1,0 +1,222 @@
+/** Keeps this device and the user's other devices in agreement. Only the leader tab does it. */
+import { computed, effect } from '@preact/signals';
+import type { Time } from '../../../model';
+import { hex } from '../../base/bytes';
+import type { Cancel } from '../../base/environment';
+import { DAY } from '../../base/time';
+import { dialogId, hlcAt, pathOf } from '../../protocol/records';
+import { idOf, inMessages, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+import { require } from '../../protocol/wire';
+import type { Edit } from '../../store/database';
+import type { StoredEntry } from '../../store/documents';
+import { newChat } from '../../sync/chats';
+import { announcedSecret, publicKeyOfSecret } from '../../sync/e2ee/own-key';
+import { newPerson } from '../../sync/people';
+import type { User } from '../../user';
+import { MuteTeller } from '../push/mutes';
+import { isFormerDialog } from '../succession/successors';
+import type { DeviceList } from './device-list';
+import type { DeviceMap } from './device-map';
+import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from './fields';
+import { Mirror } from './mirror';
+import { sendEntries } from './send';
+
+/** Changes within this time share a message. */
+const BATCH_MS = 500;
+const CHECK_MS = 10 * 60_000;
+const LONGEST_PAUSE_MS = 60_000;
+/** A message is signed after its latest entry, and nodes refuse one that is far ahead of their clock. */
+const SIGN_AHEAD_MS = 2_000;
+/** Another node may have got older messages since this device last read the dialog. */
+const OVERLAP_MS = 7 * DAY;
+
+export class Sharing {
+  private readonly stops: (() => void)[] = [];
+  private readonly mutes: MuteTeller;
+  private readonly mirrors: readonly Pick<Mirror<never>, 'revision' | 'collect' | 'apply'>[];
+
+  constructor(
+    private readonly user: User,
+    private readonly map: DeviceMap,
+    private readonly devices: DeviceList,
+    private readonly end: AbortSignal,
+  ) {
+    const { store, self } = user.session;
+    this.mutes = new MuteTeller(user.session, end);
+    this.mirrors = [
+      // Blocks come first, so that no dialog with a blocked person is listed for a moment.
+      new Mirror(store, {
+        type: 'person',
+        fields: PERSON_FIELDS,
+        keyOf: ({ address }) => address.slice(2),
+        idOf: key => (addressIn(key) === self ? undefined : addressIn(key)),
+        create: key => newPerson(addressIn(key)!),
+      }),
+      new Mirror(store, {
+        type: 'chat',
+        // The user's own dialog carries the map, and is a chat only from its first note on.
+        fields: CHAT_FIELDS.map((field): typeof field =>
+          field.kind === Kind.accepted
+            ? { ...field, read: (chat, now) => (chat.peer === self && !chat.last ? undefined : field.read(chat, now)) }
+            : field,
+        ),
+        keyOf: ({ id, peer }) => peer?.slice(2) ?? id,
+        idOf: key => chatIn(key, self),
+        create(key) {
+          const peer = addressIn(key);
+          return peer ? newChat(dialogId(self, peer), { kind: 'dm', peer }, user.session.env.now()) : undefined;
+        },
+        // The entries of a dialog of a former key belong to the dialog that continues it.
+        isUnsettled: chat => chat.deleting !== undefined || isFormerDialog(chat, user.session),
+      }),
+      new Mirror(store, {
+        type: 'settings',
+        fields: SETTING_FIELDS,
+        keyOf: () => '',
+        idOf: () => 'settings',
+        create: () => ({}),
+      }),
+    ];
+  }
+
+  private get tables() {
+    return this.user.session.store.tables;
+  }
+
+  /** Runs until `end`. */
+  start(): void {
+    if (this.end.aborted) return;
+    const { entry, node, account } = this.tables;
+    const compare = this.job(() => this.compare(), 0);
+    const exchange = this.job(async () => {
+      await this.exchange();
+      // An entry that replaces one from a faster clock waits for its time.
+      if (this.map.stored().some(({ time, sent }) => sent === 0 && time > this.user.session.env.now())) exchange();
+    }, BATCH_MS);
+    const entries = computed(() => entry.ids.value.map(id => entry.get(id)));
+    const connection = computed(() => {
+      const { state, messageDays } = this.user.status.value;
+      const { era, listed } = node.get('current') ?? {};
+      return [
+        state,
+        messageDays,
+        era,
+        listed,
+        account.get('me')?.identityTs,
+        announcedSecret(this.user.session),
+      ].join();
+    });
+    this.stops.push(
+      this.user.session.env.every(CHECK_MS, () => exchange()),
+      entries.subscribe(() => exchange()),
+      // A new device must not wait for its blocks and chats.
+      connection.subscribe(() => exchange(0)),
+      effect(() => {
+        this.mirrors.forEach(({ revision }) => revision.value);
+        void entries.value;
+        compare();
+      }),
+    );
+    this.end.addEventListener('abort', () => this.stops.forEach(stop => stop()));
+  }
+
+  /** Returns a function that asks for a run of `work`. Runs never overlap, and a failed one is repeated. */
+  private job(work: () => Promise<void>, delayMs: number): (ms?: number) => void {
+    let cancelTimer: Cancel | undefined;
+    let last = Promise.resolve();
+    let failures = 0;
+    const run = async (): Promise<void> => {
+      cancelTimer = undefined;
+      if (this.end.aborted) return;
+      const running = work();
+      this.user.session.background(running);
+      await running.then(
+        () => void (failures = 0),
+        () => ask(Math.min(LONGEST_PAUSE_MS, 1_000 * 2 ** failures++)),
+      );
+    };
+    const ask = (ms = delayMs): void => {
+      if (this.end.aborted || (cancelTimer !== undefined && ms > 0)) return;
+      cancelTimer?.();
+      cancelTimer = this.user.session.env.after(ms, () => void (last = last.then(run)));
+    };
+    this.stops.push(() => cancelTimer?.());
+    return ask;
+  }
+
+  /** Compares documents and entries. It needs no connection, so a change that is made offline keeps its time. */
+  private async compare(): Promise<void> {
+    const { chats, deletions, session } = this.user;
+    for (const mirror of this.mirrors) {
+      await mirror.collect();
+      const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
+      for (const { kind, key, value } of applied)
+        if (kind === Kind.blocked && value) await chats.hideMessagesOf(addressIn(key)!);
+      const deleted = applied.filter(({ kind }) => kind === Kind.deleted).map(({ key }) => chatIn(key, session.self)!);
+      session.background(deletions.finish(deleted));
+    }
+  }
+
+  private async exchange(): Promise<void> {
+    if (this.user.status.peek().state !== 'live' || !announcedSecret(this.user.session)) return;
+    await this.read();
+    this.mutes.tell(this.map.stored());
+    await this.devices.announce();
+    await this.send().finally(() => this.findNames());
+  }
+
+  /** Reads the user's own dialog once in an era, and all of it again with a new secret. Events bring the rest. */
+  private async read(): Promise<void> {
+    const { session, chats, history } = this.user;
+    const { era } = this.tables.node.at('current').peek()!;
+    const key = hex(publicKeyOfSecret(this.tables.account.at('me').peek()!.secret!).subarray(0, 16));
+    const { read } = this.tables.device.at('this').peek()!;
+    if (read?.era === era && read.key === key) return;
+    const time = session.env.now();
+    const since = read?.key === key ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
+    const own = { id: dialogId(session.self, session.self), kind: 'dm', peer: session.self } as const;
+    const { messages } = await session.api.get<{ messages: unknown[] }>(`${pathOf(own)}/messages?limit=1`);
+    require(Array.isArray(messages), 'a list of messages');
+    // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
+    if (read && (read.key !== key || messages.length === 0))
+      await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));
+    if (messages.length > 0) await history.fetchMissedChanges(await chats.dialog(session.self), hlcAt(since));
+    await this.tables.device.change('this', old => old && { ...old, read: { era, key, time } });
+  }
+
+  /** Sends what is new, or everything before the nodes delete some of it. */
+  private async send(): Promise<void> {
+    const now = this.user.session.env.now();
+    // These were made while the device's clock was far ahead.
+    const misdated = this.map.stored().filter(({ time, sent }) => sent === 0 && time > now + MAX_AHEAD_MS);
+    await this.editAll(misdated, old => ({ ...old, time: now }));
+    const all = this.map.stored().filter(({ time }) => time <= now + SIGN_AHEAD_MS);
+    if (this.isAlone(all)) return;
+    const keptMs = (this.user.status.peek().messageDays || Infinity) * DAY;
+    const isOld = (sent: Time): boolean => sent > 0 && now - sent >= keptMs / 2;
+    const due = all.some(({ sent }) => isOld(sent)) ? all : all.filter(({ sent }) => sent === 0);
+    for (const entries of inMessages(due))
+      await this.map.carried(entries, await sendEntries(this.user.session, entries));
+  }
+
+  /** A new account has no other device, and nothing yet that a later one would need. */
+  private isAlone(entries: readonly StoredEntry[]): boolean {
+    const { madeHere, wallet } = this.tables.account.at('me').peek()!;
+    return madeHere && !wallet && entries.length === 1;
+  }
+
+  private async editAll(entries: readonly StoredEntry[], edit: (old: StoredEntry) => StoredEntry): Promise<void> {
+    const edits = entries.map((entry): [string, Edit<'entry'>] => [idOf(entry), old => old && edit(old)]);
+    if (edits.length > 0) await this.tables.entry.changeAll(new Map(edits));
+  }
+
+  /** The node's list names only the people whose messages it still has. */
+  private async findNames(): Promise<void> {
+    if (!this.tables.node.at('current').peek()?.listed) return;
+    const named = this.map
+      .stored()
+      .filter(({ kind, value }) => value && (kind === Kind.accepted || kind === Kind.blocked))
+      .flatMap(({ key }) => addressIn(key) ?? []);
+    await this.user.people.askAll(named.filter(address => !this.tables.person.at(address).peek()?.asked));
+  }
+}

@@ -1,0 +1,99 @@
+/** Erases messages when their time has come. Every tab does it, since timers are slow in a hidden one. */
+import type { ChatId, MessageId, Time } from '../../model';
+import { contentIn, isChange, TEXT, TIMER } from '../protocol/content';
+import type { Cancel } from '../base/environment';
+import type { Groups } from '../sync/groups';
+import { ApiError } from '../sync/node/api';
+import type { Session } from '../sync/session';
+import type { Message } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+
+/** Timers stand still while a device sleeps, so a long wait is made of short ones. */
+const LONGEST_WAIT_MS = 60_000;
+
+function needsNewRow(message: Message): boolean {
+  if (message.closed) return message.type !== TEXT;
+  const content = contentIn(message);
+  return content?.type === TEXT ? Boolean(content.files ?? content.timer) : content?.type === TIMER;
+}
+
+export class Eraser {
+  private next: Time = Infinity;
+  private cancelTimer: Cancel | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+    private readonly messages: Messages,
+    private readonly end: AbortSignal,
+  ) {}
+
+  /** Erases what is due now, and from then on until `end`. */
+  async start(): Promise<void> {
+    const stop = this.session.store.onMessages(({ due }) => due !== undefined && this.wakeAt(due));
+    this.end.addEventListener('abort', () => {
+      stop();
+      this.cancelTimer?.();
+    });
+    await this.sweep();
+    if (await this.session.store.db.hasOldMessages()) await this.upgrade();
+  }
+
+  private wakeAt(time: Time): void {
+    if (time >= this.next || this.end.aborted) return;
+    this.next = time;
+    this.cancelTimer?.();
+    this.cancelTimer = this.session.env.after(Math.max(0, time - this.session.env.now()), () =>
+      this.session.background(this.sweep()),
+    );
+  }
+
+  private async sweep(): Promise<void> {
+    const { db, tables } = this.session.store;
+    this.next = Infinity;
+    // Also if this fails.
+    this.wakeAt(this.session.env.now() + LONGEST_WAIT_MS);
+    for (const [number, ids] of await db.due(this.session.env.now())) {
+      const chat = tables.chat.ids.peek().find(id => tables.chat.numberOf(id) === number);
+      // Another tab has just made the chat.
+      if (!chat) return;
+      const unconfirmed = await this.messages.review(chat, ids);
+      if (unconfirmed.length > 0) this.session.background(this.eraseForAdmins(chat, unconfirmed));
+    }
+    this.wakeAt((await db.nextDue()) ?? Infinity);
+  }
+
+  /** The admin may have been removed while this device was offline. Without an answer, it tries again a day later. */
+  private async eraseForAdmins(chat: ChatId, ids: readonly MessageId[]): Promise<void> {
+    try {
+      await this.groups.current(chat);
+    } catch (e) {
+      // A former member learns nothing more about the group.
+      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+    }
+    await this.messages.review(chat, ids, true);
+  }
+
+  /** Applies the changes and timers that an earlier version has stored without knowing them, and indexes its files. */
+  private async upgrade(): Promise<void> {
+    const { db, tables } = this.session.store;
+    for (const chat of tables.chat.ids.peek()) {
+      const number = tables.chat.numberOf(chat)!;
+      const isInDialog = tables.chat.at(chat).peek()!.peer !== undefined;
+      for await (const page of db.allPages(number)) {
+        const rowless = page.filter(
+          one => !one.closed && (isChange(one.type) || (one.type === TIMER && !(isInDialog && contentIn(one)))),
+        );
+        await this.messages.add(chat, rowless);
+        await db.withRows(number, async rows => {
+          for (const { id } of rowless) if (await rows.get(id)) await rows.delete(id);
+        });
+        await this.messages.review(
+          chat,
+          page.filter(needsNewRow).map(({ id }) => id),
+        );
+      }
+    }
+    await db.markUpgraded();
+  }
+}

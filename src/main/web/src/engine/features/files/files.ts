@@ -1,0 +1,245 @@
+/** The files of one user: it connects the parts of this folder with each other and with the rest of the engine. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { ChatId, MessageId, NewFile } from '../../../model';
+import { Cache } from '../../base/cache';
+import { isDeleted } from '../../store/chat-state';
+import { filesOf } from '../../protocol/content';
+import type { Sealer } from '../../sync/e2ee/sealer';
+import type { Cancel } from '../../base/environment';
+import { bytesToSend, filesToSend } from '../../store/messages/outgoing';
+import { idOf } from '../../store/messages/stored';
+import type { Status } from '../../sync/status';
+import { timeOf } from '../../protocol/records';
+import type { Session } from '../../sync/session';
+import type { Message, Outgoing } from '../../store/documents';
+import type { Written } from '../../store/store';
+import { Budget } from './budget';
+import { Connections } from './connections';
+import { Downloads, Unavailable } from './downloads';
+import { Encryptor } from './encryptor';
+import { FileApi } from './file-api';
+import { HeldFiles, nameOf, type Source } from './held-files';
+import { type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
+import { isInterrupted, MessageFile, type Parts } from './message-file';
+import { oldFile } from './old-files';
+import { Prefetcher } from './prefetcher';
+import { Uploads } from './uploads';
+import { sendWithdrawals } from './withdrawals';
+
+/** Above this number, the objects of files that nobody uses are dropped. */
+const KEPT_FILES = 2_000;
+/** Files that nobody watches stay in memory up to this size. */
+const IDLE_BYTES = 64 * 1024 * 1024;
+/** While a file is played, the budget is checked this often. */
+const TRIM_MS = 5_000;
+/** The progress of an upload is shown in this many steps. */
+const STEPS = 200;
+
+const keyOf = (chat: ChatId, message: MessageId, index: number): string => `${chat} ${message} ${index}`;
+
+export class Files {
+  readonly largest = computed(() => {
+    const roster = this.tables.network.get('current')?.roster;
+    return Math.min(MAX_FILE_BYTES, (this.status.value.largestFile ?? roster?.settings.largestFile) || Infinity);
+  });
+  readonly days = computed(
+    () => this.status.value.fileDays ?? this.tables.network.get('current')?.roster?.settings.fileDays,
+  );
+  readonly budget: Budget;
+  readonly api: FileApi;
+
+  private readonly isLive = computed(() => this.status.value.state === 'live');
+  private readonly held: HeldFiles;
+  private readonly downloads: Downloads;
+  private readonly encryptor: Encryptor;
+  private readonly parts: Parts;
+  private readonly known = new Map<string, MessageFile>();
+  /** The files in memory that nobody watches, the oldest first. */
+  private readonly idle = new Set<MessageFile>();
+  /** The ids of sent messages, by those that they had in the outbox. */
+  private readonly sentAs = new Cache<string, MessageId>(KEPT_FILES);
+  /** How many bytes of a message in the outbox the node has. */
+  private readonly progress = signal<ReadonlyMap<string, number>>(new Map());
+  private connections = 0;
+  private cancelTrim: Cancel | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly status: ReadonlySignal<Status>,
+    end: AbortSignal,
+  ) {
+    const { store } = session;
+    this.api = new FileApi(session.api, new Connections());
+    const held = (this.held = new HeldFiles(store));
+    const budget = (this.budget = new Budget(store, held, () => this.afterDeletion()));
+    const downloads = (this.downloads = new Downloads(session, this.api, held, budget, status, end));
+    this.encryptor = new Encryptor(session, held, budget);
+    this.parts = {
+      env: session.env,
+      ...{ downloads, held, budget, status, end },
+      connections: () => this.connections,
+      idle: file => this.keepIdle(file),
+      played: source => this.played(source),
+    };
+    store.tabs.subscribe(({ upload }) => upload && this.showProgress(upload.id, upload.bytes));
+    const stops = [
+      store.onMessages(written => this.follow(written)),
+      this.isLive.subscribe(isLive => isLive && this.resume()),
+      this.tables.outgoing.ids.subscribe(() => this.encryptor.forgetDiscarded()),
+      () => this.known.forEach(file => file.isLoading && file.stop({ state: 'failed', reason: 'offline' })),
+      () => this.cancelTrim?.(),
+    ];
+    end.addEventListener('abort', () => stops.forEach(stop => stop()));
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  /** Starts the work of the leader tab. Returns how to stop. */
+  lead(sealer: Sealer, isAccepted: (chat: ChatId) => boolean): () => void {
+    const { session, api, held, encryptor, downloads, budget, isLive, largest } = this;
+    const progress = (id: string, bytes: number): void => {
+      if (this.showProgress(id, bytes)) session.store.tabs.broadcast({ upload: { id, bytes } });
+    };
+    const fetched = (chat: ChatId, message: Message): void =>
+      this.filesIn(chat, message).forEach(file => session.background(file.refresh()));
+    // A message that was sent counts against the budget from then on.
+    const unsent = computed(
+      () => this.tables.outgoing.ids.value.filter(id => this.tables.outgoing.get(id)!.files).length,
+    );
+    const stops = [
+      new Uploads({ session, api, held, encryptor, sealer, isLive, largest, progress }).start(),
+      new Prefetcher({ session, downloads, held, budget, isLive, isAccepted, fetched }).start(),
+      sendWithdrawals(session, api, isLive),
+      ...[budget.bytes, unsent].map(one => one.subscribe(() => session.background(budget.trim()))),
+    ];
+    return () => stops.forEach(stop => stop());
+  }
+
+  /** Puts a text into the outbox, with its files if it has any. */
+  async send(outgoing: Outgoing, files: readonly NewFile[] = []): Promise<void> {
+    if (files.length > 0) await this.encryptor.add(outgoing, files, this.largest.peek());
+    else await this.tables.outgoing.change(outgoing.id, () => outgoing);
+  }
+
+  /** See {@link Encryptor.retry}. */
+  retry(message: string): Promise<boolean> {
+    return this.encryptor.retry(message);
+  }
+
+  /** How many bytes of a message's files the node has. It is reactive. */
+  uploaded(outgoing: Outgoing): number {
+    return outgoing.uploaded ? bytesToSend(outgoing) : outgoing.files ? (this.progress.value.get(outgoing.id) ?? 0) : 0;
+  }
+
+  /** Returns whether the progress has changed enough to be shown. */
+  private showProgress(id: string, bytes: number): boolean {
+    const [outgoing, all] = [this.tables.outgoing.at(id).peek(), this.progress.peek()];
+    if (!outgoing || Math.abs(bytes - (all.get(id) ?? 0)) < bytesToSend(outgoing) / STEPS) return false;
+    this.progress.value = new Map([...all].filter(([other]) => this.tables.outgoing.at(other).peek())).set(id, bytes);
+    return true;
+  }
+
+  /**
+   * @param id the message's id on the page
+   * @param stored the message, if the caller has it and it is not in the outbox
+   */
+  file(chat: ChatId, id: MessageId, index: number, stored: Message | undefined): MessageFile {
+    const key = keyOf(chat, id, index);
+    if (stored?.local) this.sentAs.set(stored.local, stored.id);
+    if (!this.known.has(key)) {
+      if (this.known.size >= KEPT_FILES) this.dropUnused();
+      const outgoing = this.tables.outgoing.at(id).peek();
+      const { size = 0 } = (stored ? filesOf(stored) : outgoing && filesToSend(outgoing))?.[index] ?? {};
+      const file = new MessageFile(size, () => this.locate(chat, id, index), this.parts);
+      this.known.set(key, file);
+      this.session.background(file.refresh());
+    }
+    return this.known.get(key)!;
+  }
+
+  /** Reads the item each time, so that nothing is served of a message that was erased. */
+  private async locate(chat: ChatId, id: MessageId, index: number): Promise<Source | Blob> {
+    const outgoing = this.tables.outgoing.at(id).peek();
+    if (outgoing) {
+      const item = filesToSend(outgoing)?.[index];
+      const unencrypted = this.encryptor.blob(id, index);
+      if (unencrypted) return unencrypted;
+      // Another tab is encrypting it.
+      if (item && !item.id) throw new Unavailable(outgoing.problem ? 'gone' : 'arriving');
+      return this.sourceOf(item, { chat, author: this.session.self, time: outgoing.time });
+    }
+    const message = await this.session.store.db.message(this.tables.chat.numberOf(chat)!, this.sentAs.get(id) ?? id);
+    if (!message || isDeleted(this.tables.chat.at(chat).peek()!, message)) throw new Unavailable('gone');
+    const place = { chat, author: message.author, message: message.id, time: timeOf(message.hlc) };
+    return this.sourceOf(filesOf(message)[index], place);
+  }
+
+  private async sourceOf(item: FileItem | undefined, place: Omit<Source, 'item'>): Promise<Source | Blob> {
+    const found = item?.isOld ? await oldFile(this.session.store.db, item.id) : item && { ...place, item };
+    if (!found) throw new Unavailable('gone');
+    return found;
+  }
+
+  private filesIn(chat: ChatId, message: Message): MessageFile[] {
+    const prefix = `${chat} ${idOf(message)} `;
+    return [...this.known].flatMap(([key, file]) => (key.startsWith(prefix) ? file : []));
+  }
+
+  private follow({ chat, added, changed }: Written): void {
+    for (const { id, local } of added) if (local) this.sentAs.set(local, id);
+    const erased = changed.filter(message => message.erased);
+    if (erased.length > 0) this.downloads.forget();
+    for (const message of erased)
+      for (const file of this.filesIn(chat, message)) file.stop({ state: 'failed', reason: 'gone' });
+  }
+
+  /** Goes on with the downloads that a lost connection has ended. */
+  private resume(): void {
+    this.connections++;
+    for (const file of this.known.values()) if (isInterrupted(file.state.peek())) file.load();
+  }
+
+  /** Looks again for the files that the node no longer has: an archive or another device may have brought them. */
+  afterImport(): void {
+    for (const file of this.known.values()) {
+      const state = file.state.peek();
+      if (state.state === 'failed' && state.reason === 'gone') file.load();
+      else if (state.state === 'absent' && !state.stored) this.session.background(file.refresh());
+    }
+  }
+
+  private afterDeletion(): void {
+    this.downloads.forget();
+    for (const file of this.known.values()) {
+      const state = file.state.peek();
+      if (state.state === 'absent' && state.stored) this.session.background(file.refresh());
+    }
+  }
+
+  private played(source: Source): void {
+    this.cancelTrim ??= this.session.env.after(TRIM_MS, () => {
+      this.cancelTrim = undefined;
+      this.session.background(this.held.touch(source).then(() => this.budget.trim(nameOf(source))));
+    });
+  }
+
+  /** Drops the oldest files from memory, but never the one that has just become idle. */
+  private keepIdle(latest: MessageFile): void {
+    this.idle.delete(latest);
+    let bytes = 0;
+    for (const file of [...this.idle.add(latest)].reverse()) {
+      const state = file.state.peek();
+      const isIdle = state.state === 'here' && !file.isWatched;
+      if (isIdle && ((bytes += state.file.size) <= IDLE_BYTES || file === latest)) continue;
+      this.idle.delete(file);
+      if (isIdle) file.cancel();
+    }
+  }
+
+  private dropUnused(): void {
+    for (const [key, file] of [...this.known].slice(0, KEPT_FILES / 2))
+      if (!file.isWatched && !file.isLoading) this.known.delete(key);
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * The files that this device holds. Their pieces stay encrypted as they travel, and their keys are only in the rows of
+ * their messages. So erasing a message makes whatever the browser leaves behind of its files unreadable.
+ */
+import type { ChatId, MessageId, Time } from '../../../model';
+import type { Database } from '../../store/database';
+import type { Message } from '../../store/documents';
+import { deleteHeld, deleteUnsent, LIST } from '../../store/held';
+import type { HeldFile, Write } from '../../store/schema';
+import type { Store } from '../../store/store';
+import { type FileContext, type FileItem, heldName } from '../../protocol/files/item';
+import { recordSize } from '../../protocol/files/pieces';
+
+/** A file of a message that is stored, or in the outbox. */
+export interface Source extends FileContext {
+  readonly item: FileItem;
+  /** Absent in the outbox. */
+  readonly message?: MessageId;
+  /** When the message was sent. */
+  readonly time: Time;
+}
+
+export const nameOf = (source: Source): string => heldName(source, source.item);
+
+export class HeldFiles {
+  /** Counts the pieces that this tab has fetched and stored. */
+  stored = 0;
+  private readonly db: Database;
+
+  constructor(private readonly store: Store) {
+    this.db = store.db;
+  }
+
+  private numberOf(chat: ChatId): number {
+    return this.store.tables.chat.numberOf(chat)!;
+  }
+
+  all(): Promise<HeldFile[]> {
+    return this.db.read(db => db.getAll('held'));
+  }
+
+  find(source: Source): Promise<HeldFile | undefined> {
+    return this.db.read(db => db.getFromIndex('held', 'name', nameOf(source)));
+  }
+
+  /** A piece, or with the index `LIST` the list. */
+  get(source: Source, index: number): Promise<Uint8Array | undefined> {
+    return this.db.read(async db => {
+      const tx = db.transaction(['held', 'pieces']);
+      const number = await tx.objectStore('held').index('name').getKey(nameOf(source));
+      return number === undefined ? undefined : tx.objectStore('pieces').get([number, index]);
+    });
+  }
+
+  /**
+   * Stores a verified piece or list, unless its message was erased during the download.
+   * @param isAsked whether the user wants the file now
+   */
+  put(source: Source, index: number, bytes: Uint8Array, isAsked: boolean): Promise<void> {
+    return this.db.write(async write => {
+      const name = nameOf(source);
+      const known = await write.tx.objectStore('held').index('name').get(name);
+      if (!known && !(await hasMessage(write, source.message))) return;
+      this.stored++;
+      const { chat, item, time } = source;
+      const file = known ?? {
+        name,
+        chat: this.numberOf(chat),
+        size: recordSize(item.size),
+        bytes: 0,
+        time,
+        used: time,
+      };
+      await addPiece(write, isAsked ? usedNow(file, this.store.env.now()) : file, index, bytes);
+    });
+  }
+
+  /** Notes that the user has opened a file, so that others are deleted before it. */
+  touch(source: Source): Promise<void> {
+    return this.db.write(async ({ tx }) => {
+      const file = await tx.objectStore('held').index('name').get(nameOf(source));
+      if (file) await tx.objectStore('held').put(usedNow(file, this.store.env.now()));
+    });
+  }
+
+  /** Deletes files, but none that is not sent yet. */
+  delete(files: readonly HeldFile[]): Promise<void> {
+    return this.db.write(async ({ tx }) => {
+      for (const { number, unsent } of files) if (!unsent) await deleteHeld(tx, number!);
+    });
+  }
+
+  /** Begins a file of a message in the outbox. Returns its number; undefined if the message is no longer there. */
+  begin(outgoing: string, chat: ChatId, size: number): Promise<number | undefined> {
+    return this.db.write(async ({ tx, cipher }) => {
+      if (!(await tx.objectStore('documents').index('tag').getKey(cipher.tag('outgoing', outgoing)))) return undefined;
+      const file = { chat: this.numberOf(chat), unsent: outgoing, size: recordSize(size), bytes: 0, used: 0 };
+      return tx.objectStore('held').add(usedNow({ ...file, time: this.store.env.now() }, this.store.env.now()));
+    });
+  }
+
+  /** Adds a piece to a file that was begun, or ends it with its list and name. Returns false if it was deleted. */
+  append(number: number, index: number, bytes: Uint8Array, name?: string): Promise<boolean> {
+    return this.db.write(async write => {
+      const file = await write.tx.objectStore('held').get(number);
+      if (file) await addPiece(write, { ...file, ...(name && { name }) }, index, bytes);
+      return file !== undefined;
+    });
+  }
+
+  /** Deletes what was encrypted of a message in the outbox. */
+  deleteUnsent(outgoing: string): Promise<void> {
+    return this.db.write(({ tx }) => deleteUnsent(tx, outgoing));
+  }
+}
+
+const usedNow = (file: HeldFile, now: Time): HeldFile => ({ ...file, used: now, wasOpened: true });
+
+async function hasMessage({ tx, cipher }: Write, id: MessageId | undefined): Promise<boolean> {
+  const row = id && (await tx.objectStore('messages').index('tag').get(cipher.tag('message', id)));
+  return !!row && !cipher.open<Message>(row).erased;
+}
+
+export async function addPiece({ tx }: Write, file: HeldFile, index: number, bytes: Uint8Array): Promise<void> {
+  const pieces = tx.objectStore('pieces');
+  if (file.number !== undefined && (await pieces.getKey([file.number, index]))) return;
+  const number = await tx.objectStore('held').put({ ...file, bytes: file.bytes + (index === LIST ? 0 : bytes.length) });
+  await pieces.put(bytes, [number, index]);
+}

@@ -1,0 +1,92 @@
+/** Fetches the pictures and voice messages of accepted chats before they expire. Only the leader tab does it. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { ChatId, MessageId } from '../../../model';
+import { isDeleted } from '../../store/chat-state';
+import { filesOf } from '../../protocol/content';
+import { isFetchedUnasked } from '../../store/messages/stored';
+import { timeOf } from '../../protocol/records';
+import type { Session } from '../../sync/session';
+import type { Message } from '../../store/documents';
+import type { Budget } from './budget';
+import { whileDue } from '../../base/while-due';
+import { type Downloads, LATE_MS, Unavailable } from './downloads';
+import { type HeldFiles, nameOf, type Source } from './held-files';
+import { indexesOf, recordSize } from '../../protocol/files/pieces';
+
+interface Parts {
+  readonly session: Session;
+  readonly downloads: Downloads;
+  readonly held: HeldFiles;
+  readonly budget: Budget;
+  readonly isLive: ReadonlySignal<boolean>;
+  isAccepted(chat: ChatId): boolean;
+  fetched(chat: ChatId, message: Message): void;
+}
+
+export class Prefetcher {
+  private readonly due = computed(() =>
+    this.chats.ids.value.filter(id => this.chats.get(id)!.unfetched?.length && this.parts.isAccepted(id)),
+  );
+
+  constructor(private readonly parts: Parts) {}
+
+  private get chats() {
+    return this.parts.session.store.tables.chat;
+  }
+
+  /** Returns how to stop. */
+  start(): () => void {
+    const isDue = computed(() => this.parts.isLive.value && this.due.value.length > 0);
+    return whileDue(this.parts.session, isDue, signal => this.round(signal));
+  }
+
+  /** Takes one message of each chat. One that must wait goes to the back. Returns whether any was finished. */
+  private async round(signal: AbortSignal): Promise<boolean> {
+    let hasAdvanced = false;
+    for (const chat of this.due.peek()) {
+      const id = this.chats.at(chat).peek()!.unfetched?.at(-1);
+      if (!id || signal.aborted) continue;
+      const isDone = await this.fetchMessage(chat, id, signal);
+      hasAdvanced ||= isDone;
+      await this.chats.change(chat, old => {
+        const others = old?.unfetched?.filter(other => other !== id) ?? [];
+        const unfetched = isDone ? others : [id, ...others];
+        return old && { ...old, unfetched: unfetched.length > 0 ? unfetched : undefined };
+      });
+    }
+    return hasAdvanced;
+  }
+
+  /** Returns false if it is worth another try. */
+  private async fetchMessage(chat: ChatId, id: MessageId, signal: AbortSignal): Promise<boolean> {
+    const { db, tables } = this.parts.session.store;
+    const message = await db.message(this.chats.numberOf(chat)!, id);
+    if (!message || isDeleted(this.chats.at(chat).peek()!, message)) return true;
+    if (tables.person.at(message.author).peek()?.blocked) return true;
+    const time = timeOf(message.hlc);
+    for (const item of filesOf(message).filter(isFetchedUnasked)) {
+      try {
+        await this.fetchFile({ chat, author: message.author, item, message: id, time }, signal);
+      } catch (e) {
+        if (!(e instanceof Unavailable)) throw e;
+        if (e.reason === 'offline' || e.reason === 'busy') return false;
+        if (e.reason === 'arriving' && this.parts.session.env.now() - time < LATE_MS) return false;
+      }
+    }
+    this.parts.fetched(chat, message);
+    return true;
+  }
+
+  private async fetchFile(source: Source, signal: AbortSignal): Promise<void> {
+    const { downloads, held, budget } = this.parts;
+    const size = recordSize(source.item.size);
+    const { bytes = 0 } = (await held.find(source)) ?? {};
+    if (bytes === size || !(await budget.hasRoomFor(size - bytes, source.time))) return;
+    await budget.whileLoading(nameOf(source), async () => {
+      for (const index of indexesOf(source.item.size)) {
+        if (signal.aborted) throw new Unavailable('offline');
+        if (!(await downloads.slice(source, index, 'automatic')).isKept) throw new Unavailable('no_space');
+      }
+    });
+  }
+}

@@ -1,0 +1,173 @@
+/** Uploads the files of the outbox, beside the messages that go on. Only the leader tab does it. */
+import { effect, type ReadonlySignal, untracked } from '@preact/signals';
+import { type Problem, Refusal } from '../../../model';
+import { unhex } from '../../base/bytes';
+import { reportIfUnexpected } from '../../base/errors';
+import { severalAtOnce } from '../../base/lists';
+import { backOff } from '../../base/while-due';
+import type { FileItem } from '../../protocol/files/item';
+import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
+import { isHeld } from '../../store/chat-state';
+import type { Chat, Outgoing } from '../../store/documents';
+import { LIST } from '../../store/held';
+import { bytesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
+import type { Sealer } from '../../sync/e2ee/sealer';
+import { ApiError, Unreachable } from '../../sync/node/api';
+import { hasCode, isTemporary, problemOf } from '../../sync/node/problems';
+import type { Session } from '../../sync/session';
+import { MAX_BULK_REQUESTS, SMALL_FILE_BYTES } from './connections';
+import type { Encryptor } from './encryptor';
+import { EVERYTHING, type FileApi, filePath, type Lacking, type Transfer } from './file-api';
+import type { HeldFiles } from './held-files';
+
+/** How often an upload begins again because the node has lost its record or its list. */
+const RESTARTS = 3;
+
+interface Parts {
+  readonly session: Session;
+  readonly api: FileApi;
+  readonly held: HeldFiles;
+  readonly encryptor: Encryptor;
+  /** Not the one of the outbox, which remembers the keys that it has made. */
+  readonly sealer: Sealer;
+  readonly isLive: ReadonlySignal<boolean>;
+  readonly largest: ReadonlySignal<number>;
+  progress(message: string, bytes: number): void;
+}
+
+/** Small messages are uploaded in their order, and so are large ones. Neither kind waits for the other. */
+type Lane = 'small' | 'large';
+
+const laneOf = (outgoing: Outgoing): Lane => (bytesToSend(outgoing) > SMALL_FILE_BYTES ? 'large' : 'small');
+
+export class Uploads {
+  private readonly running = new Map<Lane, { readonly id: string; readonly stop: AbortController }>();
+  private isStopped = false;
+
+  constructor(private readonly parts: Parts) {}
+
+  private get tables() {
+    return this.parts.session.store.tables;
+  }
+
+  /** Returns how to stop. */
+  start(): () => void {
+    const stop = effect(() => this.schedule());
+    return () => {
+      stop();
+      this.isStopped = true;
+      this.running.forEach(({ stop }) => stop.abort());
+    };
+  }
+
+  private schedule(): void {
+    const { outgoing, chat } = this.tables;
+    const waiting = outgoing.ids.value
+      .map(id => outgoing.get(id)!)
+      .filter(one => needsUpload(one) && !one.problem && !isHeld(chat.get(one.chat), one));
+    const due = this.parts.isLive.value && !this.isStopped ? waiting : [];
+    for (const { id, stop } of this.running.values()) if (!due.some(one => one.id === id)) stop.abort();
+    for (const one of due) if (!this.running.has(laneOf(one))) untracked(() => this.begin(one));
+  }
+
+  private begin(outgoing: Outgoing): void {
+    const [lane, stop] = [laneOf(outgoing), new AbortController()];
+    this.running.set(lane, { id: outgoing.id, stop });
+    const work = this.persist(outgoing.id, { isUrgent: lane === 'small', signal: stop.signal });
+    this.parts.session.loop(work);
+    // If not even a failure can be stored, the next attempt must not follow at once.
+    void work
+      .catch(() => backOff(this.parts.session.env, Infinity, stop.signal))
+      .then(() => {
+        this.running.delete(lane);
+        this.schedule();
+      });
+  }
+
+  /** Tries until the node has the files or refuses them. */
+  private async persist(id: string, transfer: Transfer): Promise<void> {
+    const { signal } = transfer;
+    const { outgoing } = this.tables;
+    if (!isEncrypted(outgoing.at(id).peek()!)) return this.parts.encryptor.settle(id);
+    for (let failures = 0, restarts = 0; !signal.aborted; failures++) {
+      try {
+        await this.parts.session.activity.track(this.upload(outgoing.at(id).peek()!, transfer, () => (failures = 0)));
+        return void (await outgoing.change(id, old => old && { ...old, uploaded: this.parts.session.env.now() }));
+      } catch (e) {
+        if (signal.aborted) return reportIfUnexpected(this.parts.session.env, e);
+        const problem = this.problemOf(e);
+        const mayPass = hasCode(e, 'no_file', 'list_missing') ? restarts++ < RESTARTS : isTemporary(e);
+        if (!mayPass || problem.code === 'node_full')
+          return void (await outgoing.change(id, old => old && { ...old, problem }));
+        await backOff(this.parts.session.env, failures, signal, e instanceof ApiError ? e.retryAfterMs : 0);
+      }
+    }
+  }
+
+  private problemOf(e: unknown): Problem {
+    if (hasCode(e, 'file_too_large')) return { code: 'file_too_large', limit: this.parts.largest.peek() };
+    return problemOf(this.parts.session.env, e, this.tables.network.at('current').peek()?.roster?.settings.quota);
+  }
+
+  /** All records go first, so that an album above the quota is refused before any of its bytes travel. */
+  private async upload(outgoing: Outgoing, transfer: Transfer, advanced: () => void): Promise<void> {
+    const { id, files = [] } = outgoing;
+    const chat = await this.check(outgoing);
+    // From now on the node may have records, which a cancel must withdraw.
+    if (!(await this.tables.outgoing.change(id, old => (old && !old.announced ? { ...old, announced: true } : old))))
+      return;
+    const lacking: Lacking[] = [];
+    for (const file of files) {
+      transfer.signal.throwIfAborted();
+      const known = outgoing.announced ? await this.parts.api.lacking(this.pathOf(file)) : undefined;
+      if (!known) await this.parts.api.record(chat, file.id, recordSize(file.size));
+      lacking.push(known ?? EVERYTHING);
+    }
+    const pieces = files.flatMap((file, at) =>
+      indexesOf(file.size).flatMap(index => (lacking[at]!.piece(index) ? { file, index } : [])),
+    );
+    let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), bytesToSend(outgoing));
+    this.parts.progress(id, done);
+    const lists = new Map<FileItem, Uint8Array>();
+    await severalAtOnce([...files.entries()], MAX_BULK_REQUESTS, async ([at, file]) => {
+      const list = await this.read(chat, file, LIST);
+      lists.set(file, list);
+      if (lacking[at]!.list) await this.parts.api.put(`${this.pathOf(file)}/list`, list, unhex(file.id), transfer);
+    });
+    await severalAtOnce(pieces, MAX_BULK_REQUESTS, async ({ file, index }) => {
+      const [path, piece] = [`${this.pathOf(file)}/pieces/${index}`, await this.read(chat, file, index)];
+      await this.parts.api.put(path, piece, idInList(lists.get(file)!, index), transfer);
+      advanced();
+      this.parts.progress(id, (done += sliceLength(file.size, index)));
+    });
+    for (const file of files) await this.requireComplete(file);
+  }
+
+  /** Behind a load balancer, a node may have died with pieces that no other node has fetched. */
+  private async requireComplete(file: FileItem): Promise<void> {
+    const lacking = (await this.parts.api.lacking(this.pathOf(file))) ?? EVERYTHING;
+    if (lacking.list || indexesOf(file.size).some(lacking.piece)) throw new Unreachable('pieces were lost');
+  }
+
+  /** Fails before the upload if the message could not be signed or encrypted after it. */
+  private async check({ chat: id }: Outgoing): Promise<Chat> {
+    const { api } = this.parts.session;
+    const chat = this.tables.chat.at(id).peek();
+    if (!chat) throw new Refusal({ code: 'not_member' });
+    // The node may have been replaced, and records are signed for it.
+    await api.node(true);
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    await this.parts.sealer.audienceOf(chat);
+    return chat;
+  }
+
+  private pathOf({ id }: FileItem): string {
+    return filePath(this.parts.session.self, id);
+  }
+
+  private async read(chat: Chat, item: FileItem, index: number): Promise<Uint8Array> {
+    const bytes = await this.parts.held.get({ chat: chat.id, author: this.parts.session.self, item, time: 0 }, index);
+    if (!bytes) throw new Refusal({ code: 'file_lost' });
+    return bytes;
+  }
+}

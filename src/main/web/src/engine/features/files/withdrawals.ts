@@ -1,0 +1,29 @@
+/** Tells the node which of the user's files to delete. They wait on the device until it has answered. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import { reportIfUnexpected } from '../../base/errors';
+import { whileDue } from '../../base/while-due';
+import { ApiError } from '../../sync/node/api';
+import { hasCode, isRetryable } from '../../sync/node/problems';
+import type { Session } from '../../sync/session';
+import type { FileApi } from './file-api';
+
+/** Returns how to stop. */
+export function sendWithdrawals(session: Session, api: FileApi, isLive: ReadonlySignal<boolean>): () => void {
+  const table = session.store.tables.withdrawal;
+  return whileDue(
+    session,
+    computed(() => isLive.value && table.ids.value.length > 0),
+    async () => {
+      const id = table.ids.peek()[0]!;
+      try {
+        await api.record(table.at(id).peek()!, id, 0);
+      } catch (e) {
+        reportIfUnexpected(session.env, e);
+        // After any other refusal, asking again would not help.
+        if (!(e instanceof ApiError) || isRetryable(e) || hasCode(e, 'disk_low')) return false;
+      }
+      await table.change(id, () => undefined);
+      return true;
+    },
+  );
+}

@@ -1,0 +1,31 @@
+/** Checks that recovery words belong to an account, before anything is stored. */
+import { Refusal } from '../../../model';
+import type { Environment } from '../../base/environment';
+import { keySigner } from '../../protocol/signing';
+import { checkIdentity, type WireIdentity } from '../../protocol/wire';
+import { Api, ApiError } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
+
+/** Rejects if the node does not know the user: one in sixteen wrong words passes the checksum. */
+export async function requireAccount(env: Environment, base: URL, key: Uint8Array): Promise<void> {
+  await ownIdentity(new Api(env, base.href, keySigner(key))).catch(e => {
+    const problem = problemOf(env, e);
+    if (problem.code !== 'not_invited') throw new Refusal(problem);
+    throw new Refusal({ code: problem.replaced ? 'words_replaced' : 'words_no_account' });
+  });
+}
+
+/** Undefined for a member of a private network who has published none. */
+async function ownIdentity(api: Api): Promise<WireIdentity | undefined> {
+  const { address } = api.signer;
+  try {
+    const identity = { ...(await api.get<WireIdentity>(`/identity/${address}`)), address };
+    checkIdentity(identity, api.env.now());
+    return identity;
+  } catch (e) {
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
+    if ((await api.node()).access !== 'private') throw new Refusal({ code: 'words_no_account' });
+    return undefined;
+  }
+}

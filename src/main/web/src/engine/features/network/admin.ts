@@ -1,0 +1,361 @@
+/** What the admins of a private network do. The node checks the permissions. */
+import { type Address, type MessageId, Refusal, type Role } from '../../../model';
+import type {
+  Admin,
+  Leftovers,
+  Link,
+  NetworkNode,
+  NetworkSettings,
+  Outsider,
+  Overview,
+  Purge,
+  RemoveOptions,
+} from '../../../network';
+import type { LostAccount, ReplaceOptions } from '../../../succession';
+import { GroupActions } from '../actions/groups';
+import { concat, uint, unhex } from '../../base/bytes';
+import { filesOf } from '../../protocol/content';
+import { isSealed } from '../../protocol/e2ee/sealed';
+import { within } from '../../base/environment';
+import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { roleOf } from '../../protocol/group';
+import { clean } from '../../protocol/names';
+import { ApiError } from '../../sync/node/api';
+import type { Change, SendOptions } from '../../sync/op-sender';
+import { filePurgeId } from '../../protocol/records';
+import type { Chat } from '../../store/documents';
+import { describeLost, undoLost } from '../succession/lost-account';
+import type { KeyChanges } from '../../protocol/rules/key-changes';
+import { MAX_TERMS_BYTES, writeTerms } from '../../protocol/terms';
+import type { User } from '../../user';
+import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../../protocol/wire';
+import type { WireStorage } from './colleagues';
+import { Directory } from './directory';
+import {
+  askingFirst,
+  changeAsAdmin,
+  explained,
+  type Invitation,
+  invitationsOf,
+  MAX_NAMED_UNASKED,
+  type Place,
+} from './invitations';
+import { LinkActions } from './links';
+import type { WireNode } from '../../sync/network';
+import { unusedGroupsOf } from './unused-groups';
+
+const MAX_OUTSIDERS = 100;
+/** The most people whose names are verified for a list of those whom somebody has let in. */
+const MAX_NAMES = 256;
+/** A few records of a newcomer may arrive before the join does. That is no reason for an alarm. */
+const STRANGERS_MATTER_BYTES = 100_000;
+/** The first look at a large roster takes longer than the admin's page should wait. */
+const ROSTER_WAIT_MS = 3_000;
+/** What a node counts for a join. */
+const JOIN_BYTES = 544;
+const MAX_ROUNDS = 3;
+/** The type and the length of a term. */
+const TERM_HEAD_BYTES = 3;
+
+type RosterChange = Omit<Change, 'kind'>;
+
+const removal = (target: Address, role: Change['role'] = 'member'): RosterChange => ({ op: 'remove', target, role });
+
+/** Whether a node has published its identity, and no way to reach it. */
+const onlyDials = (node: WireNode | undefined): boolean => node?.addresses?.length === 0 && !node.url;
+
+/** The key of a member's link signs the joins of her group, but is not in the roster. It signs nothing else. */
+const isLink = ({ standing, person, stored }: Outsider): boolean =>
+  standing === 'stranger' && !person.name && stored % JOIN_BYTES === 0 && stored < STRANGERS_MATTER_BYTES;
+
+const labelOf = ({ address, name, url }: WireNode): Leftovers['nodes'][number] => ({
+  address,
+  ...(name && { name: clean(name) }),
+  ...(url?.match(/^https?:\/\//) && { url }),
+});
+
+function nodeOf(node: WireNode, all: readonly WireNode[], { peers, strangers }: WireStorage): NetworkNode {
+  const peer = peers.find(({ address }) => address === node.address);
+  const ofStrangers = peer?.stranger_bytes ?? 0;
+  const broughtMost = peers.every(other => other.stranger_bytes <= ofStrangers);
+  return {
+    ...labelOf(node),
+    ...(node.peer_id && { peerId: node.peer_id }),
+    isThis: node.this === true,
+    connected: node.connected === true,
+    ...(!node.this && onlyDials(node) && onlyDials(all.find(one => one.this)) && { isOutOfReach: true }),
+    ...(node.last_seen && { lastSeen: node.last_seen }),
+    brought: peer?.bytes ?? 0,
+    broughtOfStrangers: ofStrangers,
+    ...(Math.min(ofStrangers, strangers) >= STRANGERS_MATTER_BYTES && { strangers: broughtMost ? 'most' : 'some' }),
+  };
+}
+
+export class AdminActions implements Admin {
+  constructor(private readonly user: User) {}
+
+  private get session() {
+    return this.user.session;
+  }
+
+  private get roster(): Place {
+    const { roster } = this.user.network;
+    if (!roster) throw new Refusal({ code: 'not_admin' });
+    return { id: roster.id, kind: 'network' };
+  }
+
+  private own(op: Change['op'], fields: Pick<Change, 'title' | 'terms'>): RosterChange {
+    return { op, target: this.session.self, role: 'member', ...fields };
+  }
+
+  private change(changes: readonly RosterChange[], options?: SendOptions): Promise<void> {
+    return this.write(() => changeAsAdmin(this.session, this.roster, changes, options));
+  }
+
+  /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
+  private write<T>(work: () => Promise<T>): Promise<T> {
+    return explained(this.session.env, work).finally(() => {
+      Directory.of(this.user).forget();
+      return this.user.network.refresh().catch(tolerate(this.session.env));
+    });
+  }
+
+  /** Undefined if the ops cannot be read. Whoever has flooded the roster must still be removable. */
+  private verifiedRoster(): Promise<KeyChanges | undefined> {
+    return this.user.rosterWatch.verify().catch(tolerate(this.session.env));
+  }
+
+  overview(): Promise<Overview> {
+    return explained(this.session.env, async () => {
+      const storageOf = (standing: string) =>
+        this.session.api.get<WireStorage>(`/network/storage?standing=${standing}&limit=${MAX_OUTSIDERS}`);
+      const [{ nodes }, former, strangers, verified] = await Promise.all([
+        this.user.network.refresh(),
+        storageOf('former'),
+        storageOf('stranger'),
+        within(this.session.env, ROSTER_WAIT_MS, this.verifiedRoster()),
+      ]);
+      // The node does not list those whose data was purged.
+      const purged = (verified?.removed ?? []).filter(key => !former.authors.some(({ address }) => address === key));
+      const outsiders = [
+        ...former.authors.map(author => ({ ...author, standing: 'former' as const })),
+        ...purged.map(address => ({ address, bytes: 0, standing: 'former' as const })),
+        ...strangers.authors.map(author => ({ ...author, standing: 'stranger' as const })),
+      ]
+        .filter(({ address }) => isAddress(address))
+        .sort((a, b) => b.bytes - a.bytes)
+        .slice(0, MAX_OUTSIDERS);
+      await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
+      const all = outsiders.map(({ address, standing, bytes }) => ({
+        person: this.user.people.at(address).peek(),
+        standing,
+        stored: bytes,
+      }));
+      const storedByStrangers = all.filter(isLink).reduce((rest, { stored }) => rest - stored, former.strangers);
+      return {
+        nodes: nodes.map(node => nodeOf(node, nodes, { ...former, strangers: storedByStrangers })),
+        storedByStrangers,
+        outsiders: all.filter(one => !isLink(one)),
+      };
+    });
+  }
+
+  async rename(name: string): Promise<void> {
+    await this.change([this.own('set_title', { title: clean(name) })]);
+    await this.session.store.tables.network.change('current', old => ({ ...old, newName: undefined }));
+  }
+
+  async configure(settings: Partial<NetworkSettings>): Promise<void> {
+    const values = Object.entries(settings).map(([name, value]) => [name, uint(Math.round(Number(value)), 8)]);
+    if (values.length > 0)
+      await this.change([this.own('configure', { terms: writeTerms(Object.fromEntries(values)) })]);
+  }
+
+  /** Leaves out who is in already: an add as member would demote an admin. */
+  add(people: readonly Address[]): Promise<void> {
+    return this.write(async () => {
+      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+      const adds = [...new Set(people)]
+        .filter(target => !present.has(target))
+        .map((target): RosterChange => ({ op: 'add', target, role: 'member' }));
+      await changeAsAdmin(this.session, this.roster, adds);
+    });
+  }
+
+  setRole(person: Address, role: Role): Promise<void> {
+    return this.change([{ op: 'add', target: person, role }]);
+  }
+
+  /** Makes admins of the newcomers to whom the user's links have promised that. */
+  async promoteNewcomers(): Promise<void> {
+    const promised = (await this.user.rosterWatch.verify()).promisedBy(this.session.self);
+    if (promised.length > 0) await this.change(promised.map(target => ({ op: 'add', target, role: 'admin' })));
+  }
+
+  leftovers(personOrNode: Address): Promise<Leftovers> {
+    return explained(this.session.env, async () => {
+      const { letIn, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
+      await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+      const actions = new LinkActions(this.user);
+      const listed = (await this.user.network.refresh()).nodes;
+      return {
+        letIn: letIn.map(address => this.user.people.at(address).peek()),
+        usedLinks: await actions.showAll(usedLinks.filter(one => !one.for_nodes)),
+        links: await actions.showAll(links),
+        nodes: nodes.map(address => labelOf(listed.find(one => one.address === address) ?? { address })),
+      };
+    });
+  }
+
+  /** The signed ops say who came by whom. Without them, the node's lists have to do. */
+  private async findLeftovers(key: Address) {
+    const { session } = this;
+    const directory = Directory.of(this.user);
+    const [verified, members, invitations] = await Promise.all([
+      this.verifiedRoster(),
+      directory.members(),
+      invitationsOf(session, this.roster.id).catch(tolerate(session.env, [])),
+    ]);
+    const own = new Set(invitations.filter(one => [one.author, one.maker].includes(key)).map(one => one.address));
+    const listed = members.filter(({ added_by: by, inviter }) => by === key || inviter === key || own.has(by));
+    const nodes = verified?.nodesWith(key) ?? [];
+    const letIn = await directory.removable(
+      verified ? [key, ...nodes].flatMap(one => verified.letInBy(one)) : listed.map(({ address }) => address),
+    );
+    const used = verified?.linksUsedBy(key) ?? [];
+    const isUsed = ({ address, joined }: Invitation): boolean => used.includes(address) || joined.includes(key);
+    const isNode = !members.some(({ address }) => address === key);
+    const others = invitations.filter(one => !own.has(one.address));
+    return {
+      letIn: letIn.map(({ address }) => address).filter(one => one !== key),
+      // A node can sign joins with the key of its link until that is revoked, also if it is used up.
+      usedLinks: others.filter(one => isUsed(one) && (one.state === 'live' || one.for_nodes)),
+      // A link for several people gets around. A node can read any link that is opened in its page.
+      links: others.filter(one => one.state === 'live' && !isUsed(one) && (isNode || one.uses !== 1)),
+      nodes,
+      followers: verified?.followersOf(key, session.self) ?? [],
+    };
+  }
+
+  remove(person: Address, options: RemoveOptions = {}): Promise<string[]> {
+    return this.expel(removal(person), options);
+  }
+
+  removeNode(node: Address, options: RemoveOptions = {}): Promise<string[]> {
+    return this.expel(removal(node, 'node'), options);
+  }
+
+  lostAccount(person: Address): Promise<LostAccount> {
+    return explained(this.session.env, () => describeLost(this.user, person));
+  }
+
+  /** The lost key stays in the groups, so that their admins can put the new one in its place. */
+  replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
+    return this.write(async () => {
+      const { session, roster } = this;
+      const { returnsAsAdmin } = await describeLost(this.user, person);
+      // A thief can name another successor meanwhile.
+      for (let round = 0; round < MAX_ROUNDS; round++) {
+        const { followers } = await describeLost(this.user, person);
+        const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+        const keys = [person, ...followers.map(({ address }) => address), ...remove];
+        const removals = keys.filter(one => present.has(one) && one !== session.self).map(one => removal(one));
+        if (removals.length === 0) break;
+        await changeAsAdmin(session, roster, removals, askingFirst(session, confirmed));
+      }
+      if (undoSince !== undefined) await undoLost(this.user, person, undoSince);
+      await this.removeFromGroups(remove);
+      return new LinkActions(this.user).replacing(person, returnsAsAdmin);
+    });
+  }
+
+  private expel(change: RosterChange, options: RemoveOptions): Promise<string[]> {
+    const { withUsedLinks = true, withLetIn, withLinks, purge, confirmed } = options;
+    return this.write(async () => {
+      const { session, roster } = this;
+      const { target, role } = change;
+      const isNode = role === 'node';
+      const before = await this.findLeftovers(target);
+      const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
+      const actions = new LinkActions(this.user);
+      for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
+      // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
+      // one by one instead, since only that keeps them from joining again.
+      const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
+      await changeAsAdmin(session, roster, [change], isFlood ? { undo: true } : askingFirst(session, confirmed)).catch(
+        e => {
+          if (!(e instanceof ApiError && (e.code === 'not_found' || (isFlood && e.code === 'stale_prev')))) throw e;
+        },
+      );
+      // Until now, the key could let in more.
+      const { letIn, nodes, followers } = await this.findLeftovers(target);
+      const others = withLetIn ? [...before.letIn, ...letIn] : [];
+      const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
+      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+      const staysNode = isNode && (await this.user.network.refresh()).nodes.some(one => one.address === target);
+      const rest = [
+        ...people.filter(one => present.has(one)).map(one => removal(one)),
+        ...[...(staysNode ? [target] : []), ...nodes].map(one => removal(one, 'node')),
+      ];
+      await changeAsAdmin(session, roster, rest, askingFirst(session, confirmed));
+      if (purge) await changeAsAdmin(session, roster, await this.purges({ authors: people, strangers: isNode }));
+      return this.removeFromGroups(people);
+    });
+  }
+
+  /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */
+  private async removeFromGroups(people: readonly Address[]): Promise<string[]> {
+    const { groups, conversations } = this.user;
+    const { chat } = this.session.store.tables;
+    const actions = new GroupActions(() => this.user);
+    const failed = new Set<Chat>();
+    for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
+      // An op of the user would accept a request.
+      if (group.role !== 'admin' || !(group.accepted || conversations.listOf(group.id).peek() === 'accepted')) continue;
+      const state = await groups.state(group.id).catch(tolerate(this.session.env));
+      for (const person of people.filter(one => state && roleOf(state, one)))
+        await actions.remove(group.id, person).catch(e => {
+          reportIfUnexpected(this.session.env, e);
+          failed.add(group);
+        });
+    }
+    return [...failed].map(({ title }) => title);
+  }
+
+  purge(what: Purge): Promise<void> {
+    return this.write(async () => changeAsAdmin(this.session, this.roster, await this.purges(what)));
+  }
+
+  /** The files of a message on this device, or of an unencrypted one at the node. Others cannot be known. */
+  private async fileIdsOf(message: MessageId): Promise<string[]> {
+    const { store, api } = this.session;
+    const fetched = async () => {
+      const wire = await api.get<WireMessage>(`/records/${message}`);
+      checkMessage(wire, this.session.self);
+      require(wire.msg_id === message && !isSealed(wire.text, controlOf(wire)), 'a readable message');
+      return { type: wire.msg_type, control: wire.control ?? '', author: wire.author };
+    };
+    const found = (await store.db.anyMessage(message)) ?? (await fetched().catch(tolerate(this.session.env)));
+    return found ? filesOf(found).flatMap(({ id, isOld }) => (isOld ? [] : filePurgeId(found.author, id))) : [];
+  }
+
+  /** As many ops as the lists need. An author's groups that nobody else uses are purged too. */
+  private async purges({ messages = [], chats = [], authors = [], strangers }: Purge): Promise<RosterChange[]> {
+    require([...messages, ...chats].every(isHash) && authors.every(isAddress), 'ids');
+    const unused = await unusedGroupsOf(this.session, authors);
+    const files = await Promise.all(messages.map(id => this.fileIdsOf(id)));
+    const terms = Object.entries({
+      records: [...messages, ...files.flat()],
+      chats: [...chats, ...unused],
+      authors,
+    }).flatMap(([name, ids]) => {
+      const all = ids.map(unhex);
+      const size = Math.floor((MAX_TERMS_BYTES - TERM_HEAD_BYTES) / (all[0]?.length ?? 1));
+      return Array.from({ length: Math.ceil(all.length / size) }, (_, i) =>
+        writeTerms({ [name]: concat(...all.slice(i * size, (i + 1) * size)) }),
+      );
+    });
+    if (strangers) terms.push(writeTerms({ strangers: new Uint8Array() }));
+    return terms.map(one => this.own('purge', { terms: one }));
+  }
+}

@@ -1,0 +1,124 @@
+/** Finds the people of a private network, and reports messages to its admins. */
+import { fold } from '../../../fold';
+import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
+import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
+import { PeopleActions } from '../actions/people';
+import { hex } from '../../base/bytes';
+import { reportIfUnexpected } from '../../base/errors';
+import type { User } from '../../user';
+import { isAddress } from '../../protocol/wire';
+import { Directory, type Listing } from './directory';
+import { explained } from './invitations';
+import type { WireColleague } from '../../sync/network';
+
+/** While the user types, the list is not fetched again. */
+const SEARCH_FRESH_MS = 60_000;
+/** Otherwise a long list is used for this long for each page after its first. */
+const PAGE_FRESH_MS = 3_000;
+/** The most admins who get a report, the most senior ones. */
+const MAX_REPORTED_TO = 10;
+const QUOTED_CHARS = 200;
+
+export interface WireStorage {
+  readonly strangers: number;
+  readonly authors: readonly { readonly address: Address; readonly bytes: number }[];
+  readonly peers: readonly { readonly address: Address; readonly bytes: number; readonly stranger_bytes: number }[];
+}
+
+/** The bytes of each author. It is as fresh as the listing that it belongs to. */
+const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
+
+export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
+  constructor(private readonly user: User) {}
+
+  find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
+    return explained(this.user.session.env, async () => {
+      const words = fold(text).split(/\s+/).filter(Boolean);
+      const listing = await Directory.of(this.user).list(pages =>
+        words.length > 0 ? SEARCH_FRESH_MS : (pages - 1) * PAGE_FRESH_MS,
+      );
+      const isAdmin = this.user.network.roster?.role === 'admin';
+      // People can be found without the sizes.
+      const stored = isAdmin
+        ? await this.storage(listing).catch(e =>
+            order === 'stored' ? Promise.reject(e) : reportIfUnexpected(this.user.session.env, e),
+          )
+        : undefined;
+      const nameOf = ({ address }: WireColleague): string => listing.names.get(address)?.folded ?? '';
+      const bytesOf = ({ address }: WireColleague): number => stored?.get(address) ?? 0;
+      const { compare } = new Intl.Collator();
+      const orders: Record<typeof order, (a: WireColleague, b: WireColleague) => number> = {
+        name: (a, b) => Number(!nameOf(a)) - Number(!nameOf(b)) || compare(nameOf(a), nameOf(b)),
+        joined: (a, b) => b.since_ts - a.since_ts,
+        stored: (a, b) => bytesOf(b) - bytesOf(a),
+      };
+      const matches = (one: WireColleague) => (word: string) =>
+        nameOf(one).includes(word) || (word.startsWith('0x') && one.address.startsWith(word));
+      const all = listing.members
+        .filter(one => (!adminsOnly || one.role === 'admin') && words.every(matches(one)))
+        .sort(orders[order]);
+      const shown = all.slice(0, limit);
+      await this.verify(listing, shown);
+      const colleagues = shown.map(one => ({ ...this.show(one), ...(stored && { stored: bytesOf(one) }) }));
+      return { colleagues, total: all.length };
+    });
+  }
+
+  private storage(listing: Listing): Promise<ReadonlyMap<Address, number>> {
+    if (!storages.has(listing)) {
+      const asked = this.user.session.api.get<WireStorage>('/network/storage?limit=10000');
+      asked.catch(() => storages.delete(listing));
+      storages.set(
+        listing,
+        asked.then(({ authors }) => new Map(authors.map(({ address, bytes }) => [address, bytes]))),
+      );
+    }
+    return storages.get(listing)!;
+  }
+
+  private inviterOf({ inviter, added_by: author }: WireColleague): Address | undefined {
+    const by = inviter ?? author;
+    return isAddress(by) && by !== this.user.network.roster?.root ? by : undefined;
+  }
+
+  /** Verifies the names that are shown, and for each of them one more that looks alike, so that both get a tag. */
+  private async verify({ names }: Listing, shown: readonly WireColleague[]): Promise<void> {
+    const addresses = new Set(shown.flatMap(one => [one.address, this.inviterOf(one) ?? one.address]));
+    const skeletons = new Set([...addresses].map(address => names.get(address)?.skeleton));
+    for (const [address, { skeleton }] of names) {
+      if (skeleton && !addresses.has(address) && skeletons.delete(skeleton)) addresses.add(address);
+    }
+    await this.user.people.learnAll([...addresses].flatMap(address => names.get(address)?.identity ?? []));
+  }
+
+  private show(member: WireColleague): Colleague {
+    const inviter = this.inviterOf(member);
+    return {
+      person: this.user.people.at(member.address).peek(),
+      role: member.role,
+      since: member.since_ts,
+      ...(inviter && { invitedBy: this.user.people.at(inviter).peek() }),
+    };
+  }
+
+  report(chat: ChatId, message: MessageId): Promise<void> {
+    return explained(this.user.session.env, async () => {
+      const { self, store, api } = this.user.session;
+      const admins = (await Directory.of(this.user).members())
+        .filter(({ role, address }) => role === 'admin' && address !== self)
+        .sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
+        .slice(0, MAX_REPORTED_TO);
+      if (admins.length === 0) throw new Refusal({ code: 'refused', detail: 'the network has no other admin' });
+      const reported = await store.db.message(store.tables.chat.numberOf(chat)!, message);
+      const quote = [...(reported?.text ?? '')].slice(0, QUOTED_CHARS).join('');
+      // It has no words of its own, since the admins' language is not known.
+      const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
+      const people = new PeopleActions(this.user.session.env, () => this.user, new URL(api.base));
+      for (const { address } of admins) {
+        const id = hex(this.user.session.env.random(32));
+        const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '' };
+        await store.tables.outgoing.change(id, () => ({ ...outgoing, time: this.user.session.env.now() }));
+      }
+    });
+  }
+}

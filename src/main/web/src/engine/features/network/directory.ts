@@ -1,0 +1,114 @@
+/**
+ * The people of a private network with their names, in memory. Verifying a name takes a millisecond or more, so these
+ * names are only searched and sorted. Whoever shows one verifies it first.
+ */
+import type { Address } from '../../../model';
+import { fold } from '../../../fold';
+import { unbase64 } from '../../base/bytes';
+import { nameOf, parseIdentity } from '../../protocol/identity';
+import { skeleton } from '../../protocol/names';
+import { pacer } from '../../base/pace';
+import type { User } from '../../user';
+import { isAddress, type WireIdentity } from '../../protocol/wire';
+import type { WireColleague } from '../../sync/network';
+
+const PAGE = 500;
+const MAX_PAGES = 100;
+/** The most identities that a node returns for one request. */
+const BATCH = 256;
+const NAMES_FRESH_MS = 600_000;
+
+export interface Name {
+  readonly identity: WireIdentity;
+  /** For sorting and searching. */
+  readonly folded: string;
+  readonly skeleton: string;
+}
+
+export interface Listing {
+  /** Without the root key. */
+  readonly members: readonly WireColleague[];
+  readonly names: ReadonlyMap<Address, Name>;
+}
+
+const directories = new WeakMap<User, Directory>();
+
+export class Directory {
+  private listing: Promise<Listing> | undefined;
+  /** When the listing was complete; undefined while it is being fetched. */
+  private listed: number | undefined;
+  private pages = 0;
+  private names = new Map<Address, Name>();
+  private named = 0;
+
+  private constructor(private readonly user: User) {}
+
+  static of(user: User): Directory {
+    if (!directories.has(user)) directories.set(user, new Directory(user));
+    return directories.get(user)!;
+  }
+
+  /** The people and their names. They are fetched again if they are older than `maxAge` gives for their pages. */
+  list(maxAge: (pages: number) => number): Promise<Listing> {
+    if (this.listed !== undefined && Math.abs(this.user.session.env.now() - this.listed) >= maxAge(this.pages))
+      this.forget();
+    if (this.listing) return this.listing;
+    const listing = this.fetch();
+    listing.then(
+      () => this.listing === listing && (this.listed = this.user.session.env.now()),
+      () => this.listing === listing && this.forget(),
+    );
+    return (this.listing = listing);
+  }
+
+  /** Makes the next `list` ask the node. */
+  forget(): void {
+    this.listing = this.listed = undefined;
+  }
+
+  /** Asks the node for all people. */
+  async members(): Promise<WireColleague[]> {
+    const { roster } = this.user.network;
+    const all: WireColleague[] = [];
+    let after = '';
+    for (this.pages = 1; roster && this.pages <= MAX_PAGES; this.pages++) {
+      const { members, next } = await this.user.session.api.get<{ members: WireColleague[]; next: unknown }>(
+        `/groups/${roster.id}/members?limit=${PAGE}${after}`,
+      );
+      all.push(...members.slice(0, PAGE).filter(({ address }) => isAddress(address) && address !== roster.root));
+      if (!isAddress(next)) break;
+      after = `&after=${next}`;
+    }
+    return all;
+  }
+
+  /** These people without those whom the user cannot remove: the user, senior admins, and who is not in the network. */
+  async removable(people: readonly Address[]): Promise<WireColleague[]> {
+    const members = await this.members();
+    const own = members.find(({ address }) => address === this.user.session.self);
+    const wanted = new Set(people);
+    return members.filter(one => wanted.has(one.address) && (one.rank ?? Infinity) > (own?.rank ?? -1) && one !== own);
+  }
+
+  private async fetch(): Promise<Listing> {
+    const members = await this.members();
+    // Few names are cheap, so they are always fresh.
+    if (members.length <= BATCH || Math.abs(this.user.session.env.now() - this.named) > NAMES_FRESH_MS) {
+      this.names = new Map();
+      this.named = this.user.session.env.now();
+    }
+    const { names } = this;
+    const missing = members.map(({ address }) => address).filter(address => !names.has(address));
+    const pause = pacer(this.user.session.env);
+    for (let from = 0; from < missing.length; from += BATCH) {
+      const addresses = missing.slice(from, from + BATCH);
+      const answer = await this.user.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });
+      for (const identity of answer.identities.slice(0, BATCH)) {
+        const name = nameOf(parseIdentity(unbase64(identity.blob)));
+        names.set(identity.address, { identity, folded: fold(name), skeleton: skeleton(name) });
+        await pause();
+      }
+    }
+    return { members, names };
+  }
+}

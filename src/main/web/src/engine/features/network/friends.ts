@@ -1,0 +1,44 @@
+/** Opens a dialog with each friend who has joined by a personal link that was made on this device. */
+import type { Address, ChatId } from '../../../model';
+import { dialogId } from '../../protocol/records';
+import type { User } from '../../user';
+import { isAddress } from '../../protocol/wire';
+import { Directory } from './directory';
+import { type Invitation, invitationsOf } from './invitations';
+
+export async function awaitFriend({ session }: User, link: Address): Promise<void> {
+  await session.store.tables.network.change('current', old => ({
+    ...old,
+    friendLinks: [...(old?.friendLinks ?? []), link],
+  }));
+}
+
+/** Lists the roster's links, and opens the dialogs of the personal ones that have been used. */
+export async function checkLinks(user: User, roster: ChatId): Promise<Invitation[]> {
+  const { network } = user.session.store.tables;
+  // Read first: a link that is made during the request may be missing in the answer.
+  const awaited = network.at('current').peek()?.friendLinks ?? [];
+  const links = await invitationsOf(user.session, roster);
+  const listed = new Map(links.map(link => [link.address, link]));
+  const ended = awaited.filter(link => listed.get(link)?.state !== 'live');
+  if (ended.length === 0) return links;
+
+  // An admin's client revokes a used link after an hour. Then only the list of members says who came by it.
+  const members = ended.every(link => listed.has(link)) ? [] : await Directory.of(user).members();
+  for (const link of ended) {
+    const friend = listed.get(link)?.joined[0] ?? members.find(({ added_by: by }) => by === link)?.address;
+    if (isAddress(friend)) await openDialog(user, friend);
+  }
+  await network.change('current', old => ({
+    ...old,
+    friendLinks: old?.friendLinks?.filter(link => !ended.includes(link)),
+  }));
+  return links;
+}
+
+async function openDialog({ session, chats, newcomers }: User, friend: Address): Promise<void> {
+  // The friend may have written already, and the user may even have deleted that chat.
+  if (friend === session.self || session.store.tables.chat.at(dialogId(session.self, friend)).peek()) return;
+  await chats.accept((await chats.dialog(friend)).id);
+  newcomers.expect(friend);
+}

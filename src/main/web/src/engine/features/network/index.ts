@@ -1,0 +1,70 @@
+/** The engine's interface for links and private networks. Only what the first screen needs is loaded with it. */
+import { computed, signal } from '@preact/signals';
+import { activeUser } from '../../base/errors';
+import type { Access, Parley } from '../../../model';
+import type { AccountActions } from '../actions/account';
+import type { Device } from '../../device';
+import { codeIn, type PendingLink } from './pending-link';
+
+const ASK_AGAIN_MS = 3_000;
+
+type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'>;
+
+export function networkParts(device: Device, account: AccountActions, link: PendingLink): NetworkParts {
+  const stored = device.store.tables.network;
+  const user = () => activeUser(device.user.peek());
+  const joiner = async () => new (await import('./joiner')).Joiner(device, account);
+  const links = async () => new (await import('./links')).LinkActions(user());
+  const colleagues = async () => new (await import('./colleagues')).ColleagueActions(user());
+
+  const lost = async () => new (await import('../succession/actions')).LostDeviceActions(device);
+  const answered = signal<Access | undefined>(undefined);
+  /** Once there is a user, the connection to the node stores the answer. */
+  async function askAccess(): Promise<void> {
+    if (device.phase.peek() === 'ready' || device.phase.peek() === 'removed') return;
+    const info = await fetch(new URL('node', device.base).href, { cache: 'no-store', credentials: 'omit' })
+      .then(response => (response.ok ? response.json() : undefined))
+      .catch(() => undefined);
+    if (info) answered.value = info.access;
+    else device.env.after(ASK_AGAIN_MS, () => void askAccess());
+  }
+  void askAccess();
+
+  return {
+    access: computed(() => stored.get('current')?.access ?? answered.value),
+    network: computed(() => (device.user.value?.isOutside.value ? undefined : stored.get('current')?.roster)),
+    joining: {
+      pending: link.code,
+      readCode: codeIn,
+      look: async code => (await joiner()).look(code),
+      async join(code, name, networkName) {
+        const chat = await (await joiner()).join(code, name, networkName);
+        if (link.code.peek() === code) link.set(undefined);
+        return chat;
+      },
+      dismiss: () => link.set(undefined),
+    },
+    links: {
+      forPerson: async () => (await links()).forPerson(),
+      forGroup: async (...args) => (await links()).forGroup(...args),
+      forNetwork: async (...args) => (await links()).forNetwork(...args),
+      forNode: async () => (await links()).forNode(),
+      list: async (...args) => (await links()).list(...args),
+      revoke: async (...args) => (await links()).revoke(...args),
+    },
+    colleagues: {
+      find: async (...args) => (await colleagues()).find(...args),
+      report: async (...args) => (await colleagues()).report(...args),
+      checkDepartures: people => user().session.background(user().network.departures.check(people)),
+      dismissNotice: () => user().session.background(user().network.dismissNotice()),
+    },
+    lostDevice: {
+      lockOut: async () => (await lost()).lockOut(),
+      leftToDo: async () => (await lost()).leftToDo(),
+      dismiss: async () => (await lost()).dismiss(),
+      accept: async (...args) => (await lost()).accept(...args),
+      replaceIn: async (...args) => (await lost()).replaceIn(...args),
+    },
+    admin: async () => new (await import('./admin')).AdminActions(user()),
+  };
+}

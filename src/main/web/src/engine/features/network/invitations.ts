@@ -1,0 +1,109 @@
+/** The links of a group or of the roster, as the node lists them. Nothing here needs the chat's ops. */
+import { type Address, type ChatId, Refusal, type Time } from '../../../model';
+import type { LinkState } from '../../../network';
+import type { Environment } from '../../base/environment';
+import { DAY } from '../../base/time';
+import type { GroupKind } from '../../protocol/records';
+import { isAddress, isHash } from '../../protocol/wire';
+import { ApiError } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
+import { type Change, sendOps, type SendOptions } from '../../sync/op-sender';
+import type { Session } from '../../sync/session';
+
+/** The node lists up to 100 links on a page. */
+const MAX_PAGES = 50;
+/** The most ops of links and nodes that the user's ops name in a day without asking. What is named stays for good. */
+export const MAX_NAMED_UNASKED = 200;
+
+/** A group, a channel or the roster. */
+export interface Place {
+  readonly id: ChatId;
+  readonly kind: GroupKind;
+}
+
+export interface Invitation {
+  readonly address: Address;
+  readonly op_id: string;
+  readonly author: Address;
+  readonly maker: Address;
+  readonly created: Time;
+  readonly expires: Time | null;
+  readonly uses: number | null;
+  readonly used: number;
+  readonly for_nodes: boolean;
+  readonly admin?: boolean;
+  readonly group: ChatId | null;
+  readonly state: LinkState;
+  readonly ended: Time | null;
+  readonly joined: readonly Address[];
+}
+
+interface Page {
+  readonly heads: readonly string[];
+  readonly own_adds: readonly string[];
+  readonly invitations: readonly Invitation[];
+  readonly next: Address | null;
+}
+
+/** Runs work, and converts its failure to a problem that the page can show. */
+export const explained = <T>(env: Environment, work: () => Promise<T>): Promise<T> =>
+  work().catch(e => Promise.reject(new Refusal(problemOf(env, e))));
+
+const firstPage = ({ api }: Session, chat: ChatId) => api.get<Page>(`/groups/${chat}/invitations?limit=1`);
+
+/** The links that have no end: all of them for an admin, otherwise the user's own. */
+export async function invitationsOf({ api }: Session, chat: ChatId): Promise<Invitation[]> {
+  const all: Invitation[] = [];
+  for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
+    const { invitations, next } = await api.get<Page>(`/groups/${chat}/invitations?limit=100${after}`);
+    all.push(...invitations.slice(0, 100));
+    if (!isAddress(next)) break;
+    after = `&after=${next}`;
+  }
+  return all.filter(
+    ({ address, maker, op_id, group }) =>
+      isAddress(address) && isAddress(maker) && isHash(op_id) && (!group || isHash(group)),
+  );
+}
+
+/** Sends an admin's changes after the heads that the node reports; once more if somebody else was faster. */
+export async function changeAsAdmin(
+  session: Session,
+  { id, kind }: Place,
+  changes: readonly Omit<Change, 'kind'>[],
+  options: SendOptions = {},
+): Promise<void> {
+  const ops = changes.map(change => ({ ...change, kind }));
+  for (let attempt = 0; ; attempt++) {
+    const { heads } = await firstPage(session, id);
+    try {
+      return await sendOps(session.api, id, ops, heads, options);
+    } catch (e) {
+      if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
+    }
+  }
+}
+
+/** Counts the ops of links and nodes that the user names, and fails with `many_joins` if the user must be asked. */
+export const askingFirst = ({ store }: Session, confirmed = false): SendOptions => ({
+  async beforeNaming(more) {
+    const now = store.env.now();
+    const known = store.tables.network.at('current').peek()?.named;
+    const { since, count } = known && now - known.since < DAY ? known : { since: now, count: 0 };
+    if (count + more > MAX_NAMED_UNASKED && !confirmed) throw new Refusal({ code: 'many_joins', count: count + more });
+    const named = confirmed ? undefined : { since, count: count + more };
+    await store.tables.network.change('current', old => ({ ...old, named }));
+  },
+});
+
+const removal = (link: Address) => ({ op: 'remove', target: link, role: 'invitation' }) as const;
+
+/** Ends a link, and keeps all who came by it. */
+export const endLink = (session: Session, place: Place, link: Address, confirmed?: boolean): Promise<void> =>
+  changeAsAdmin(session, place, [removal(link)], askingFirst(session, confirmed));
+
+/** Ends a link with an op that is after none of its joins, which makes them void. */
+export async function voidLink(session: Session, { id, kind }: Place, { address, op_id }: Invitation): Promise<void> {
+  const { own_adds: own } = await firstPage(session, id);
+  await sendOps(session.api, id, [{ ...removal(address), kind }], [...own, op_id], { undo: true });
+}

@@ -1,0 +1,222 @@
+/** Looks at a link, and joins by it. */
+import { type ChatId, type LinkEnd, type Person, Refusal } from '../../../model';
+import type { LinkPreview } from '../../../network';
+import { hex, unhex } from '../../base/bytes';
+import { activeUser, tolerate } from '../../base/errors';
+import type { Device } from '../../device';
+import { nameOf } from '../../protocol/identity';
+import { isMisleading } from '../../protocol/names';
+import { dialogId } from '../../protocol/records';
+import { keySigner } from '../../protocol/signing';
+import { Api, ApiError } from '../../sync/node/api';
+import { problemOf } from '../../sync/node/problems';
+import { postOps, signOp } from '../../sync/op-sender';
+import { identityOf } from '../../sync/people';
+import type { AccountActions } from '../actions/account';
+import { PeopleActions } from '../actions/people';
+import { newEntropy, signingKey } from '../keys/words';
+import { JoinLink } from './link';
+import { askOffer, checkedInviter, type Inviter, type Offer } from './offer';
+
+const ENDS: readonly LinkEnd[] = [
+  'expired',
+  'used_up',
+  'revoked',
+  'inviter_left',
+  'removed',
+  'group_full',
+  'members_only',
+];
+
+const hasEnded = (e: unknown): e is ApiError => e instanceof ApiError && e.code === 'invitation_ended';
+const isUnknown = (e: unknown): boolean => e instanceof ApiError && e.code === 'not_invited';
+
+export class Joiner {
+  constructor(
+    private readonly device: Device,
+    private readonly account: AccountActions,
+  ) {}
+
+  private get user() {
+    return this.device.user.peek();
+  }
+
+  private get tables() {
+    return this.device.store.tables;
+  }
+
+  private apiOf(link: JoinLink): Api {
+    const { base, siblings } = this.device;
+    return (
+      this.user?.session.api.signedBy(link.signer) ??
+      new Api(this.device.env, base.href, link.signer, undefined, undefined, siblings)
+    );
+  }
+
+  async look(code: string): Promise<LinkPreview> {
+    const link = JoinLink.parse(code);
+    const api = this.apiOf(link);
+    const known = await this.whereUserIs(link);
+    try {
+      const { network, group, inviter, replaces } = await this.offerFor(link, api);
+      const to = (group ?? network)!;
+      const maker = await this.personOf(inviter);
+      if (!network && (await this.isOutside(api)))
+        throw new Refusal({ code: 'link_ended', reason: 'members_only', ...(maker && { ask: maker }) });
+      const ofNetwork = to.for_nodes ? 'node' : link.form;
+      return {
+        leadsTo: to.kind === 'network' ? ofNetwork : to.kind,
+        title: to.title,
+        members: to.members,
+        ...(group && { chat: group.chat_id }),
+        ...(maker && { inviter: maker }),
+        joined: known !== undefined && !to.for_nodes,
+        ...(this.replacesUser(replaces) && { replacesAccount: true }),
+      };
+    } catch (e) {
+      if (known && hasEnded(e)) return known;
+      throw await this.refusal(e, link);
+    }
+  }
+
+  /** Joins. With a lock, two tabs cannot spend one link on two new keys. */
+  async join(code: string, name = '', networkName = ''): Promise<ChatId | undefined> {
+    const link = JoinLink.parse(code);
+    const asLink = this.apiOf(link);
+    let chat: ChatId | undefined;
+    await this.device.store.tabs.exclusively('join', async () => {
+      try {
+        const offer = await this.offerFor(link, asLink);
+        if (offer.network?.for_nodes) throw new Refusal({ code: 'link_for_node' });
+        if (networkName && offer.network) {
+          const newName = { network: offer.network.chat_id, name: networkName };
+          await this.tables.network.change('current', old => ({ ...old, newName }));
+        }
+        await this.enter(asLink, offer, name);
+        chat = await this.openWay(link, offer.group?.chat_id);
+        await this.tables.joining.change('current', () => undefined);
+      } catch (e) {
+        if (networkName && hasEnded(e))
+          await this.tables.network.change('current', old => ({ ...old, newName: undefined }));
+        const known = hasEnded(e) && (await this.whereUserIs(link));
+        if (!known) throw await this.refusal(e, link);
+        chat = await this.openWay(link, known.chat);
+      }
+    });
+    return chat;
+  }
+
+  /** A link that has ended may have been used by a join of this device whose answer was lost. */
+  private async offerFor(link: JoinLink, asLink: Api): Promise<Offer> {
+    const attempt = this.device.phase.peek() === 'locked' ? undefined : await this.tables.joining.read('current');
+    const earlier = attempt?.link === link.address ? attempt.offer : undefined;
+    return askOffer(asLink, link).catch(e => (earlier && hasEnded(e) ? earlier : Promise.reject(e)));
+  }
+
+  /** A node could claim that of any link, so it counts only for a user whom the node refuses. */
+  private replacesUser(old: string | undefined): boolean {
+    return this.user !== undefined && old === this.user.session.self && this.user.isOutside.peek();
+  }
+
+  /** Sends the join. A newcomer gets an account only after it has succeeded. */
+  private async enter(asLink: Api, offer: Offer, name: string): Promise<void> {
+    const { user, tables } = this;
+    const attempt = await tables.joining.change('current', old => ({
+      ...(!user && { entropy: old?.entropy ?? hex(newEntropy(this.device.env.random)) }),
+      link: asLink.signer.address,
+      offer,
+    }));
+    const lockOut = this.replacesUser(offer.replaces) && (await import('../succession/lock-out'));
+    const plan = lockOut && (await lockOut.planByLink(user!));
+    const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
+    const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
+    await api.node(true);
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    const ops = [];
+    for (const { chat_id, kind, op_id } of [offer.network ?? [], offer.group ?? []].flat()) {
+      const add = { op: 'add', target: api.signer.address, role: 'member', kind, prev: [op_id] } as const;
+      const { role, prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
+      ops.push({ chat_id, kind, role, prev, ts, sig });
+    }
+    try {
+      await postOps(api, '/join', { invitation: asLink.signer.address, ops });
+    } catch (e) {
+      // The key stays for the next link: the roster may have taken it before the group refused it.
+      if (hasEnded(e) || isUnknown(e)) await tables.joining.change('current', old => ({ entropy: old?.entropy }));
+      throw e;
+    }
+    if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
+    if (!user) await this.account.start(name, entropy);
+  }
+
+  /** Accepts the group or the dialog that the link leads to. */
+  private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
+    const user = activeUser(this.user);
+    const people = new PeopleActions(this.device.env, () => user, this.device.base);
+    await user.network.update(await user.session.api.node(), true);
+    user.reconnect();
+    if (group) {
+      await user.groups.refresh(group);
+      if (!(await user.chats.group(group))?.role) throw new Refusal({ code: 'node_withholds', chat: group });
+      await people.accept(group);
+      return group;
+    }
+    const maker = `0x${link.lead}`;
+    return link.form === 'person' && maker !== user.session.self ? people.dialog(maker) : undefined;
+  }
+
+  /** Whether the node is private, and this device knows that its user is not in the network. */
+  private async isOutside(api: Api): Promise<boolean> {
+    if (this.device.phase.peek() !== 'welcome') return this.user?.isOutside.peek() ?? false;
+    return (await api.node()).access === 'private';
+  }
+
+  /** The link's destination, if the user is there already. */
+  private async whereUserIs(link: JoinLink): Promise<LinkPreview | undefined> {
+    const known = this.storedDestination(link);
+    const network = this.user?.network;
+    if (!known || !network?.roster) return known;
+    // A page that has just been opened has not heard of a removal yet.
+    return network.refresh().then(
+      () => known,
+      e => (isUnknown(e) ? undefined : tolerate(this.device.env, known)(e)),
+    );
+  }
+
+  /** What this device has stored about the link's destination, if the user was there when it last heard. */
+  private storedDestination({ form, lead }: JoinLink): LinkPreview | undefined {
+    const { user, tables } = this;
+    if (!user || user.isOutside.peek()) return undefined;
+    if (form === 'group') {
+      const id = tables.chat.ids.peek().find(one => one.startsWith(lead));
+      const chat = id && tables.chat.at(id).peek();
+      if (!chat || !chat.role || chat.kind === 'dm') return undefined;
+      const members = tables.members.at(chat.id).peek()?.length ?? 0;
+      return { leadsTo: chat.kind, title: chat.title, members, chat: chat.id, joined: true };
+    }
+    const { roster } = user.network;
+    if (!roster) return undefined;
+    const about = { leadsTo: form, title: roster.name, members: roster.people, joined: true };
+    if (form === 'network') return roster.id.startsWith(lead) ? about : undefined;
+    const hasDialog = tables.chat.at(dialogId(user.session.self, `0x${lead}`)).peek()?.accepted;
+    return hasDialog ? { ...about, inviter: user.people.at(`0x${lead}`).peek() } : undefined;
+  }
+
+  private async personOf(inviter: Inviter | undefined): Promise<Person | undefined> {
+    if (!inviter) return undefined;
+    const { address, identity } = inviter;
+    const people = this.user?.people;
+    if (people && identity) await people.learn(identity);
+    if (people) return people.at(address).peek();
+    const name = identity ? nameOf(identityOf(identity)) : '';
+    return { address, name: isMisleading(name) ? '' : name };
+  }
+
+  private async refusal(e: unknown, link: JoinLink): Promise<Refusal> {
+    if (!hasEnded(e)) return new Refusal(isUnknown(e) ? { code: 'link_invalid' } : problemOf(this.device.env, e));
+    const reason = ENDS.find(one => one === e.members['reason']);
+    if (!reason) return new Refusal({ code: 'link_invalid' });
+    const ask = await this.personOf(checkedInviter(e.members['inviter'], link, this.device.env.now()));
+    return new Refusal({ code: 'link_ended', reason, ...(ask && { ask }) });
+  }
+}

@@ -1,0 +1,215 @@
+/** Makes, lists and revokes links. */
+import { type Address, type ChatId, Refusal, type Time } from '../../../model';
+import type { Link, LinkOptions, Links } from '../../../network';
+import { uint, unhex } from '../../base/bytes';
+import { tolerate } from '../../base/errors';
+import { DAY } from '../../base/time';
+import { writeTerms } from '../../protocol/terms';
+import { isAddress } from '../../protocol/wire';
+import type { Roster } from '../../store/documents';
+import type { User } from '../../user';
+import { awaitFriend, checkLinks } from './friends';
+import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, MAX_NAMED_UNASKED, type Place, voidLink } from './invitations';
+import { type Form, JoinLink } from './link';
+
+/** The defaults. */
+const DAYS = 7;
+const GROUP_USES = 100;
+/** A link without a time limit still has a date, since that makes its key unique. */
+const NEVER_DAYS = 36_500;
+/** The most people whose names are verified for one list of links. */
+const MAX_NAMES = 500;
+
+/** The expiry of the newest link that this page has made. */
+let lastExpires = 0;
+
+interface Plan {
+  readonly link: JoinLink;
+  readonly expires: Time;
+  readonly uses: number;
+  readonly group?: ChatId;
+  readonly forNodes?: boolean;
+  readonly replaces?: Address;
+  /** The user will make the newcomer an admin. */
+  readonly admin?: boolean;
+}
+
+export class LinkActions implements Links {
+  constructor(private readonly user: User) {}
+
+  private get session() {
+    return this.user.session;
+  }
+
+  private derive(form: Form, to: string, expires: Time): JoinLink {
+    return JoinLink.derive(unhex(this.session.store.tables.account.at('me').peek()!.key), form, to, expires);
+  }
+
+  /** The roster with the user's present role; undefined if the node is not private. */
+  private async freshRoster(): Promise<Roster | undefined> {
+    await this.user.network.update(await this.session.api.node(), true);
+    return this.user.network.roster;
+  }
+
+  /** The roster, if the user is one of its admins. Nobody else makes links into the network. */
+  private async requireRoster(): Promise<Place> {
+    const roster = await this.freshRoster();
+    if (roster?.role !== 'admin') throw new Refusal({ code: 'not_admin' });
+    return { id: roster.id, kind: 'network' };
+  }
+
+  private groupAt(id: ChatId): (Place & { readonly isAdmin: boolean }) | undefined {
+    const chat = this.session.store.tables.chat.at(id).peek();
+    return chat?.role && chat.kind !== 'dm' ? { id, kind: chat.kind, isAdmin: chat.role === 'admin' } : undefined;
+  }
+
+  private plan(form: Form, to: string, days: number, uses: number): Plan {
+    const expires = Math.round(this.session.env.now() + Math.min(days, NEVER_DAYS) * DAY);
+    // Two links of the same millisecond would have the same key.
+    lastExpires = expires <= lastExpires && lastExpires - expires < 1_000 ? lastExpires + 1 : expires;
+    return { link: this.derive(form, to, lastExpires), expires: lastExpires, uses };
+  }
+
+  forPerson(): Promise<Link> {
+    return explained(this.session.env, async () => {
+      const roster = await this.requireRoster();
+      const plan = this.plan('person', this.session.self, DAYS, 1);
+      await this.add(roster, plan);
+      await awaitFriend(this.user, plan.link.address);
+      return this.made(plan);
+    });
+  }
+
+  /** A link for the owner of a lost key. */
+  async replacing(old: Address, admin: boolean): Promise<Link> {
+    const roster = await this.requireRoster();
+    const plan = { ...this.plan('person', this.session.self, DAYS, 1), replaces: old, admin };
+    await this.add(roster, plan);
+    return this.made(plan);
+  }
+
+  forNetwork({ days = DAYS, uses = 1 }: LinkOptions = {}): Promise<Link> {
+    return this.forRoster(days, uses, false);
+  }
+
+  forNode(): Promise<Link> {
+    return this.forRoster(1, 1, true);
+  }
+
+  private forRoster(days: number, uses: number, forNodes: boolean): Promise<Link> {
+    return explained(this.session.env, async () => {
+      const roster = await this.requireRoster();
+      const plan = { ...this.plan('network', roster.id, days, uses), forNodes };
+      await this.add(roster, plan);
+      return this.made(plan);
+    });
+  }
+
+  forGroup(chat: ChatId, { days = DAYS, uses = GROUP_USES }: LinkOptions = {}): Promise<Link> {
+    return explained(this.session.env, async () => {
+      const group = this.groupAt(chat);
+      if (!group) throw new Refusal({ code: 'not_member' });
+      const roster = await this.freshRoster();
+      const inGroup = this.plan('group', chat, days, uses);
+      const plan = { ...inGroup, group: chat };
+      await this.add(group, inGroup);
+      try {
+        if (roster?.role === 'admin') await this.add({ id: roster.id, kind: 'network' }, plan);
+      } catch (e) {
+        // Otherwise the group would list a link that lets no new people in.
+        await endLink(this.session, group, plan.link.address).catch(tolerate(this.session.env));
+        throw e;
+      }
+      return this.made(plan);
+    });
+  }
+
+  private add(place: Place, { link, expires, uses, group, forNodes, replaces, admin }: Plan): Promise<void> {
+    const terms = writeTerms({
+      expires: uint(expires, 8),
+      uses: uses < 2 ** 32 ? uint(uses, 4) : undefined,
+      forNodes: forNodes ? new Uint8Array() : undefined,
+      group: group ? unhex(group) : undefined,
+      replaces: replaces ? unhex(replaces) : undefined,
+      admin: admin ? new Uint8Array() : undefined,
+    });
+    return changeAsAdmin(this.session, place, [{ op: 'add', target: link.address, role: 'invitation', terms }]);
+  }
+
+  private made({ link, expires, uses, group, forNodes = false }: Plan): Link {
+    const about = { address: link.address, maker: this.session.self, created: this.session.env.now(), expires, uses };
+    return this.show({ ...about, used: 0, for_nodes: forNodes, group: group ?? null, state: 'live', joined: [] });
+  }
+
+  list(chat?: ChatId): Promise<readonly Link[]> {
+    return explained(this.session.env, async () => {
+      if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
+      const roster = this.user.network.roster ?? (await this.freshRoster());
+      return this.showAll(roster ? await checkLinks(this.user, roster.id) : []);
+    });
+  }
+
+  /** Newest first. */
+  async showAll(invitations: readonly Invitation[]): Promise<Link[]> {
+    const all = invitations
+      .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
+      .sort((a, b) => b.created - a.created);
+    const named = new Set([...all.map(({ maker }) => maker), ...all.flatMap(({ joined }) => joined)]);
+    await this.user.people.askAll([...named].slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+    return all.map(one => this.show(one));
+  }
+
+  private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
+    const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
+    const person = (one: Address) => this.user.people.at(one).peek();
+    const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
+    const url = this.ownLink(invitation)?.url(this.session.api.url);
+    return {
+      id: address,
+      leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : invitation.admin ? 'admin' : 'people',
+      ...(group && { group: { id: group, title } }),
+      ...(maker !== this.user.network.roster?.root && { maker: person(maker) }),
+      created,
+      expires: expires === null || expires - created > (NEVER_DAYS / 2) * DAY ? Infinity : expires,
+      uses: uses ?? Infinity,
+      used,
+      joined: joined.map(person),
+      state,
+      ...(url && { url }),
+    };
+  }
+
+  /** Computes a link again; undefined if the user has not made it. */
+  private ownLink(invitation: Pick<Invitation, 'address' | 'maker' | 'expires' | 'group'>): JoinLink | undefined {
+    const { address, maker, expires, group } = invitation;
+    if (maker !== this.session.self || !Number.isSafeInteger(expires) || expires! < 0) return undefined;
+    const leads = group ? { group } : { person: maker, network: this.user.network.roster?.id };
+    return Object.entries(leads)
+      .flatMap(([form, to]) => (to ? this.derive(form as Form, to, expires!) : []))
+      .find(link => link.address === address);
+  }
+
+  revoke(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
+    return explained(this.session.env, async () => {
+      const { session } = this;
+      const roster = await this.freshRoster();
+      const group = link.group && this.groupAt(link.group.id);
+      const places: Place[] = [
+        ...(group?.isAdmin ? [group] : []),
+        ...(roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' } as const] : []),
+      ];
+      if (places.length === 0) throw new Refusal({ code: 'not_admin' });
+      for (const place of places) {
+        const invitation = (await invitationsOf(session, place.id)).find(({ address }) => address === link.id);
+        if (!invitation) continue;
+        // A void join would not keep its key from joining the network again. But a flood is too large to be named.
+        const removesEach = place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_NAMED_UNASKED;
+        if (throwOut && !removesEach) await voidLink(session, place, invitation);
+        else await endLink(session, place, link.id, confirmed || throwOut);
+        if (throwOut && removesEach)
+          await new (await import('./admin')).AdminActions(this.user).remove(link.id, { withLetIn: true });
+      }
+      if (group) await this.user.groups.refresh(group.id).then(() => this.user.chats.group(group.id));
+    });
+  }
+}

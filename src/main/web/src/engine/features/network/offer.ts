@@ -1,0 +1,72 @@
+/** What a node says about a link. It is checked against the link, so that no node can lead its holder elsewhere. */
+import { isExpected } from '../../base/errors';
+import { type Address, type ChatId, Refusal, type Time } from '../../../model';
+import { clean } from '../../protocol/names';
+import type { Api } from '../../sync/node/api';
+import type { GroupKind } from '../../protocol/records';
+import { checkIdentity, isAddress, isHash, type WireIdentity } from '../../protocol/wire';
+import type { JoinLink } from './link';
+
+/** A chat in which the link is live. */
+export interface Destination {
+  readonly chat_id: ChatId;
+  readonly kind: GroupKind;
+  readonly title: string;
+  readonly members: number;
+  /** The add of the link, which a join names. */
+  readonly op_id: string;
+  readonly for_nodes: boolean;
+}
+
+export interface Inviter {
+  readonly address: Address;
+  readonly identity?: WireIdentity | null;
+}
+
+export interface Offer {
+  readonly network?: Destination | undefined;
+  readonly group?: Destination | undefined;
+  readonly inviter?: Inviter | undefined;
+  /** The lost key whose owner the link is for. */
+  readonly replaces?: Address | undefined;
+}
+
+const TITLE_CHARS = 256;
+
+function requireMatch(condition: unknown): asserts condition {
+  if (!condition) throw new Refusal({ code: 'link_invalid' });
+}
+
+/** @param api signs with the link's key */
+export async function askOffer(api: Api, link: JoinLink): Promise<Offer> {
+  const path = link.form === 'group' ? `/invitation?group=${link.lead}` : '/invitation';
+  const answer = await api.get<Offer>(path);
+  const network = checked(answer.network, 'network');
+  const group = link.form === 'group' ? checked(answer.group, 'group', 'channel') : undefined;
+  const inviter = checkedInviter(answer.inviter, link, api.env.now());
+  if (link.form === 'person') requireMatch(network && inviter);
+  else requireMatch((link.form === 'group' ? group : network)?.chat_id.startsWith(link.lead));
+  return { network, group, inviter, ...(network && isAddress(answer.replaces) && { replaces: answer.replaces }) };
+}
+
+function checked(to: Destination | null | undefined, ...kinds: GroupKind[]): Destination | undefined {
+  if (!to) return undefined;
+  const { chat_id, kind, title, members, op_id } = to;
+  requireMatch(isHash(chat_id) && isHash(op_id) && kinds.includes(kind));
+  requireMatch(typeof title === 'string' && Number.isSafeInteger(members));
+  return { chat_id, kind, title: clean(title.slice(0, TITLE_CHARS)), members, op_id, for_nodes: to.for_nodes === true };
+}
+
+/** The link's maker, unless the link names another one. An identity that the maker has not signed is left out. */
+export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inviter | undefined {
+  const { address, identity } = (claimed ?? {}) as Partial<Inviter>;
+  if (!isAddress(address) || (link.form === 'person' && address !== `0x${link.lead}`)) return undefined;
+  try {
+    if (identity?.address !== address) return { address };
+    checkIdentity(identity, now);
+    return { address, identity };
+  } catch (e) {
+    if (!isExpected(e)) throw e;
+    return { address };
+  }
+}

@@ -1,0 +1,90 @@
+/** Tells nodes which chats and people must cause no push. Every device does it, for the user's devices that are closed. */
+import type { Address, Time } from '../../../model';
+import { type Entry, Kind } from '../../protocol/shared-entries';
+import { addressIn, chatIn } from '../devices/fields';
+import type { Cancel } from '../../base/environment';
+import { reportIfUnexpected } from '../../base/errors';
+import { Api, ApiError } from '../../sync/node/api';
+import { othersIn } from '../../sync/node/failover';
+import type { Session } from '../../sync/session';
+
+/** The most muted chats, and the most blocked people, that a node takes. */
+const MAX = 500;
+const RETRY_MS = 30_000;
+
+/** The body of `PUT /push`; undefined if the user has never muted or blocked. */
+export function mutesIn(entries: readonly Entry[], self: Address, now: Time): string | undefined {
+  const all = entries
+    .filter(({ kind }) => kind === Kind.muted || kind === Kind.blocked)
+    .sort((a, b) => b.time - a.time);
+  if (all.length === 0) return undefined;
+  const muted = all
+    .filter(({ kind, value }) => kind === Kind.muted && /^0000[0-7].{11}$/.test(value))
+    .map(({ key, value }) => ({ chat_id: chatIn(key, self), until_ts: parseInt(value, 16) }))
+    .filter(one => one.chat_id && one.until_ts > now);
+  const blocked = all.flatMap(
+    ({ kind, key, value }) => (kind === Kind.blocked && value === '01' && addressIn(key)) || [],
+  );
+  return JSON.stringify({ muted: muted.slice(0, MAX), blocked: blocked.slice(0, MAX) });
+}
+
+/** A node at which the user has no subscription learns nothing. */
+async function tellMutes(api: Api, body: string): Promise<void> {
+  try {
+    const { subscriptions } = await api.get<{ subscriptions: unknown[] }>('/push');
+    if (subscriptions.length > 0) await api.request('PUT', '/push', body);
+  } catch (e) {
+    // A node that sends no pushes at all says so.
+    if (!(e instanceof ApiError && e.code === 'unavailable')) throw e;
+  }
+}
+
+/** The other devices of the user may have subscribed at any node. */
+export class MuteTeller {
+  private body = '';
+  /** What each node was told last, by its URL. */
+  private readonly told = new Map<string, string>();
+  private readonly busy = new Set<string>();
+  private cancelRetry: Cancel | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly end: AbortSignal,
+  ) {
+    end.addEventListener('abort', () => this.cancelRetry?.());
+  }
+
+  tell(entries: readonly Entry[]): void {
+    this.body = mutesIn(entries, this.session.self, this.session.env.now()) ?? '';
+    if (this.body) this.tellAll();
+  }
+
+  private tellAll(): void {
+    const { api, store } = this.session;
+    const list = store.tables.nodes.at('current').peek();
+    const home = list?.homeRemoved ? [] : [list && { url: api.base, peer: list.home }];
+    for (const node of [...home, ...othersIn(list, api.base)])
+      this.session.background(this.tellNode(new Api(this.session.env, api.base, api.signer, () => node)));
+  }
+
+  /** Each node gets one request at a time. A node that hangs does not hold up the others. */
+  private async tellNode(node: Api): Promise<void> {
+    const { url } = node;
+    if (this.busy.has(url)) return;
+    this.busy.add(url);
+    try {
+      while (this.told.get(url) !== this.body && !this.end.aborted) {
+        const { body } = this;
+        this.told.delete(url);
+        await tellMutes(node, body);
+        this.told.set(url, body);
+      }
+    } catch (e) {
+      reportIfUnexpected(this.session.env, e);
+      this.cancelRetry?.();
+      if (!this.end.aborted) this.cancelRetry = this.session.env.after(RETRY_MS, () => this.tellAll());
+    } finally {
+      this.busy.delete(url);
+    }
+  }
+}

@@ -1,0 +1,207 @@
+/** Finds out what a push is about, without a page. The node only says where to look; the message is verified as ever. */
+import type { Address, ChatId, Conversation, Message, MessageId } from '../../../model';
+import { Activity } from '../../base/activity';
+import { Tabs } from '../../store/tabs';
+import { unhex } from '../../base/bytes';
+import { isUnread, mutedUntil } from '../../store/chat-state';
+import { newChat, withMembership } from '../../sync/chats';
+import { targetsOf } from '../../protocol/content';
+import type { Posted } from '../../protocol/conversation/posted';
+import { GrantReader } from '../../sync/e2ee/grant-reader';
+import { KeyStore } from '../../sync/e2ee/key-store';
+import { Opener } from '../../sync/e2ee/opener';
+import type { Environment } from '../../base/environment';
+import { tolerate } from '../../base/errors';
+import { Groups } from '../../sync/groups';
+import { postedOf, viewOf } from '../../store/messages/stored';
+import { clean } from '../../protocol/names';
+import { NetworkState } from '../../sync/network';
+import { Api } from '../../sync/node/api';
+import { People } from '../../sync/people';
+import { Reader } from '../../sync/reader';
+import { dialogId, pathOf, timeOf } from '../../protocol/records';
+import { isOwn, type Session } from '../../sync/session';
+import { keySigner } from '../../protocol/signing';
+import type { Chat } from '../../store/documents';
+import { Store } from '../../store/store';
+import { Contacts } from '../../views/contacts';
+import { contentOf } from '../../views/contents';
+import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
+import { OverlayDatabase } from './overlay-database';
+
+const MAX_CHATS = 16;
+/** A message is fetched with those that follow it, which may edit or delete it. */
+const MAX_MESSAGES = 100;
+/** A message may take a day to reach the node, and its push another. */
+const MAX_AGE_MS = 2 * 86_400_000;
+
+/** Without `msg_id`, the user was added to a group. */
+export interface WireNews {
+  readonly chat_id: ChatId;
+  readonly hlc: string;
+  readonly peer?: Address;
+  readonly msg_id?: MessageId;
+}
+
+/** What a notification needs to know. */
+export interface News {
+  readonly chat: Pick<Conversation, 'id' | 'peer' | 'title'>;
+  readonly message: Pick<Message, 'id' | 'author' | 'content' | 'disappears'>;
+}
+
+export class NewsReader {
+  private readonly people: People;
+  private readonly groups: Groups;
+
+  private constructor(private readonly session: Session) {
+    this.people = new People(session, () => false);
+    this.groups = new Groups(session);
+  }
+
+  /**
+   * Runs `work` for the user of a database. Fails if there is none, or the database has a passphrase.
+   * @param end aborts all requests
+   */
+  static async use<T>(
+    env: Environment,
+    name: string,
+    base: URL,
+    end: AbortSignal,
+    work: (reader: NewsReader) => Promise<T>,
+  ): Promise<T> {
+    // No tab listens to this channel: they must not hear of changes that were not stored.
+    const store = new Store(env, await OverlayDatabase.over(env, name), new Tabs(`${name}-worker`));
+    try {
+      await store.load();
+      const account = store.tables.account.get('me');
+      require(account !== undefined, 'an account');
+      const api = new Api(
+        env,
+        base.href,
+        keySigner(unhex(account.key)),
+        () => store.tables.nodes.get('current')?.away,
+        end,
+      );
+      const background = (task: Promise<unknown>): void => void task.catch(tolerate(env));
+      return await work(
+        new NewsReader({
+          self: account.address,
+          env,
+          store,
+          api,
+          background,
+          loop: background,
+          activity: new Activity(),
+        }),
+      );
+    } finally {
+      store.db.close();
+      store.tabs.close();
+    }
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  get showsText(): boolean {
+    return this.tables.settings.get('settings')?.notifyWithText === true;
+  }
+
+  /** What the node has sent pushes for, the latest first. */
+  async list(): Promise<WireNews[]> {
+    const { news } = await this.session.api.get<{ news: WireNews[] }>('/push');
+    return news.slice(0, MAX_CHATS).filter(({ chat_id, hlc }) => isHash(chat_id) && isHlc(hlc));
+  }
+
+  /**
+   * Undefined if it is no news to the user: read, old, muted, or from a blocked person. Fails if it cannot be verified,
+   * or is a stranger's.
+   */
+  async read(news: WireNews): Promise<News | undefined> {
+    if (this.session.env.now() - timeOf(news.hlc) > MAX_AGE_MS) return undefined;
+    // This comes before any request, since a failure rings.
+    const known = this.tables.chat.get(news.chat_id);
+    if (known && mutedUntil(known) > this.session.env.now()) return undefined;
+    const chat = await this.chatOf(news);
+    const starter = chat.accepted ? undefined : (chat.peer ?? chat.addedBy);
+    if (!chat.peer && !chat.role) return undefined;
+    if (starter && this.people.isBlocked(starter)) return undefined;
+    require(!starter || (await this.isKnown(starter)), 'a stranger');
+    const message = await (news.msg_id ? this.messageIn(chat, news) : this.invitationTo(chat));
+    const peer = chat.peer && this.people.show(chat.peer);
+    return message && { chat: { id: chat.id, title: chat.title, ...(peer && { peer }) }, message };
+  }
+
+  private async chatOf({ chat_id: id, peer }: WireNews): Promise<Chat> {
+    const { self } = this.session;
+    if (peer !== undefined) {
+      require(isAddress(peer) && dialogId(self, peer) === id, 'ids');
+      return (await this.tables.chat.change(
+        id,
+        old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now()),
+      ))!;
+    }
+    const state = this.groups.require(id, (await this.groups.fetch(id)).ops);
+    const { kind } = state.create;
+    require(kind !== 'network', 'a chat');
+    const update = (old = newChat(id, { kind }, this.session.env.now())) =>
+      withMembership({ ...old, title: clean(state.title) }, state, self, this.session.env.now());
+    return (await this.tables.chat.change(id, update))!;
+  }
+
+  private async isKnown(user: Address): Promise<boolean> {
+    if (new Contacts(this.session, this.people).has(user)) return true;
+    await new NetworkState(this.session, this.people).findColleagues([user]);
+    return this.tables.person.get(user)?.colleague === true;
+  }
+
+  private async invitationTo({ id, accepted, addedBy, byLink }: Chat): Promise<News['message'] | undefined> {
+    if (accepted || byLink || !addedBy) return undefined;
+    await this.people.askAll([addedBy]);
+    const content = { type: 'member', change: 'added', whom: this.people.show(this.session.self) } as const;
+    return { id, author: this.people.show(addedBy), content };
+  }
+
+  private async messageIn(chat: Chat, { msg_id: id, hlc }: WireNews): Promise<News['message'] | undefined> {
+    const { session, people, groups } = this;
+    const { self, store, api } = session;
+    const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
+    const page = await api.get<{ messages: WireMessage[] }>(path);
+    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
+    const keys = new KeyStore(session);
+    const reader = new Reader(session, groups, new Opener(session, keys));
+    let all = await reader.read(chat, wanted);
+    if (all.some(({ closed }) => closed === 'waiting')) {
+      await new GrantReader(session, keys).readPage(chat).catch(tolerate(session.env));
+      all = await reader.reopen(chat, all);
+    }
+    const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
+    if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
+    // The page may know of a delete that the node leaves out.
+    const stored = await store.db.message(this.tables.chat.numberOf(chat.id)!, fetched.id);
+    const message = stored && !stored.closed ? stored : fetched;
+    if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
+
+    const group = chat.peer ? undefined : await groups.state(chat.id);
+    const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
+    const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
+    if (view.state === 'disappeared') return undefined;
+    await people.askAll([message.author]);
+    return {
+      id: message.id,
+      author: people.show(message.author),
+      content: contentOf(message, view, { isSelf: user => isOwn(session, user), person: user => people.show(user) }),
+      ...(view.disappearsAt !== undefined && { disappears: view.disappearsAt }),
+    };
+  }
+
+  /** The node has only the delete of a message that its author has erased. Fails without one. */
+  private async erasedAmong(messages: readonly Posted[], id: MessageId): Promise<News['message'] | undefined> {
+    const erasure = messages.find(({ isErasure, content }) => isErasure && targetsOf(content).includes(id));
+    require(erasure !== undefined, 'the message');
+    if (this.people.isBlocked(erasure.author)) return undefined;
+    await this.people.askAll([erasure.author]);
+    return { id, author: this.people.show(erasure.author), content: { type: 'deleted' } };
+  }
+}

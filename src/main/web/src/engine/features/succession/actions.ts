@@ -1,0 +1,78 @@
+/** What the user does about a lost device, or about the new key of somebody else. */
+import { activeUser } from '../../base/errors';
+import { type ChatId, Refusal } from '../../../model';
+import type { LockedOut, LostDevice, Replacement } from '../../../succession';
+import type { Device } from '../../device';
+import { type GroupState, roleOf } from '../../protocol/group';
+import { GroupWriter } from '../../sync/group-writer';
+import { explained } from '../network/invitations';
+import type { Change } from '../../sync/op-sender';
+import { addedByFormerKeys } from './added';
+import { acceptSuccessor } from './dialogs';
+import { lastLeave, vacanciesIn } from './groups';
+import { lockOut } from './lock-out';
+import { verifyRoster } from '../../sync/roster';
+
+export class LostDeviceActions implements LostDevice {
+  constructor(private readonly device: Device) {}
+
+  private get user() {
+    return activeUser(this.device.user.peek());
+  }
+
+  async lockOut(): Promise<void> {
+    await lockOut(this.user);
+    await this.device.start();
+  }
+
+  async leftToDo(): Promise<LockedOut> {
+    const { conversations, session, groups, successors } = this.user;
+    const all = conversations.accepted.peek();
+    const created = [];
+    for (const chat of all.filter(({ role }) => role === 'admin')) {
+      const state = groups.resolve((await session.store.tables.group.read(chat.id))?.ops ?? []);
+      const isReplaced = chat.last?.content.type === 'moved';
+      if (state && !isReplaced && successors.former.peek().includes(state.create.author)) created.push(chat);
+    }
+    const added = await addedByFormerKeys(
+      this.user,
+      all.filter(({ peer }) => !peer),
+    );
+    return { waiting: all.filter(({ awaitsAdmin }) => awaitsAdmin), created, added };
+  }
+
+  async dismiss(): Promise<void> {
+    await this.user.identity.change(old => ({ ...old, lockedOut: undefined }));
+  }
+
+  accept({ before, now }: Replacement): Promise<ChatId> {
+    return acceptSuccessor(this.user, before.address, now.address);
+  }
+
+  replaceIn(chat: ChatId, { before, now }: Replacement): Promise<void> {
+    const { session, groups, successors, chats } = this.user;
+    const opsOf = () => session.store.tables.group.at(chat).peek()!.ops;
+    const changesOf = (state: GroupState): Change[] => {
+      const vacancy = vacanciesIn(state, opsOf(), successors).find(({ old }) => old === before.address);
+      if (vacancy?.next !== now.address) throw new Refusal({ code: 'group_changed' });
+      const { kind } = state.create;
+      const juniors = state.admins.slice(state.admins.indexOf(session.self) + 1);
+      const rivals = successors.chain(vacancy.old).flatMap(key => successors.of(key)?.rivals ?? []);
+      const removals = [vacancy.old, ...rivals]
+        .filter(key => roleOf(state, key) === 'member' || juniors.includes(key))
+        .map((target): Change => ({ op: 'remove', target, role: 'member', kind }));
+      return [{ op: 'add', target: vacancy.next, role: vacancy.role, kind }, ...removals];
+    };
+    // An op after the leave of an admin makes void whatever that key signs beside it.
+    const namesOf = (state: GroupState): string[] => [
+      ...state.heads,
+      ...[lastLeave(state, opsOf(), before.address)?.op_id ?? []].flat().filter(id => state.complete.has(id)),
+    ];
+    return explained(session.env, async () => {
+      // An admin of the network may have outranked this key meanwhile.
+      await verifyRoster(this.user);
+      await new GroupWriter(session, groups).change(chat, changesOf, namesOf);
+      await chats.group(chat);
+    });
+  }
+}

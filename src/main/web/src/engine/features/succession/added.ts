@@ -1,0 +1,35 @@
+/** Whom the user's former keys have let in or promoted. A lock-out removes none of them. */
+import type { Address, Conversation, Time } from '../../../model';
+import type { Added } from '../../../succession';
+import { tolerate } from '../../base/errors';
+import type { Grant, GroupState } from '../../protocol/group';
+import { timeOf } from '../../protocol/records';
+import type { User } from '../../user';
+
+const RECENT_MS = 30 * 86_400_000;
+const MAX_LISTED = 256;
+
+/** What some keys have recently granted to others. */
+function grantsBy(state: GroupState, keys: readonly Address[], self: Address, now: Time): Grant[] {
+  const toOthers = state.grants.filter(({ user }) => user !== self && !keys.includes(user));
+  return toOthers.filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS);
+}
+
+export async function addedByFormerKeys(user: User, chats: readonly Conversation[]): Promise<Added[]> {
+  const { session, groups, network, people, successors } = user;
+  const roster = network.roster?.id;
+  if (!roster) return [];
+  // Without a connection, the ops on this device are the best that it has.
+  await groups.fetchRoster(roster).catch(tolerate(session.env));
+  const found = [];
+  for (const chat of [undefined, ...chats]) {
+    const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
+    const grants = state ? grantsBy(state, successors.former.peek(), session.self, session.env.now()) : [];
+    for (const { user: address, role, from, until } of grants)
+      if (until === undefined && role !== 'invitation')
+        found.push({ address, role, chat, since: timeOf(String(from)) });
+  }
+  const listed = found.sort((a, b) => b.since - a.since).slice(0, MAX_LISTED);
+  await people.askAll(listed.map(({ address }) => address)).catch(tolerate(session.env));
+  return listed.map(({ address, ...rest }) => ({ person: people.at(address).peek(), ...rest }));
+}

@@ -1,0 +1,82 @@
+/** Changes this device from the user's old key to the new one, and keeps all else. */
+import type { Address, ChatId } from '../../../model';
+import { base64, hex, unhex } from '../../base/bytes';
+import { TEXT } from '../../protocol/content';
+import { Kind } from '../../protocol/shared-entries';
+import { secretOf, signingKey } from '../keys/words';
+import { nameOf, pictureOf } from '../../protocol/identity';
+import { identityOf, newPerson } from '../../sync/people';
+import { dialogId } from '../../protocol/records';
+import { addressOf } from '../../protocol/signing';
+import type { Edit } from '../../store/database';
+import type { Account, Chat, DocumentType, Documents, LockOutPlan } from '../../store/documents';
+import type { Store } from '../../store/store';
+
+/** Stores the new key, once the node has let it in. The device then starts its user again. */
+export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
+  const key = await signingKey(unhex(entropy));
+  await tables.account.change('me', (old): Account | undefined => {
+    if (old?.lockOut?.entropy !== entropy) return old;
+    const identity = identityOf(tables.person.at(old.address).peek());
+    const picture = pictureOf(identity);
+    return {
+      address: addressOf(key),
+      key: hex(key),
+      entropy,
+      wallet: false,
+      madeHere: true,
+      secret: hex(secretOf(unhex(entropy))),
+      identityTs: 0,
+      name: old.name ?? nameOf(identity),
+      picture: old.picture ?? (picture && base64(picture)),
+      push: old.push,
+      carryOver: { from: old.address, groups: old.lockOut.groups },
+      lockedOut: true,
+    };
+  });
+}
+
+/** Makes the other documents follow the account. No user runs meanwhile, and each step can be repeated after a crash. */
+export function carryOver(store: Store): Promise<void> {
+  return store.tabs.exclusively('carry-over', async () => {
+    const { tables, db } = store;
+    const account = (await db.get('account', 'me'))?.value;
+    if (account?.carryOver) await follow(store, account.address, account.carryOver);
+    await tables.account.change('me', old => old && (old.carryOver ? { ...old, carryOver: undefined } : old));
+  });
+}
+
+async function follow(store: Store, self: Address, { from, groups }: NonNullable<Account['carryOver']>): Promise<void> {
+  const { tables, db } = store;
+  const editAll = async <T extends DocumentType>(type: T, edit: (old: Documents[T]) => Documents[T] | undefined) => {
+    const edits = (await db.all(type)).map(({ id }): [string, Edit<T>] => [id, old => old && edit(old)]);
+    await tables[type].changeAll(new Map(edits));
+  };
+  await tables.person.change(from, old => ({
+    ...(old ?? newPerson(from)),
+    formerSelf: true,
+    out: true,
+  }));
+  await editAll('chat', chat => (chat.peer ? { ...chat, untold: false } : handedOver(chat, groups[chat.id])));
+  const continued = (id: ChatId): ChatId => {
+    const peer = tables.chat.at(id).peek()?.peer;
+    return peer ? dialogId(self, peer === from ? self : peer) : id;
+  };
+  // Only the author of a message can change it, and files are encrypted for their author and chat.
+  await editAll('outgoing', one =>
+    one.type === TEXT ? { ...one, chat: continued(one.chat), signed: undefined, uploaded: undefined } : undefined,
+  );
+  await editAll('keyRequests', () => undefined);
+  await editAll('withdrawal', () => undefined);
+  await editAll('transfer', () => undefined);
+  await editAll('entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));
+  await editAll('device', device => ({ ...device, read: undefined }));
+  await editAll('node', () => undefined);
+  await editAll('network', old => ({ ...old, friendLinks: undefined }));
+}
+
+function handedOver(chat: Chat, standing: LockOutPlan['groups'][ChatId] | undefined): Chat {
+  const own = { ...chat, lastText: undefined, untold: false };
+  if (standing === 'admin') return { ...own, role: 'admin', handover: 'done' };
+  return standing || chat.role ? { ...own, role: undefined, handover: 'waiting' } : own;
+}

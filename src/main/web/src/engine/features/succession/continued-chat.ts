@@ -1,0 +1,154 @@
+/** An open dialog that continues earlier ones, because one of its two people has a new key. */
+import { computed } from '@preact/signals';
+import type { Chat, ChatId, Message, MessageId } from '../../../model';
+import { Search } from '../actions/search';
+import type { User } from '../../user';
+import { ChatView } from '../../views/chat';
+
+/** So many messages leave room on a screen for those of the earlier dialog. */
+const FEW = 50;
+/** How far the window moves to reach a message of the earlier dialog. */
+const MAX_STEPS = 2_000;
+
+export function continuedChat(user: User, id: ChatId): ChatView {
+  const earlier = user.successors
+    .earlier(id)
+    .peek()
+    .map(one => user.session.store.tables.chat.at(one).peek()!)
+    .filter(({ last }) => last)
+    .sort((a, b) => a.time - b.time);
+  const [first, ...rest] = [...earlier.map(one => one.id), id];
+  return rest.reduce(
+    (before, next) => new ContinuedChat(user, next, before),
+    new ChatView(first!, new Search(() => user, first), user.partsOf(first!)),
+  );
+}
+
+/** The earlier dialog is above this one's first message. Its messages can be read and forwarded, but not changed. */
+class ContinuedChat extends ChatView {
+  constructor(
+    private readonly user: User,
+    id: ChatId,
+    private readonly before: ChatView,
+  ) {
+    super(id, new Search(() => user, id), user.partsOf(id));
+    const { messages, earlier, later } = this;
+    this.own = { messages, earlier, later };
+    const isJoined = computed(() => earlier.value === 'end');
+    Object.assign(this, {
+      messages: computed(() => {
+        if (!isJoined.value) return messages.value;
+        const above = before.messages.value;
+        return before.later.value ? above : [...above, this.line(above.at(-1), messages.value[0]), ...messages.value];
+      }),
+      earlier: computed(() => (isJoined.value ? before.earlier.value : earlier.value)),
+      later: computed(() => later.value || (isJoined.value && before.later.value)),
+    });
+  }
+
+  private readonly own: Pick<Chat, 'messages' | 'earlier' | 'later'>;
+
+  /** Says where the account has changed. */
+  private line(above: Message | undefined, below: Message | undefined): Message {
+    const { people, successors, session } = this.user;
+    const [old, peer] = [this.before, this].map(({ conversation }) => conversation.value.peer!.address);
+    const own = old === peer || peer === session.self;
+    const { confirmedBy, time } = successors.of(own ? (successors.before(session.self).value ?? '') : old!) ?? {};
+    const earliest = above?.time ?? this.before.conversation.value.time;
+    return {
+      id: `continued-${this.id}`,
+      author: people.at(own ? session.self : peer!).value,
+      own,
+      time: Math.min(Math.max(time ?? 0, earliest), below?.time ?? Infinity),
+      content: { type: 'new_account', ...(confirmedBy && { confirmedBy: people.at(confirmedBy).value }) },
+      encrypted: false,
+    };
+  }
+
+  /** The messages of the earlier dialog that `photos` and `attachments` have returned. */
+  private readonly listedAbove = new Set<MessageId>();
+
+  private isAbove(id: MessageId): boolean {
+    return this.listedAbove.has(id) || this.before.messages.peek().some(message => message.id === id);
+  }
+
+  private noted(messages: readonly Message[]): readonly Message[] {
+    messages.forEach(({ id }) => this.listedAbove.add(id));
+    return messages;
+  }
+
+  override async start(): Promise<void> {
+    await Promise.all([super.start(), this.before.start()]);
+    await this.reachEarlier();
+  }
+
+  /** A window learns that it is at the beginning only from a step that brings nothing. */
+  private async reachEarlier(): Promise<void> {
+    if (this.own.earlier.peek() === 'more' && !this.own.later.peek() && this.own.messages.peek().length < FEW)
+      await super.showEarlier();
+  }
+
+  override close(): void {
+    super.close();
+    this.before.close();
+  }
+
+  override showEarlier(): Promise<void> {
+    return this.own.earlier.peek() === 'end' ? this.before.showEarlier() : super.showEarlier();
+  }
+
+  override showLater(): Promise<void> {
+    return this.own.earlier.peek() === 'end' && this.before.later.peek() ? this.before.showLater() : super.showLater();
+  }
+
+  override async showNewest(): Promise<void> {
+    await Promise.all([super.showNewest(), this.before.showNewest()]);
+    await this.reachEarlier();
+  }
+
+  override async show(id: MessageId): Promise<void> {
+    await this.before.show(id);
+    if (!this.before.messages.peek().some(message => message.id === id)) return super.show(id);
+    for (let steps = 0; steps < MAX_STEPS && this.own.earlier.peek() !== 'end'; steps++) await super.showEarlier();
+  }
+
+  override async showQuoted(...args: Parameters<Chat['showQuoted']>): ReturnType<Chat['showQuoted']> {
+    return this.isAbove(args[0]) ? 'shown' : super.showQuoted(...args);
+  }
+
+  override file(id: MessageId, index: number): ReturnType<Chat['file']> {
+    return this.isAbove(id) ? this.before.file(id, index) : super.file(id, index);
+  }
+
+  override async photos(around: MessageId): ReturnType<Chat['photos']> {
+    return this.isAbove(around) ? this.noted(await this.before.photos(around)) : super.photos(around);
+  }
+
+  override async attachments(...[kind, after]: Parameters<Chat['attachments']>): ReturnType<Chat['attachments']> {
+    const isAbove = after !== undefined && this.isAbove(after);
+    const own = isAbove ? { messages: [], more: false } : await super.attachments(kind, after);
+    if (own.more) return own;
+    const { messages, more } = await this.before.attachments(kind, isAbove ? after : undefined);
+    return { messages: [...own.messages, ...this.noted(messages)], more };
+  }
+
+  override can(message: Message): ReturnType<Chat['can']> {
+    const actions = super.can(message);
+    return this.isAbove(message.id) ? { ...actions, react: false, edit: false, delete: false } : actions;
+  }
+
+  override reactors(id: MessageId): ReturnType<Chat['reactors']> {
+    return this.isAbove(id) ? this.before.reactors(id) : super.reactors(id);
+  }
+
+  override forward(id: MessageId, to: readonly ChatId[]): Promise<void> {
+    return this.isAbove(id) ? this.before.forward(id, to) : super.forward(id, to);
+  }
+
+  override markRead(id: MessageId): void {
+    const last = this.before.messages.peek().at(-1);
+    if (this.isAbove(id)) return this.before.markRead(id);
+    if (last && this.before.conversation.peek().unread > 0) this.before.markRead(last.id);
+    super.markRead(id);
+  }
+}

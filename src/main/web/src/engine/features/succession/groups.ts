@@ -1,0 +1,46 @@
+/** Where a new key can take the place of an old one in a group. Only an admin's tap puts it there. */
+import type { Address, Role } from '../../../model';
+import { type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
+import { isLimited, timeOf } from '../../protocol/records';
+import type { Successors } from './successors';
+
+/** A key that has left a group this long before it left the network is taken to have left it for its successor. */
+export const HANDOVER_MS = 7 * 86_400_000;
+
+export interface Vacancy {
+  readonly old: Address;
+  readonly next: Address;
+  /** The old key's last role. */
+  readonly role: Role;
+  /** Only if an admin of the network has confirmed each step from `old` to `next`. */
+  readonly confirmedBy: Address | undefined;
+}
+
+/** The leave that has ended a key's last membership; undefined if it is a member, or an admin has removed it. */
+export function lastLeave(state: GroupState, ops: readonly Op[], user: Address): Op | undefined {
+  const since = membershipsOf(state, user).at(-1)?.from;
+  if (since === undefined || roleOf(state, user)) return undefined;
+  const ends = ops.filter(
+    op => op.op === 'remove' && op.target === user && !isLimited(op.role) && BigInt(op.hlc) >= since,
+  );
+  const isRemoved = ends.some(({ author, op_id }) => author !== user && state.counting.has(op_id));
+  return isRemoved ? undefined : ends.find(({ author }) => author === user);
+}
+
+/**
+ * The replaced keys that are still in the group or have only just left it, and whose successors were never in it. So
+ * nobody is offered whom an admin has removed.
+ */
+export function vacanciesIn(state: GroupState, ops: readonly Op[], successors: Successors): Vacancy[] {
+  return successors.replaced.value.flatMap(old => {
+    const leave = lastLeave(state, ops, old);
+    const hasJustLeft = leave && timeOf(leave.hlc) >= successors.of(old)!.time - HANDOVER_MS;
+    if (!roleOf(state, old) && !hasJustLeft) return [];
+    const chain = successors.chain(old);
+    const next = chain.at(-1)!;
+    if (successors.of(next) || chain.slice(1).some(one => state.byUser.has(one))) return [];
+    const admins = chain.slice(0, -1).map(one => successors.of(one)!.confirmedBy);
+    const role = roleOf(state, old) ?? membershipsOf(state, old).at(-1)!.role;
+    return { old, next, role, confirmedBy: admins.every(Boolean) ? admins.at(-1) : undefined };
+  });
+}

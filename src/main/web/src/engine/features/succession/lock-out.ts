@@ -1,0 +1,239 @@
+/**
+ * "I lost a device": the old key hands its groups to a new one, and leaves the network. The plan is stored first, and
+ * each step looks at what is left to do, so the work goes on after the page was closed.
+ */
+import { type Address, type ChatId, Refusal } from '../../../model';
+import { hex, unhex } from '../../base/bytes';
+import { type Environment, sleep } from '../../base/environment';
+import { reportIfUnexpected } from '../../base/errors';
+import { DAY } from '../../base/time';
+import { MAX_HEADS, roleOf } from '../../protocol/group';
+import { compareHlc } from '../../protocol/records';
+import { consentText } from '../../protocol/rules/key-changes';
+import { keySigner, type Signer } from '../../protocol/signing';
+import { writeTerms } from '../../protocol/terms';
+import { isHash, type WireConversation } from '../../protocol/wire';
+import type { LockOutPlan } from '../../store/documents';
+import { GroupWriter } from '../../sync/group-writer';
+import type { WireColleague } from '../../sync/network';
+import { ApiError } from '../../sync/node/api';
+import { isTemporary } from '../../sync/node/problems';
+import { sendOps } from '../../sync/op-sender';
+import { addressBefore, namedBy } from '../../sync/roster';
+import type { User } from '../../user';
+import { newEntropy, signingKey } from '../keys/words';
+import { changeAsAdmin, explained } from '../network/invitations';
+import { useNewKey } from './carry-over';
+import { HANDOVER_MS, lastLeave } from './groups';
+
+export { useNewKey };
+
+/** The thief stays in while the dialogs are fetched, so that gets little time. */
+const FETCH_MS = 10_000;
+/** A thief can make any number of groups. The rest is left behind once both of these are used up. */
+const GROUPS_MS = 120_000;
+const MIN_GROUPS = 50;
+const MAX_PAGES = 100;
+const ATTEMPTS = 4;
+
+const isRefused = (e: unknown): boolean => e instanceof ApiError && e.code === 'not_invited';
+
+/** A thief can keep the key above its quota for ever. The node still takes the leave of the roster. */
+const mayPass = (e: unknown): boolean =>
+  isTemporary(e) && !(e instanceof ApiError && e.detail.includes('used up your storage'));
+
+const planOf = async ({ session }: User) => (await session.store.db.get('account', 'me'))?.value.lockOut;
+
+/** Stores the new key, unless an earlier attempt has: some groups may know that one already. */
+async function plan({ session }: User, byLink: boolean): Promise<LockOutPlan> {
+  const account = await session.store.tables.account.change('me', old => {
+    if (old?.address !== session.self) return old;
+    return { ...old, lockOut: { entropy: hex(newEntropy(session.env.random)), groups: {}, ...old.lockOut, byLink } };
+  });
+  if (!account?.lockOut) throw new Refusal({ code: 'refused', detail: 'the account has changed' });
+  return account.lockOut;
+}
+
+export function lockOut(user: User): Promise<void> {
+  return explained(user.session.env, async () => {
+    const known = await planOf(user);
+    if (!known || known.byLink) {
+      await requireAllowed(user);
+      await plan(user, false);
+    }
+    await resume(user);
+  });
+}
+
+/** Nothing is changed if the node would refuse the last step. */
+async function requireAllowed(user: User): Promise<void> {
+  const { api, self } = user.session;
+  await user.network.update(await api.node(true), true);
+  const { roster } = user.network;
+  if (!roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
+  if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+  const path = `/groups/${roster.id}/members?limit=1&after=${addressBefore(self)}`;
+  const [own] = (await api.get<{ members: WireColleague[] }>(path)).members;
+  const isRecent = own?.role === 'member' && own.inviter && user.session.env.now() - own.since_ts < DAY;
+  if (isRecent && (await namedBy(user, own.inviter!)).includes(self)) throw new Refusal({ code: 'replaced_today' });
+}
+
+const running = new WeakMap<User, Promise<void>>();
+
+/** Does what is left of a stored plan. */
+export function resume(user: User): Promise<void> {
+  if (!running.has(user))
+    running.set(
+      user,
+      carryOut(user).finally(() => running.delete(user)),
+    );
+  return running.get(user)!;
+}
+
+function carryOut(user: User): Promise<void> {
+  const { store, api, self } = user.session;
+  return store.tabs.exclusively('lock-out', async () => {
+    const stored = await planOf(user);
+    if (!stored || stored.byLink || store.tables.account.at('me').peek()?.address !== self) return;
+    const next = keySigner(await signingKey(unhex(stored.entropy)));
+    try {
+      await fetchDialogs(user);
+      await handOverAll(user, next.address);
+      await persistently(user.session.env, () => leaveRoster(user, next));
+    } catch (e) {
+      // The leave may have been stored although its answer was lost.
+      if (!isRefused(e) && !(e instanceof ApiError && e.code === 'not_member')) throw e;
+    }
+    try {
+      await persistently(user.session.env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
+    } catch (e) {
+      if (!isRefused(e)) throw e;
+      // Somebody else was first. The new key is kept for an admin's link.
+      await plan(user, true);
+      throw new Refusal({ code: 'not_invited', replaced: true });
+    }
+    await useNewKey(store, stored);
+  });
+}
+
+/** Many requests in a row can reach the node's rate limit. */
+async function persistently(env: Environment, work: () => Promise<unknown>): Promise<void> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return void (await work());
+    } catch (e) {
+      if (!(e instanceof ApiError && isTemporary(e)) || attempt === ATTEMPTS) throw e;
+      await sleep(env, e.retryAfterMs);
+    }
+  }
+}
+
+/** Nodes serve a dialog only to its two keys. The latest pages of all dialogs come first. */
+async function fetchDialogs({ session, history }: User): Promise<void> {
+  const { chat } = session.store.tables;
+  const until = session.env.now() + FETCH_MS;
+  const isIncomplete = (id: ChatId): boolean => history.completeFrom(chat.at(id).peek()!) !== null;
+  let left = chat.ids
+    .peek()
+    .map(id => chat.at(id).peek()!)
+    .filter(({ peer, last }) => peer && last)
+    .sort((a, b) => b.time - a.time)
+    .map(({ id }) => id);
+  while ((left = left.filter(isIncomplete)).length > 0) {
+    for (const id of left) {
+      if (session.env.now() > until) return;
+      await history.fetchEarlier(id).catch(e => {
+        reportIfUnexpected(session.env, e);
+        left = left.filter(one => one !== id);
+      });
+    }
+  }
+}
+
+/** The groups and channels that the node lists, also those that this device has not heard of yet. */
+async function groupsOf({ session }: User): Promise<ChatId[]> {
+  const ids: ChatId[] = [];
+  for (let pages = 0, next: string | null = ''; pages < MAX_PAGES && next !== null; pages++) {
+    const page: { conversations: WireConversation[]; next: string | null } = await session.api.get(
+      `/conversations?limit=100${next && `&after=${next}`}`,
+    );
+    ids.push(...page.conversations.filter(one => one.kind !== 'dm' && isHash(one.chat_id)).map(one => one.chat_id));
+    next = page.next;
+  }
+  return ids;
+}
+
+/** The groups that the user has led for the longest time come first: no other admin may be there to help. */
+async function handOverAll(user: User, next: Address): Promise<void> {
+  const { chat } = user.session.store.tables;
+  const led = chat.ids
+    .peek()
+    .map(id => chat.at(id).peek()!)
+    .filter(({ role }) => role === 'admin')
+    .sort((a, b) => compareHlc(a.joined ?? '0', b.joined ?? '0'));
+  const ids = new Set([...led.map(({ id }) => id), ...(await groupsOf(user)).reverse()]);
+  const until = user.session.env.monotonic() + GROUPS_MS;
+  for (const [done, id] of [...ids].entries()) {
+    if (done >= MIN_GROUPS && user.session.env.monotonic() > until) return;
+    await persistently(user.session.env, () => handOver(user, id, next));
+  }
+}
+
+async function handOver({ session, groups, chats }: User, id: ChatId, next: Address): Promise<void> {
+  const writer = new GroupWriter(session, groups);
+  try {
+    const state = groups.require(id, (await groups.refresh(id)).ops);
+    const isAdmin = state.admins.includes(session.self);
+    await chats.group(id);
+    if (isAdmin && roleOf(state, next) !== 'admin')
+      await writer.change(id, ({ create: { kind } }) => [{ op: 'add', target: next, role: 'admin', kind }]);
+    await note(session, { [id]: isAdmin ? 'admin' : 'waiting' });
+    await writer.leave(id);
+  } catch (e) {
+    // One group must not keep the thief in the network. Its admins can still put the new key in.
+    if (e instanceof DOMException || mayPass(e) || isRefused(e)) throw e;
+    reportIfUnexpected(session.env, e);
+  }
+}
+
+async function note({ store }: User['session'], groups: LockOutPlan['groups']): Promise<void> {
+  await store.tables.account.change('me', old =>
+    old?.lockOut ? { ...old, lockOut: { ...old.lockOut, groups: { ...old.lockOut.groups, ...groups } } } : old,
+  );
+}
+
+async function leaveRoster(user: User, next: Signer): Promise<void> {
+  const { session } = user;
+  const { id, role } = await user.network.refresh();
+  const place = { id, kind: 'network' } as const;
+  if (role === 'admin') await changeAsAdmin(session, place, [{ op: 'add', target: next.address, role }]);
+  const { sig } = await next.sign(consentText(id, session.self, next.address));
+  const terms = writeTerms({ successor: unhex(next.address), consent: unhex(sig) });
+  const { heads, own_adds: adds } = await session.api.get<{ heads: string[]; own_adds: string[] }>(
+    `/groups/${id}/invitations?limit=1`,
+  );
+  // Only an admin can name more than one op holds, with a chain of ops.
+  const names = role === 'admin' ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
+  await sendOps(
+    session.api,
+    id,
+    [{ op: 'remove', target: session.self, role: 'member', kind: 'network', terms }],
+    names,
+  );
+}
+
+/** Stores the new key that an admin's link brings in, and the groups that a thief has left in the user's name. */
+export async function planByLink(user: User): Promise<LockOutPlan> {
+  const { session, groups } = user;
+  const stored = await plan(user, true);
+  const { chat, group } = session.store.tables;
+  const left: Record<ChatId, 'waiting'> = {};
+  for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer)) {
+    const ops = (await group.read(id))?.ops ?? [];
+    const state = groups.resolve(ops);
+    const leave = state && lastLeave(state, ops, session.self);
+    if (leave && session.env.now() - leave.ts < HANDOVER_MS && !stored.groups[id]) left[id] = 'waiting';
+  }
+  await note(session, left);
+  return stored;
+}

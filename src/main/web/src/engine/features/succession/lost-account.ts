@@ -1,0 +1,44 @@
+/** What an admin looks at before replacing a lost account, and how a thief's work is undone. */
+import type { Address, Time } from '../../../model';
+import type { LostAccount } from '../../../succession';
+import { tolerate } from '../../base/errors';
+import { Directory } from '../network/directory';
+import { sendOps } from '../../sync/op-sender';
+import { planUndo } from '../undo';
+import type { User } from '../../user';
+import { verifyRoster } from '../../sync/roster';
+
+/** The most people whose names are verified. */
+const MAX_NAMES = 256;
+
+export async function describeLost(user: User, key: Address): Promise<LostAccount> {
+  const changes = await verifyRoster(user);
+  const earlier = new Set<Address>();
+  for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))
+    earlier.add(old);
+  const keys = [key, ...changes.followersOf(key)];
+  const others = keys.flatMap(one => changes.letInBy(one)).filter(one => !keys.includes(one));
+  const letIn = (await Directory.of(user).removable(others)).sort((a, b) => b.since_ts - a.since_ts);
+  const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
+  await user.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(user.session.env));
+  const person = (address: Address) => user.people.at(address).peek();
+  return {
+    earlier: [...earlier].map(old => ({ person: person(old), until: changes.successionOf(old)?.time ?? 0 })),
+    wasAdmin: keys.some(one => changes.wasAdmin(one)),
+    returnsAsAdmin: changes.endedAsAdmin(key),
+    followers: keys.filter(one => one !== key && changes.isMember(one)).map(person),
+    letIn: letIn.map(({ address, since_ts: since }) => ({ person: person(address), since })),
+  };
+}
+
+/** Makes void what a key and its followers have done as admins of the network. They must be removed already. */
+export async function undoLost(user: User, key: Address, since: Time): Promise<void> {
+  const { session, groups } = user;
+  const { id } = user.network.roster!;
+  const changes = await verifyRoster(user);
+  for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
+    const { ops } = await groups.fetchRoster(id);
+    const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());
+    if (plan) await sendOps(session.api, id, [plan.removal], plan.seen, { undo: true });
+  }
+}

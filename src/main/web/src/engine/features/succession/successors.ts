@@ -1,0 +1,96 @@
+/**
+ * Who continues whom after a key was replaced. A dialog belongs to two keys, so each change begins a new one. The stored
+ * dialogs stay apart and are only shown as one: an admin can still outrank a successor that the user has accepted.
+ */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Address, ChatId } from '../../../model';
+import { append } from '../../base/lists';
+import { computedFor, computedList } from '../../base/signals';
+import { dialogId } from '../../protocol/records';
+import type { Chat, Succession } from '../../store/documents';
+import { type Session, wasOwn } from '../../sync/session';
+
+/** The longest chain of replaced keys that is followed. */
+export const MAX_CHAIN = 400;
+const NONE: readonly string[] = [];
+
+/** Whether a dialog was that of a former key of the user. Nodes serve nothing of it to the present key. */
+export const isFormerDialog = ({ id, peer }: Pick<Chat, 'id' | 'peer'>, { self }: Session): boolean =>
+  peer !== undefined && dialogId(self, peer) !== id;
+
+export class Successors {
+  private readonly isFormer = computedFor(address => wasOwn(this.tables.person.get(address)));
+  /** The user's earlier keys. */
+  readonly former = computedList(() => this.tables.person.ids.value.filter(one => this.isFormer(one).value));
+  private readonly hasSuccession = computedFor(address => this.tables.person.get(address)?.succession !== undefined);
+  private readonly peerOf = computedFor(id => this.tables.chat.get(id)?.peer);
+
+  /** The keys that were replaced. */
+  readonly replaced = computedList(() => this.tables.person.ids.value.filter(one => this.hasSuccession(one).value));
+
+  /** The dialog that should continue each dialog with a replaced key, and its peer. It may not exist yet. */
+  readonly continuations: ReadonlySignal<ReadonlyMap<ChatId, { readonly id: ChatId; readonly peer: Address }>> =
+    computed(() => {
+      if (this.replaced.value.length + this.former.value.length === 0) return new Map();
+      return new Map(
+        this.tables.chat.ids.value.flatMap(old => {
+          const peer = this.peerOf(old).value && this.accepted(this.peerOf(old).value!);
+          const id = peer && this.dialogWith(peer).value;
+          return id && id !== old ? [[old, { id, peer }] as const] : [];
+        }),
+      );
+    });
+
+  private readonly dialogWith = computedFor(peer => dialogId(this.session.self, peer));
+
+  private readonly earlierDialogs = computed(() => {
+    const all = new Map<ChatId, ChatId[]>();
+    for (const [old, { id }] of this.continuations.value) append(all, id, old);
+    return all;
+  });
+
+  /** The dialog in whose row a dialog is shown, if that is another one. */
+  readonly continuedIn = computedFor((old): ChatId | undefined => {
+    const id = this.continuations.value.get(old)?.id;
+    return id && this.peerOf(id).value && id;
+  });
+
+  /** The dialogs that a dialog continues. */
+  readonly earlier = computedFor<readonly ChatId[]>((id, old = NONE) => {
+    const now = this.earlierDialogs.value.get(id) ?? NONE;
+    return now.join() === old.join() ? old : now;
+  });
+
+  /** The key that a key has replaced. */
+  readonly before = computedFor(address => this.replaced.value.find(old => this.of(old)?.next === address));
+
+  constructor(private readonly session: Session) {}
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  of(address: Address): Succession | undefined {
+    return this.hasSuccession(address).value ? this.tables.person.get(address)!.succession : undefined;
+  }
+
+  isAccepted(old: Address): boolean {
+    const next = this.of(old)?.next;
+    return this.former.value.includes(old) || (next !== undefined && this.tables.person.get(old)!.continuedAs === next);
+  }
+
+  /** A key and the keys that have followed it, whether the user has accepted them or not. */
+  chain(address: Address): Address[] {
+    const chain = [address];
+    for (let next; chain.length < MAX_CHAIN && (next = this.of(chain.at(-1)!)?.next) && !chain.includes(next);)
+      chain.push(next);
+    return chain;
+  }
+
+  /** The newest key of a person that the user has accepted. */
+  private accepted(address: Address): Address {
+    if (this.former.value.includes(address)) return this.session.self;
+    const chain = this.chain(address);
+    return chain.find(one => !this.isAccepted(one)) ?? address;
+  }
+}

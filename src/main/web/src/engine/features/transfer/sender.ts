@@ -1,0 +1,117 @@
+/** The old device uploads its history. It does not wait for the new one, since a phone runs only one page at a time. */
+import { concat } from '../../base/bytes';
+import type { TransferCursor } from '../../store/documents';
+import { hasCode } from '../../sync/node/problems';
+import { encodeRecord } from '../archive/records';
+import { estimateBytes, recordsFrom } from './contents';
+import { fileIds, MAX_PART_FILES, PART_BYTES, sealFiles, upload, withdraw } from './parts';
+import { Side } from './side';
+
+/** So many parts may wait on the nodes. */
+const MAX_WAITING_PARTS = 256;
+
+interface Queued {
+  readonly bytes: Uint8Array;
+  readonly cursor: TransferCursor | undefined;
+}
+
+export class Sender extends Side {
+  private records: ReturnType<typeof recordsFrom> | undefined;
+  /** The records that are read and not yet sent. */
+  private queue: Queued[] = [];
+  private estimate: number | undefined;
+  private announced = 0;
+  /** Both shrink when the node has no room. */
+  private partBytes = PART_BYTES;
+  private window = MAX_WAITING_PARTS;
+
+  protected async filesLeft(): Promise<readonly string[]> {
+    const { parts = [], uploading = [] } = this.state;
+    return [...fileIds(parts), ...uploading];
+  }
+
+  protected async advance(signal: AbortSignal): Promise<boolean> {
+    await this.dropUnfinished();
+    const { count, parts = [], share } = this.state;
+    if (this.announced < count && parts.length > 0) await this.notes.send({ count, part: parts.at(-1) });
+    this.announced = count;
+
+    const notes = await this.notes.since(count);
+    const last = notes.find(({ end }) => end);
+    if (last) return this.end(last.end!, last.time);
+    const stored = Math.max(0, ...notes.map(note => note.count - (count - parts.length)));
+    if (stored > 0 && parts.length > 0) {
+      await withdraw(this.user, fileIds(parts.slice(0, stored)));
+      await this.change({
+        parts: parts.slice(stored),
+        storedShare: parts[stored - 1]?.share,
+        active: this.user.session.env.now(),
+      });
+      return true;
+    }
+    return share < 1 && parts.length < this.window && this.sendPart(signal);
+  }
+
+  private async dropUnfinished(): Promise<void> {
+    const { uploading } = this.state;
+    if (!uploading) return;
+    await withdraw(this.user, uploading);
+    await this.change({ uploading: undefined });
+  }
+
+  private async sendPart(signal: AbortSignal): Promise<boolean> {
+    // Withdrawals make room, so they go first.
+    if (this.window < MAX_WAITING_PARTS && this.tables.withdrawal.ids.peek().length > 0) return false;
+    const largest = (await this.user.session.api.node(true)).largest_file || PART_BYTES;
+    const taken = await this.nextRecords(Math.min(this.partBytes, largest));
+    const content = concat(...taken.map(({ bytes }) => bytes));
+    if (content.length > MAX_PART_FILES * largest) return this.end('no_space');
+    this.estimate ??= await estimateBytes(this.user);
+    const sealed = sealFiles(this.user, content, largest);
+    const files = sealed.map(({ file }) => file);
+    await this.change({ uploading: files.map(({ id }) => id) });
+    try {
+      for (const one of sealed) await upload(this.user, one, signal);
+    } catch (e) {
+      if (hasCode(e, 'quota_exceeded', 'disk_low')) return this.useLessRoom(taken.length, content.length);
+      throw e;
+    }
+    const { count, parts = [], bytes: before = 0 } = this.state;
+    const [next, bytes] = [this.queue[taken.length], before + content.length];
+    const share = next ? Math.min(0.99, bytes / this.estimate) : 1;
+    const progress = { count: count + 1, share, bytes, cursor: next?.cursor, active: this.user.session.env.now() };
+    await this.change({ ...progress, parts: [...parts, { files, share }], uploading: undefined });
+    this.queue.splice(0, taken.length);
+    return true;
+  }
+
+  /** First fewer parts wait at a time, and then they get smaller. It gives up if not even one record fits. */
+  private async useLessRoom(records: number, bytes: number): Promise<true> {
+    const { parts = [] } = this.state;
+    if (this.window > 1) this.window = Math.max(1, parts.length);
+    else if (records > 1) this.partBytes = bytes / 2;
+    else await this.end('no_space');
+    return true;
+  }
+
+  /** The next records up to a size, but at least one. The queue then has a further one, unless these are the last. */
+  private async nextRecords(limit: number): Promise<Queued[]> {
+    for (let count = 0, size = 0; ; count++) {
+      if (count === this.queue.length && !(await this.readRecord())) return [...this.queue];
+      size += this.queue[count]!.bytes.length;
+      if (count > 0 && size > limit) return this.queue.slice(0, count);
+    }
+  }
+
+  private async readRecord(): Promise<boolean> {
+    try {
+      const { value, done } = await (this.records ??= recordsFrom(this.user, this.state)).next();
+      if (!done) this.queue.push({ bytes: encodeRecord(value.record), cursor: value.cursor });
+      return !done;
+    } catch (e) {
+      // A generator that has failed would look like one that has ended.
+      [this.records, this.queue] = [undefined, []];
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,64 @@
+import type { TransferOutcome } from '../../../model';
+import type { Transfer } from '../../store/documents';
+import type { User } from '../../user';
+import { Notes } from './notes';
+import { withdraw } from './parts';
+
+/** A transfer ends after so long without progress, so that its files do not stay. */
+const PATIENCE_MS = 7 * 86_400_000;
+
+const OUTCOMES: readonly TransferOutcome[] = ['done', 'stopped', 'no_space', 'damaged', 'expired'];
+
+/** What both devices of a transfer do. Each step can be repeated after a failure or a crash. */
+export abstract class Side {
+  protected readonly notes: Notes;
+
+  constructor(
+    protected readonly user: User,
+    protected readonly id: string,
+  ) {
+    this.notes = new Notes(user.session, this.state);
+  }
+
+  /** Sends or stores a part. Returns false if it has to wait. */
+  protected abstract advance(signal: AbortSignal): Promise<boolean>;
+
+  /** The ids of the files that may still be on the nodes. */
+  protected abstract filesLeft(): Promise<readonly string[]>;
+
+  protected get tables() {
+    return this.user.session.store.tables;
+  }
+
+  protected get state(): Transfer {
+    return this.tables.transfer.at(this.id).peek()!;
+  }
+
+  protected async change(fields: Partial<Transfer>): Promise<void> {
+    await this.tables.transfer.change(this.id, old => old && { ...old, ...fields });
+  }
+
+  /** The first outcome stays: the user may have stopped the transfer meanwhile. */
+  protected async end(said: TransferOutcome, active = this.user.session.env.now()): Promise<true> {
+    const outcome = OUTCOMES.includes(said) ? said : 'damaged';
+    await this.tables.transfer.change(this.id, old => (old && !old.outcome ? { ...old, outcome, active } : old));
+    return true;
+  }
+
+  /** Returns false if there is nothing to do right now. */
+  async step(signal: AbortSignal): Promise<boolean> {
+    if (this.state.outcome) return this.cleanUp();
+    if (await this.advance(signal)) return true;
+    return this.user.session.env.now() - this.state.active > PATIENCE_MS && this.end('expired');
+  }
+
+  private async cleanUp(): Promise<true> {
+    const { count, outcome } = this.state;
+    await withdraw(this.user, await this.filesLeft());
+    await this.notes.send({ count, end: outcome });
+    await this.tables.transfer.change(this.id, old =>
+      old && !old.dismissed ? { ...old, secret: undefined, parts: undefined } : undefined,
+    );
+    return true;
+  }
+}

@@ -1,0 +1,30 @@
+/** Finds messages that the reader should have, and does not. */
+import type { MessageId, Time } from '../../../model';
+import { type Previous, TEXT } from '../content';
+import { hlcAt } from '../records';
+import { type ChatFacts, isMember } from './chat-facts';
+import { deletesOf, type MessageView } from './message-view';
+import type { Posted } from './posted';
+
+/**
+ * The text that is missing before a message. A client tries to fetch it before it says so.
+ *
+ * @param has whether the device has a message of this chat, also an unreadable or erased one
+ * @param changes the changes that target a message
+ */
+export function gapBefore(
+  message: Pick<Posted, 'author' | 'ts'>,
+  { content }: Pick<MessageView, 'content'>,
+  has: (id: MessageId) => boolean,
+  changes: (id: MessageId) => readonly Posted[],
+  facts: ChatFacts,
+  now: Time,
+): Previous | undefined {
+  if (content?.type !== TEXT || !content.previous) return undefined;
+  const { previous, timer } = content;
+  const hasDisappeared = timer && previous.ts + timer * 1000 <= now;
+  if (previous.ts > message.ts || hasDisappeared || has(previous.id)) return undefined;
+  if (!isMember(facts, facts.self, hlcAt(previous.ts))) return undefined;
+  const missing = { id: previous.id, author: message.author, encrypted: false };
+  return deletesOf(missing, changes(previous.id), facts).length === 0 ? previous : undefined;
+}

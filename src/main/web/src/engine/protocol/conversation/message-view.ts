@@ -1,0 +1,125 @@
+/** What is shown of one message, after its changes. */
+import type { Address, Time } from '../../../model';
+import { ALL, type Content, DELETE, type Edit, EDIT, type Mention, type Text, TEXT } from '../content';
+import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
+import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
+import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
+
+/** How long a device keeps a text that an admin has deleted. */
+export const ADMIN_DELAY_MS = 7 * 86_400_000;
+
+export interface MessageView {
+  /**
+   * `hidden`: an admin has deleted it. It looks deleted, but returns if the admin loses the role. `deleted`: a line says
+   * that there was a message. `disappeared`: nothing is shown.
+   */
+  readonly state: 'shown' | 'hidden' | 'deleted' | 'disappeared';
+  /** After edits, and with the mentions that count. Absent unless it is shown and readable. */
+  readonly content?: Content | undefined;
+  /** The admin who hid or deleted it. */
+  readonly admin?: Address | undefined;
+  /** The signed time of the edit that counts. */
+  readonly editedAt?: Time | undefined;
+  readonly reactions: Reactions;
+  /** Whether it is by somebody else and mentions the reader. */
+  readonly mentionsUser: boolean;
+  /** When its timer runs out. */
+  readonly disappearsAt?: Time | undefined;
+  /** When this view ends by itself: ask again then, and erase. */
+  readonly eraseAt?: Time | undefined;
+}
+
+const BARE = { reactions: NO_REACTIONS, mentionsUser: false };
+
+/**
+ * Applies the rules, in time linear in the number of changes. These are messages of the same chat, in any order; those
+ * that do not target the message are ignored.
+ */
+export function messageView(message: Posted, changes: readonly Posted[], facts: ChatFacts, now: Time): MessageView {
+  const { content, erased, author } = message;
+  const text = content?.type === TEXT ? content : undefined;
+  const end = Math.min(message.until ?? Infinity, text?.timer ? message.ts + text.timer * 1000 : Infinity);
+  const disappearsAt = erased ? erased.disappearsAt : end === Infinity ? undefined : end;
+  if (erased?.hasDisappeared || (disappearsAt !== undefined && disappearsAt <= now))
+    return { state: 'disappeared', disappearsAt, ...BARE };
+
+  const unchanged = { state: 'shown', ...(disappearsAt && { disappearsAt, eraseAt: disappearsAt }), ...BARE } as const;
+  if (message.type !== TEXT) return { ...unchanged, content };
+  const deletes = deletesOf(message, changes, facts);
+  if (deletes.length === 0 && !erased) return text ? shown(message, text, changes, facts, disappearsAt) : unchanged;
+  const deleted = { state: 'deleted', disappearsAt, eraseAt: disappearsAt, ...BARE } as const;
+  if ((erased && !erased.admin) || deletes.some(one => one.author === author)) return deleted;
+
+  const admin = deletes.sort(bySignedTime)[0]?.author ?? erased?.admin;
+  const finalAt =
+    deletes.reduce((first, { receivedAt = Infinity }) => Math.min(first, receivedAt), Infinity) + ADMIN_DELAY_MS;
+  if (erased || finalAt <= now) return { ...deleted, admin };
+  const eraseAt = Math.min(finalAt, disappearsAt ?? Infinity);
+  return { ...deleted, state: 'hidden', admin, eraseAt: eraseAt === Infinity ? undefined : eraseAt };
+}
+
+/** What to keep of a message once it must be erased, with its edits and reactions; else undefined. */
+export function erasedOf({ state, admin, disappearsAt }: MessageView): Erased | undefined {
+  if (state === 'disappeared') return { hasDisappeared: true };
+  return state === 'deleted' ? { ...(admin && { admin }), ...(disappearsAt && { disappearsAt }) } : undefined;
+}
+
+/** The deletes that count for a text. */
+export function deletesOf(
+  text: Pick<Posted, 'id' | 'author' | 'encrypted'>,
+  changes: readonly Posted[],
+  facts: ChatFacts,
+): Posted[] {
+  return changes.filter(one => {
+    if (one.content?.type !== DELETE || !one.content.targets.includes(text.id)) return false;
+    if (one.isErasure) return one.author === text.author;
+    return mayChange(one, text) && (one.author === text.author || isAdminSince(facts, one.author, one.hlc));
+  });
+}
+
+function shown(
+  message: Posted,
+  original: Text,
+  changes: readonly Posted[],
+  facts: ChatFacts,
+  disappearsAt: Time | undefined,
+): MessageView {
+  const edit = latestEdit(message, original, changes, facts);
+  let content = original;
+  if (edit) {
+    const { text, markdown, mentions } = edit.content as Edit;
+    content = { ...content, text, markdown, mentions };
+  }
+  if (content.mentions)
+    content = { ...content, mentions: content.mentions.filter(one => counts(one, edit ?? message, facts)) };
+  return {
+    state: 'shown',
+    content,
+    editedAt: edit?.ts,
+    reactions: reactionsTo(message, changes, facts),
+    mentionsUser:
+      message.author !== facts.self && !!content.mentions?.some(({ user }) => user === facts.self || user === ALL),
+    disappearsAt,
+    eraseAt: disappearsAt,
+  };
+}
+
+function latestEdit(message: Posted, text: Text, changes: readonly Posted[], facts: ChatFacts): Posted | undefined {
+  let latest: Posted | undefined;
+  for (const change of changes) {
+    if (
+      change.content?.type === EDIT &&
+      change.content.target === message.id &&
+      change.author === message.author &&
+      mayChange(change, message) &&
+      (change.content.text || text.files) &&
+      (!latest || bySignedTime(change, latest) > 0) &&
+      mayWrite(facts, change.author, change.hlc)
+    )
+      latest = change;
+  }
+  return latest;
+}
+
+const counts = ({ user }: Mention, { author, hlc }: Posted, facts: ChatFacts): boolean =>
+  user === ALL ? isAdminSince(facts, author, hlc) : isMember(facts, user) || isMember(facts, user, hlc);

@@ -1,0 +1,62 @@
+/** The reactions to one text. */
+import type { Address } from '../../../model';
+import { REACTION } from '../content';
+import { type ChatFacts, isHidden, mayRespond } from './chat-facts';
+import { withoutSelectors } from './emoji';
+import { bySignedTime, mayChange, type Posted } from './posted';
+
+/** How many different emoji are shown. */
+export const MAX_EMOJI = 20;
+
+export interface Count {
+  readonly emoji: string;
+  readonly count: number;
+  /** Whether the reader is one of those who react with it. */
+  readonly own: boolean;
+}
+
+export interface Reactor {
+  readonly user: Address;
+  readonly emoji: string;
+}
+
+export interface Reactions {
+  /** The most used emoji first; of two with one count, the one that was used first. */
+  readonly counts: readonly Count[];
+  /** Who reacts with what, oldest first. */
+  readonly reactors: readonly Reactor[];
+}
+
+export const NO_REACTIONS: Reactions = { counts: [], reactors: [] };
+
+export function reactionsTo(text: Posted, changes: readonly Posted[], facts: ChatFacts): Reactions {
+  if (changes.length === 0) return NO_REACTIONS;
+  const latest = new Map<Address, Pick<Posted, 'ts' | 'id'> & Reactor>();
+  for (const change of changes) {
+    const { id, ts, author, hlc, content } = change;
+    if (content?.type !== REACTION || content.target !== text.id || !mayChange(change, text)) continue;
+    const other = latest.get(author);
+    if ((other && bySignedTime(change, other) < 0) || !mayRespond(facts, author, hlc) || isHidden(facts, author))
+      continue;
+    latest.set(author, { id, ts, user: author, emoji: content.emoji });
+  }
+  const reactors = [...latest.values()]
+    .filter(({ emoji }) => emoji)
+    .sort(bySignedTime)
+    .map(({ user, emoji }) => ({ user, emoji }));
+  return { counts: count(reactors, facts.self), reactors };
+}
+
+function count(reactors: readonly Reactor[], self: Address): Count[] {
+  const byEmoji = new Map<string, Count>();
+  for (const { user, emoji } of reactors) {
+    const key = withoutSelectors(emoji);
+    const before = byEmoji.get(key) ?? { emoji, count: 0, own: false };
+    byEmoji.set(key, { emoji: before.emoji, count: before.count + 1, own: before.own || user === self });
+  }
+  const counts = [...byEmoji.values()].sort((a, b) => b.count - a.count);
+  // The reader must see their own reaction, to be able to take it back.
+  const own = counts.findIndex(one => one.own);
+  if (own >= MAX_EMOJI) counts[MAX_EMOJI - 1] = counts[own]!;
+  return counts.slice(0, MAX_EMOJI);
+}

@@ -1,0 +1,42 @@
+/** Encryption to a public key: HPKE in base mode with X-Wing, HKDF-SHA256 and ChaCha20-Poly1305. */
+import { ml_kem768_x25519 } from '@noble/post-quantum/hybrid.js';
+import { AEAD_ChaCha20Poly1305, KDF_HKDF_SHA256, KEM_MLKEM768_X25519 } from '@panva/hpke-noble';
+import { CipherSuite, DecapError, OpenError } from 'hpke';
+import { concat } from '../../base/bytes';
+
+const ENCAPSULATION_BYTES = 1_120;
+/** How much longer a box is than its content. */
+export const BOX_OVERHEAD = ENCAPSULATION_BYTES + 16;
+
+export const suite = new CipherSuite(KEM_MLKEM768_X25519, KDF_HKDF_SHA256, AEAD_ChaCha20Poly1305);
+
+export interface BoxToSeal {
+  /** It must pass `isUsable`. */
+  readonly publicKey: Uint8Array;
+  readonly info: Uint8Array;
+  readonly content: Uint8Array;
+}
+
+export const publicKeyOf = (privateKey: Uint8Array): Uint8Array => ml_kem768_x25519.getPublicKey(privateKey);
+
+export async function sealBox({ publicKey, info, content }: BoxToSeal): Promise<Uint8Array> {
+  const recipient = await suite.DeserializePublicKey(publicKey);
+  const { encapsulatedSecret, ciphertext } = await suite.Seal(recipient, content, { info });
+  return concat(encapsulatedSecret, ciphertext);
+}
+
+/** Undefined if the box is for another key or another `info`, or was altered. */
+export async function openBox(
+  privateKey: Uint8Array,
+  info: Uint8Array,
+  box: Uint8Array,
+): Promise<Uint8Array | undefined> {
+  if (box.length < BOX_OVERHEAD) return undefined;
+  const own = await suite.DeserializePrivateKey(privateKey, true);
+  try {
+    return await suite.Open(own, box.subarray(0, ENCAPSULATION_BYTES), box.subarray(ENCAPSULATION_BYTES), { info });
+  } catch (e) {
+    if (e instanceof DecapError || e instanceof OpenError) return undefined;
+    throw e;
+  }
+}

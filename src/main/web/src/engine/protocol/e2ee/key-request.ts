@@ -1,0 +1,24 @@
+/** The format of a key request: a message that names the chat keys that its author lacks. It is not encrypted. */
+import { concat, hex, uint, unhex } from '../../base/bytes';
+
+/** The type of the message. */
+export const KEY_REQUEST = 18;
+export const MAX_REQUESTED_KEYS = 64;
+export const MAX_ANSWERS = 64;
+
+export interface KeyRequest {
+  /** How many people should answer; 0 withdraws the author's earlier request. */
+  readonly answers: number;
+  readonly keyIds: readonly string[];
+}
+
+export const encodeKeyRequest = ({ answers, keyIds }: KeyRequest): Uint8Array =>
+  concat(uint(answers, 1), ...keyIds.map(unhex));
+
+/** Undefined if it is malformed. */
+export function parseKeyRequest(control: Uint8Array): KeyRequest | undefined {
+  const count = (control.length - 1) / 32;
+  if (!Number.isInteger(count) || count > MAX_REQUESTED_KEYS) return undefined;
+  const keyIds = Array.from({ length: count }, (_, i) => hex(control.subarray(1 + 32 * i, 33 + 32 * i)));
+  return { answers: control[0]!, keyIds };
+}

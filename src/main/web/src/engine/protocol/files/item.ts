@@ -1,0 +1,118 @@
+/** The item by which a message names a file. Unlike the rest of this folder, the first screen needs it. */
+import { SLICE_BYTES } from '../../../file-format';
+import type { Address, Attachment, ChatId } from '../../../model';
+import { base64, concat, fromUtf8, hex, Malformed, Reader, uint, unbase64, unhex, utf8 } from '../../base/bytes';
+import { clean } from '../names';
+import { hash } from '../records';
+
+const MAX_PIECES = 8_192;
+export const MAX_FILE_BYTES = MAX_PIECES * SLICE_BYTES;
+const MAX_PREVIEW_BYTES = 32;
+const MAX_NAME_BYTES = 146;
+const MAX_OLD_FILE_BYTES = 2 * 1024 * 1024;
+
+export interface FileItem extends Attachment {
+  /** In hex, like the id. Both are empty in the outbox until the file is encrypted. */
+  readonly key: string;
+  /** The hash of the list of its pieces. */
+  readonly id: string;
+  /** An earlier version has sent it. Its `id` is the SHA-256 of its bytes, and no node serves it. */
+  readonly isOld?: true;
+}
+
+/** The chat and the author of a message with files. */
+export interface FileContext {
+  readonly chat: ChatId;
+  readonly author: Address;
+}
+
+/** What a device stores a file under. It includes the key, so it cannot be linked to a message that was erased. */
+export const heldName = ({ chat, author }: FileContext, { key, id, size }: FileItem): string =>
+  hex(hash('parley/held-file/1', unhex(key), unhex(id), uint(size, 4), unhex(chat), unhex(author)));
+
+export const attachmentOf = ({ name, size, width, height, milliseconds, preview }: Attachment): Attachment => ({
+  name,
+  size,
+  width,
+  height,
+  milliseconds,
+  preview,
+});
+
+/** Sanitizes a file name: removes path separators, reserved characters, and characters that hide or reverse text. */
+export const fileName = (name: string): string =>
+  clean(name.replace(/[/\\:*?"<>|]/g, ' ')).replace(/^[. ]+|[. ]+$/g, '');
+
+/** A long name is shortened in the middle, to keep its extension. */
+function shortened(name: string): string {
+  const all = Array.from(name);
+  const letters = all.length > 2 * MAX_NAME_BYTES ? [...all.slice(0, MAX_NAME_BYTES), ...all.slice(-11)] : all;
+  while (utf8(letters.join('')).length > MAX_NAME_BYTES) letters.splice(Math.max(0, letters.length - 12), 1);
+  return letters.join('');
+}
+
+const within = (value: number, largest: number): number => Math.max(0, Math.min(Math.round(value) || 0, largest));
+
+/** Makes a description fit into an item. */
+export const fitted = ({ name, size, width, height, milliseconds, preview }: Attachment): Attachment => ({
+  name: shortened(fileName(name)),
+  size,
+  width: within(width, 0xffff),
+  height: within(height, 0xffff),
+  milliseconds: within(milliseconds, 0xffffffff),
+  preview: unbase64(preview).length > MAX_PREVIEW_BYTES ? '' : preview,
+});
+
+export function encodeFileItem(file: FileItem): Uint8Array {
+  const { name, size, width, height, milliseconds, preview } = fitted(file);
+  const small = unbase64(preview);
+  return concat(
+    unhex(file.key),
+    unhex(file.id),
+    uint(size, 4),
+    uint(width, 2),
+    uint(height, 2),
+    uint(milliseconds, 4),
+    uint(small.length, 1),
+    small,
+    utf8(name),
+  );
+}
+
+function decoding(value: Uint8Array, read: (reader: Reader) => FileItem | undefined): FileItem | undefined {
+  try {
+    return read(new Reader(value));
+  } catch (e) {
+    if (e instanceof Malformed) return undefined;
+    throw e;
+  }
+}
+
+/** Undefined if the item is malformed. */
+export const decodeFileItem = (value: Uint8Array): FileItem | undefined =>
+  decoding(value, reader => {
+    const [key, id, size] = [hex(reader.take(32)), hex(reader.take(32)), reader.uint(4)];
+    const [width, height, milliseconds] = [reader.uint(2), reader.uint(2), reader.uint(4)];
+    const [preview, name] = [reader.take(reader.uint(1)), reader.rest()];
+    if (size === 0 || size > MAX_FILE_BYTES || preview.length > MAX_PREVIEW_BYTES || name.length > MAX_NAME_BYTES)
+      return undefined;
+    return { key, id, size, width, height, milliseconds, preview: base64(preview), name: fileName(fromUtf8(name)) };
+  });
+
+/** A file as earlier versions described it. */
+export interface OldFile extends Pick<Attachment, 'name' | 'size' | 'width' | 'height'> {
+  readonly hash: string;
+}
+
+export const oldItem = ({ hash: id, name, size, width, height }: OldFile): FileItem => ({
+  ...{ key: '', id, isOld: true },
+  ...{ name, size, width, height, milliseconds: 0, preview: '' },
+});
+
+export const decodeOldFileItem = (value: Uint8Array): FileItem | undefined =>
+  decoding(value, reader => {
+    const [, hash, size] = [reader.take(32), hex(reader.take(32)), reader.uint(4)];
+    const [high, , width, height] = [reader.uint(2), reader.take(6), reader.uint(2), reader.uint(2)];
+    if (size === 0 || size > MAX_OLD_FILE_BYTES || high > 0) return undefined;
+    return oldItem({ hash, size, width, height, name: fileName(fromUtf8(reader.rest())) });
+  });

@@ -1,0 +1,98 @@
+/** The content of a user's identity blob: a public key, a name and a picture. */
+import { concat, equal, fromUtf8, Malformed, Reader, uint, utf8 } from '../base/bytes';
+import { isUsable } from './e2ee/keys';
+import { isName } from './names';
+
+const PREFIX = Uint8Array.of(0xe2, 0xe1);
+const FORM = 3;
+/** What the forms 1 and 2 have before their items. Their number is also the size of an item's length. */
+const EARLIER_HEAD_BYTES = 36;
+const NAME = 1;
+const PICTURE = 2;
+const PUBLIC_KEY = 128;
+export const MAX_NAME_BYTES = 64;
+
+interface Item {
+  readonly type: number;
+  readonly value: Uint8Array;
+}
+
+export interface Identity {
+  /** Absent if the user has none, or HPKE would refuse it. */
+  readonly key?: Uint8Array | undefined;
+  /** All other items. */
+  readonly items: readonly Item[];
+  /** An earlier version has published it. Only its name and picture count. */
+  readonly isOutdated?: boolean | undefined;
+}
+
+export const NO_IDENTITY: Identity = { items: [] };
+
+/** Parses a blob; undefined if it has another format. An incomplete item at its end is ignored. */
+export function parseIdentity(blob: Uint8Array): Identity | undefined {
+  const form = equal(blob.subarray(0, 2), PREFIX) ? blob[2] : undefined;
+  if (form === FORM) {
+    const items = itemsIn(blob.subarray(3), 2);
+    const key = items.find(({ type }) => type === PUBLIC_KEY)?.value;
+    return { key: key && isUsable(key) ? key : undefined, items: items.filter(({ type }) => type !== PUBLIC_KEY) };
+  }
+  if ((form !== 1 && form !== 2) || blob.length < 3 + EARLIER_HEAD_BYTES) return undefined;
+  const items = itemsIn(blob.subarray(3 + EARLIER_HEAD_BYTES), form);
+  return { items: items.filter(({ type }) => type < PUBLIC_KEY), isOutdated: true };
+}
+
+function itemsIn(bytes: Uint8Array, lengthBytes: number): Item[] {
+  const reader = new Reader(bytes);
+  const items: Item[] = [];
+  while (reader.left > lengthBytes) {
+    const type = reader.uint(1);
+    const length = reader.uint(lengthBytes);
+    if (length > reader.left) break;
+    items.push({ type, value: reader.take(length) });
+  }
+  return items;
+}
+
+export function encodeIdentity({ key, items }: Identity): Uint8Array {
+  const all = key ? [...items, { type: PUBLIC_KEY, value: key }] : items;
+  return concat(
+    PREFIX,
+    uint(FORM, 1),
+    ...all.flatMap(({ type, value }) => [uint(type, 1), uint(value.length, 2), value]),
+  );
+}
+
+/** The key to encrypt to; undefined if this user accepts no encrypted messages. */
+export const keyOf = (identity: Identity | undefined): Uint8Array | undefined => identity?.key;
+
+/** The user's name; empty if it is missing or invalid. */
+export function nameOf(identity: Identity | undefined): string {
+  const value = identity?.items.find(item => item.type === NAME)?.value;
+  if (!value || value.length > MAX_NAME_BYTES) return '';
+  try {
+    const name = fromUtf8(value);
+    return isName(name) ? name : '';
+  } catch (e) {
+    if (!(e instanceof Malformed)) throw e;
+    return '';
+  }
+}
+
+/** The same identity with another name, or without one. */
+export function withName(identity: Identity, name: string): Identity {
+  const value = utf8(name);
+  if (value.length > MAX_NAME_BYTES || (name && !isName(name))) throw new Malformed('not a name');
+  return withItem(identity, NAME, value);
+}
+
+/** The bytes of the user's picture, which are not checked yet. */
+export const pictureOf = (identity: Identity | undefined): Uint8Array | undefined =>
+  identity?.items.find(item => item.type === PICTURE)?.value;
+
+/** The same identity with another picture; without one if it is empty. */
+export const withPicture = (identity: Identity, picture: Uint8Array): Identity => withItem(identity, PICTURE, picture);
+
+function withItem(identity: Identity, type: number, value: Uint8Array): Identity {
+  const others = identity.items.filter(item => item.type !== type);
+  return { ...identity, items: value.length > 0 ? [...others, { type, value }] : others };
+}

@@ -1,0 +1,105 @@
+/** Sanitizes names and titles, and detects lookalikes. */
+import type { Address } from '../../model';
+
+/**
+ * Control characters, invisible ones, and those that reverse text; the joiners U+200C and U+200D are part of some
+ * scripts.
+ */
+const HIDDEN = /[\p{Cc}\p{Cs}\p{Co}\p{Zl}\p{Zp}]|(?![\u200c\u200d])\p{Cf}/gu;
+
+/** The Hangul fillers and the blank Braille pattern: they look like spaces, but Unicode does not count them as such. */
+const BLANK = /[\u115f\u1160\u2800\u3164\uffa0]/g;
+
+/** Makes untrusted text a single line, without characters that could hide or reverse the text around it. */
+export const clean = (text: string): string =>
+  text.replace(HIDDEN, ' ').replace(BLANK, ' ').replace(/\s+/gu, ' ').trim();
+
+/** Whether a name is valid: not empty, trimmed, and without hidden characters. */
+export const isName = (text: string): boolean => text !== '' && text === text.trim() && !text.match(HIDDEN);
+
+/** Letters of other alphabets that look like Latin ones, in lower case. */
+const TWINS = new Map(
+  [
+    'aаαɑ',
+    'bьЬ',
+    'cсϲ',
+    'dԁ',
+    'eеєҽ',
+    'gɡ',
+    'hһн',
+    'iіιıӏl1|',
+    'jјϳ',
+    'kкκ',
+    'mм',
+    'nոп',
+    'oоοօ0ᴏ',
+    'pрρ',
+    'qԛ',
+    'rг',
+    'sѕ',
+    'tтτ',
+    'uυսᴜ',
+    'vνѵ',
+    'wԝω',
+    'xхχ',
+    'yуγүʏ',
+    'zᴢ',
+  ].flatMap(([latin, ...others]) => others.map((other): [string, string] => [other, latin!])),
+);
+
+/** The skeleton of a name: names that look alike have the same one. */
+export function skeleton(name: string): string {
+  const letters = name
+    .normalize('NFKD')
+    .replace(BLANK, '')
+    .replace(/[\p{M}\p{Cf}\p{Default_Ignorable_Code_Point}\s]/gu, '')
+    // A dot after a name is easy to miss.
+    .replace(/(.)[\p{P}\p{Sk}]+$/u, '$1')
+    // The Greek capital looks like a Y, but its small letter like a u.
+    .replace(/Υ/g, 'Y')
+    .toLowerCase();
+  return Array.from(letters, letter => TWINS.get(letter) ?? letter)
+    .join('')
+    .replace(/rn/g, 'm')
+    .replace(/vv/g, 'w');
+}
+
+/** What the page shows in place of a name, in each of its languages. */
+const RESERVED = [
+  'You',
+  'Du',
+  'Unknown person',
+  'Unbekannte Person',
+  'Blocked person',
+  'Blockierte Person',
+  'Note to self',
+  'Notiz an mich',
+].map(skeleton);
+/** These match skeletons, in which 0 is o and 1 is i. */
+const ADDRESS = /^ox[a-foi\d]{6}|\.\.[a-foi\d]{4}/;
+const TAG = /[#♯⌗][oi\p{Nd}]{4,}[^a-z]*$/u;
+/** The mark after the user's own name, in each language. */
+const OWN_MARK = /\p{Ps}(you|du)(\p{Pe}|$)/u;
+
+/**
+ * Whether a name is invisible, or could be taken for something that the page says itself: a reserved name, also before
+ * a colon, a part of a shortened address, a tag, or the mark "(you)".
+ * @param letters the name's skeleton, if the caller has it already
+ */
+export function isMisleading(name: string, letters = skeleton(name)): boolean {
+  if (letters === '' || RESERVED.includes(letters.replace(/:.*|[^a-z\d]/g, ''))) return true;
+  return [ADDRESS, TAG, OWN_MARK].some(pattern => pattern.test(letters));
+}
+
+const SHORTEST_TAG = 4;
+
+/** The last digits of an address as a decimal number. */
+const tagOf = (address: Address, digits: number): string =>
+  BigInt(address).toString().padStart(digits, '0').slice(-digits);
+
+/** Gives different addresses tags with as many digits as it takes to tell them apart: an impostor can choose a few. */
+export function distinctTags(addresses: readonly Address[]): [Address, string][] {
+  let digits = SHORTEST_TAG;
+  while (new Set(addresses.map(address => tagOf(address, digits))).size < new Set(addresses).size) digits++;
+  return addresses.map(address => [address, tagOf(address, digits)]);
+}

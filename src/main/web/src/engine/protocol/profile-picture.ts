@@ -1,0 +1,35 @@
+/** The pictures of people and groups, between the bytes that are signed and the URLs that the page shows. */
+import { type Content, Refusal } from '../../model';
+import { MAX_PROFILE_BYTES, profilePictureIn } from '../../picture';
+import { base64, equal } from '../base/bytes';
+import type { Op } from './group';
+import { readTerms, Term } from './terms';
+
+/** A `data:` URL; undefined if there is no picture, or it must not be given to a decoder. */
+export function pictureUrl(bytes: Uint8Array | undefined): string | undefined {
+  const picture = bytes && profilePictureIn(bytes);
+  return picture && `data:${picture.type};base64,${base64(bytes)}`;
+}
+
+/** Refuses to publish a picture that others would not show. */
+export function requireFitting(bytes: Uint8Array | undefined): void {
+  if (!bytes || profilePictureIn(bytes)) return;
+  const isLarge = bytes.length > MAX_PROFILE_BYTES;
+  throw new Refusal(isLarge ? { code: 'file_too_large', limit: MAX_PROFILE_BYTES } : { code: 'file_unreadable' });
+}
+
+export const pictureOfOp = ({ terms }: Op): Uint8Array => readTerms(terms).get(Term.picture) ?? new Uint8Array();
+
+/**
+ * The lines for the ops that change a group's picture and keep its title, by their ids.
+ * @param titles the ops that count and have a title, oldest first
+ */
+export function pictureChanges(titles: readonly Op[]): Map<string, Content> {
+  const pictures = titles.map(pictureOfOp);
+  const lines = new Map<string, Content>();
+  titles.forEach(({ op_id, title }, i) => {
+    if (i > 0 && title === titles[i - 1]!.title && !equal(pictures[i]!, pictures[i - 1]!))
+      lines.set(op_id, { type: 'picture', removed: pictures[i]!.length === 0 });
+  });
+  return lines;
+}

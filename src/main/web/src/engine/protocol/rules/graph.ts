@@ -1,0 +1,100 @@
+/** The ops of a group as a graph: which op is older, and which is after which. */
+import { append } from '../../base/lists';
+import type { Op } from '../group';
+
+/** The most checks of ancestry for one group. Only a crafted history needs more than a few for each op. */
+const MAX_CHECKS = 5_000_000;
+
+export class TooComplex extends Error {}
+
+export const later = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+
+/** A bit set of op indexes. */
+class Bits {
+  private readonly words: Uint32Array;
+
+  constructor(size: number) {
+    this.words = new Uint32Array(Math.ceil(size / 32));
+  }
+
+  add(place: number): void {
+    this.words[place >>> 5]! |= 1 << (place & 31);
+  }
+
+  has(place: number): boolean {
+    return (((this.words[place >>> 5] ?? 0) >>> (place & 31)) & 1) === 1;
+  }
+
+  addAll({ words }: Bits): void {
+    for (let i = 0; i < words.length; i++) this.words[i]! |= words[i]!;
+  }
+}
+
+/** The ops whose ancestors are all present. Each has an index: the lower it is, the older the op. 0 is the create. */
+export class Graph {
+  readonly ops: readonly Op[];
+  readonly indexOf = new Map<string, number>();
+  /** When each op takes effect. */
+  readonly times: bigint[] = [];
+  private readonly pasts: Bits[] = [];
+  private checks = 0;
+
+  constructor(all: readonly Op[]) {
+    this.ops = byAge(all);
+    this.ops.forEach((op, i) => {
+      const past = new Bits(i);
+      if (i > 0) past.add(0);
+      let time = BigInt(op.hlc);
+      for (const named of this.named(op)) {
+        past.add(named);
+        past.addAll(this.pasts[named]!);
+        time = later(time, this.times[named]!);
+      }
+      this.indexOf.set(op.op_id, i);
+      this.pasts.push(past);
+      this.times.push(time);
+    });
+  }
+
+  /** The ops of the graph that an op names. */
+  named({ prev = [] }: Op): number[] {
+    return prev.flatMap(id => this.indexOf.get(id) ?? []);
+  }
+
+  /** Whether an op has another one as an ancestor. Throws {@link TooComplex} when it is called too often. */
+  isAfter(op: number, ancestor: number): boolean {
+    this.countCheck();
+    return this.pasts[op]!.has(ancestor);
+  }
+
+  countCheck(): void {
+    if (++this.checks > MAX_CHECKS) throw new TooComplex();
+  }
+
+  /** The ancestors of all these ops. */
+  pastOf(ops: readonly number[]): Bits {
+    const past = new Bits(this.ops.length);
+    ops.forEach(i => past.addAll(this.pasts[i]!));
+    return past;
+  }
+}
+
+/** Sorts the ops whose ancestors are all present by depth, then by id. */
+function byAge(ops: readonly Op[]): Op[] {
+  const waiting = new Map<string, Op[]>();
+  for (const op of ops) {
+    for (const id of op.prev ?? []) append(waiting, id, op);
+  }
+  const missing = new Map(ops.map(op => [op.op_id, op.prev?.length ?? 0]));
+  const complete = ops.filter(({ op }) => op === 'create');
+  const depths = new Map<string, number>();
+  for (const { op_id: id, prev = [] } of complete) {
+    depths.set(id, Math.max(0, ...prev.map(named => depths.get(named)! + 1)));
+    for (const next of waiting.get(id) ?? []) {
+      const left = missing.get(next.op_id)! - 1;
+      missing.set(next.op_id, left);
+      if (left === 0) complete.push(next);
+    }
+  }
+  return complete.sort((a, b) => depths.get(a.op_id)! - depths.get(b.op_id)! || (a.op_id < b.op_id ? -1 : 1));
+}

@@ -1,0 +1,222 @@
+/**
+ * Which keys are out of a private network, who has let them in, and which key follows which. A pure function of the
+ * roster's signed ops.
+ */
+import type { Address, ChatId, Time } from '../../../model';
+import { hex } from '../../base/bytes';
+import { append } from '../../base/lists';
+import type { Succession } from '../../store/documents';
+import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
+import { isLimited, timeOf } from '../records';
+import { isSignedBy } from '../signing';
+import { readTerms, Term } from '../terms';
+
+const SIGNATURE_BYTES = 65;
+
+/** What a new key signs to agree that it follows an old one. */
+export const consentText = (network: ChatId, old: Address, next: Address): string =>
+  `parley/successor/1 ${network} ${old} ${next}`;
+
+function addressIn({ terms }: Op, type: number): Address | undefined {
+  const value = readTerms(terms).get(type);
+  return value?.length === 20 ? `0x${hex(value)}` : undefined;
+}
+
+/** The key that a leave names as its successor. */
+export const successorIn = (op: Op): Address | undefined =>
+  op.op === 'remove' && op.author === op.target && !isLimited(op.role) ? addressIn(op, Term.successor) : undefined;
+
+export class KeyChanges {
+  /** The leaves with a successor, by author. */
+  private readonly leaves = new Map<Address, Op[]>();
+  /** The invitations that count and replace a key, oldest first. Those of admins have no `byLink`. */
+  private readonly invitations = new Map<Address, Grant[]>();
+  /** The joins that count, by the add of their invitation. */
+  private readonly joins = new Map<string, Grant[]>();
+  /** The invitations that count and have the term `admin`. */
+  private readonly forAdmins: Grant[] = [];
+  private readonly consents = new Map<Op, boolean>();
+
+  constructor(
+    private readonly network: ChatId,
+    private readonly state: GroupState,
+    private readonly ops: readonly Op[],
+  ) {
+    const byId = new Map(ops.map(op => [op.op_id, op]));
+    for (const op of ops) if (successorIn(op)) append(this.leaves, op.author, op);
+    for (const grant of state.grants) {
+      const op = byId.get(grant.add)!;
+      if (grant.role === 'invitation' && readTerms(op.terms).get(Term.admin)?.length === 0) this.forAdmins.push(grant);
+      const old = grant.role === 'invitation' && addressIn(op, Term.replaces);
+      if (old) append(this.invitations, old, grant);
+      if (grant.role === 'member' && grant.byLink) append(this.joins, op.prev![0]!, grant);
+    }
+  }
+
+  /** The keys that have named a successor, or that an invitation replaces. */
+  get claimed(): Address[] {
+    return [...new Set([...this.leaves.keys(), ...this.invitations.keys()])];
+  }
+
+  /** The ops that have first taken back a person's add, or retired a key. */
+  get removals(): Op[] {
+    const retirementOf = (key: Address): Op =>
+      this.leaves
+        .get(key)
+        ?.slice()
+        .sort((a, b) => a.ts - b.ts || (a.op_id < b.op_id ? -1 : 1))[0] ??
+      this.ops.find(({ op_id }) => op_id === this.byAdmins(key)[0]!.add)!;
+    const ends = this.state.memberships.flatMap(({ endedBy }) => endedBy ?? []);
+    return [...ends, ...this.claimed.filter(key => this.isRetired(key)).map(retirementOf)];
+  }
+
+  /** Whether an op is here with all that came before it. */
+  has(op: string): boolean {
+    return this.state.complete.has(op);
+  }
+
+  private byAdmins(key: Address): Grant[] {
+    return this.invitations.get(key)?.filter(({ byLink }) => !byLink) ?? [];
+  }
+
+  isRetired(key: Address): boolean {
+    if (this.leaves.has(key)) return true;
+    const held = membershipsOf(this.state, key).filter(({ until }) => until === undefined);
+    return this.byAdmins(key).length > 0 && held.every(({ byLink }) => byLink);
+  }
+
+  /** Whether a key has left or was removed. Only an admin's own add brings it back: a hostile node can sign a link. */
+  isRemoved(key: Address): boolean {
+    const adds = membershipsOf(this.state, key);
+    const open = adds.filter(({ until }) => until === undefined);
+    return open.length < adds.length && open.every(({ byLink }) => byLink);
+  }
+
+  /** The removed keys whose owners have no other, the latest to join first. */
+  get removed(): Address[] {
+    return [...this.state.byUser.keys()].filter(key => this.isRemoved(key) && !this.isRetired(key)).reverse();
+  }
+
+  /** A key that was never added is not out: a node could simply withhold its join. */
+  isOut(key: Address): boolean {
+    return this.isRetired(key) || this.isRemoved(key);
+  }
+
+  isMember(key: Address): boolean {
+    return this.state.byUser.has(key) && !this.isOut(key);
+  }
+
+  wasAdmin(key: Address): boolean {
+    return membershipsOf(this.state, key).some(({ role }) => role === 'admin');
+  }
+
+  /** Whether the last role that admins gave a key is that of an admin. Dates could be forged. */
+  endedAsAdmin(key: Address): boolean {
+    return membershipsOf(this.state, key).findLast(({ byLink }) => !byLink)?.role === 'admin';
+  }
+
+  /** The newcomers whom an admin's links have promised the role of an admin. A link that has signed twice makes none. */
+  promisedBy(admin: Address): Address[] {
+    return this.forAdmins.flatMap(({ add, signer, user: link }) => {
+      const [join] = this.joins.get(add) ?? [];
+      if (signer !== admin || !join || this.ops.filter(({ author }) => author === link).length > 1) return [];
+      return this.isMember(join.user) && membershipsOf(this.state, join.user).length === 1 ? join.user : [];
+    });
+  }
+
+  /** The links by which a person or a node has joined. */
+  linksUsedBy(key: Address): Address[] {
+    return this.state.grants.flatMap(({ user, byLink, signer }) => (user === key && byLink ? signer : []));
+  }
+
+  /** Whom a key has let in, by its own adds or by its links, and the keys that have followed those. */
+  letInBy(key: Address): Address[] {
+    return this.state.grants
+      .filter(({ signer, addedBy }) => signer === key || addedBy === key)
+      .flatMap(grant => (grant.role === 'invitation' ? (this.joins.get(grant.add) ?? []) : grant))
+      .filter(({ user, role, from }) => !isLimited(role) && !roleOf(this.state, user, from - 1n))
+      .flatMap(({ user }) => [user, ...this.followersOf(user)]);
+  }
+
+  /**
+   * The other nodes that are in only by a link that this node came by. It keeps that link's key and can sign any join
+   * with it, also that of an honest node, which therefore stays.
+   */
+  nodesWith(node: Address): Address[] {
+    const links = this.linksUsedBy(node);
+    const open = this.state.grants.filter(({ role, until }) => role === 'node' && until === undefined);
+    const staying = new Set(open.filter(add => !(add.byLink && links.includes(add.signer))).map(({ user }) => user));
+    return [...new Set(open.map(({ user }) => user))].filter(one => one !== node && !staying.has(one));
+  }
+
+  private hasConsent(leave: Op): boolean {
+    if (!this.consents.has(leave)) {
+      const [next, consent] = [successorIn(leave)!, readTerms(leave.terms).get(Term.consent)];
+      const text = consentText(this.network, leave.author, next);
+      const isSigned =
+        consent?.length === SIGNATURE_BYTES && isSignedBy(next, text, { sig: hex(consent), sig_version: 1 });
+      this.consents.set(leave, isSigned && next !== leave.author);
+    }
+    return this.consents.get(leave)!;
+  }
+
+  private named(key: Address): Address[] {
+    return [...new Set(this.leaves.get(key)?.map(leave => successorIn(leave)!))];
+  }
+
+  private consenting(key: Address): Address[] {
+    return (this.leaves.get(key) ?? []).filter(leave => this.hasConsent(leave)).map(leave => successorIn(leave)!);
+  }
+
+  /** A link's key can add anybody, so only the join of a new key says something about that key. */
+  private isFirst({ user, add }: Grant): boolean {
+    return membershipsOf(this.state, user)[0]!.add === add;
+  }
+
+  /** The key that follows a key, and the admin who says so. */
+  nextOf(key: Address): Pick<Succession, 'next' | 'confirmedBy'> {
+    if (!this.isOut(key)) return {};
+    const named = this.named(key);
+    const invitations = this.byAdmins(key);
+    if (invitations.length === 0)
+      return named.length === 1 && this.consenting(key).length > 0 ? { next: named[0] } : {};
+    const used = invitations.findLast(({ add }) => this.joins.has(add));
+    const joins = this.joins.get(used?.add ?? '') ?? [];
+    const next = joins[0]?.user;
+    if (!next || joins.some(({ user }) => user !== next)) return {};
+    return joins.some(join => this.isFirst(join)) || named.includes(next) ? { next, confirmedBy: used!.addedBy } : {};
+  }
+
+  /** The keys that have claimed a key's place, believed or not. */
+  private claimants(key: Address): Address[] {
+    const joins = (this.invitations.get(key) ?? []).flatMap(({ add }) => this.joins.get(add) ?? []);
+    return [...this.consenting(key), ...joins.filter(join => this.isFirst(join)).map(({ user }) => user)];
+  }
+
+  /** The keys that have claimed a key's place, those that have claimed theirs, and so on. */
+  followersOf(key: Address, except?: Address): Address[] {
+    // The loop also visits what it adds.
+    const all = new Set([key]);
+    for (const one of all) for (const next of this.claimants(one)) if (next !== except) all.add(next);
+    all.delete(key);
+    return [...all];
+  }
+
+  /** The key whose place a key has claimed. */
+  predecessorOf(key: Address): Address | undefined {
+    return this.claimed.find(old => this.isOut(old) && this.claimants(old).includes(key));
+  }
+
+  /** When a key went out. */
+  private timeOut(key: Address): Time {
+    const ends = membershipsOf(this.state, key).flatMap(({ until }) => until ?? []);
+    const signed = this.leaves.get(key)?.[0]?.hlc ?? this.byAdmins(key)[0]?.from ?? 0n;
+    return timeOf(String(ends.at(-1) ?? signed));
+  }
+
+  successionOf(key: Address): Succession | undefined {
+    if (!this.isRetired(key) && !(this.isOut(key) && this.byAdmins(key).length > 0)) return undefined;
+    const believed = this.nextOf(key);
+    return { ...believed, rivals: this.followersOf(key, believed.next), time: this.timeOut(key) };
+  }
+}

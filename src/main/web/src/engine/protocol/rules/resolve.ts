@@ -1,0 +1,135 @@
+/** Group membership: a pure function of the set of a group's signed ops, by the rules of the protocol. */
+import type { Address } from '../../../model';
+import { append } from '../../base/lists';
+import { groupTimer } from '../conversation/chat-timer';
+import type { Grant, GroupState, Membership, Op } from '../group';
+import { isLimited, type OpRole } from '../records';
+import { historyIn, readTerms, Term } from '../terms';
+import { countAdminOps, isAdd, type Powers } from './admins';
+import { Graph, later, TooComplex } from './graph';
+import { countLimitedOps, type Limited } from './limited';
+
+/** Resolving more ops would block the page for seconds. */
+export const MAX_OPS = 20_000;
+
+/** Resolves the ops of one group; undefined if the create op is missing, or if that would take too long. */
+export function resolve(ops: readonly Op[]): GroupState | undefined {
+  if (ops.length > MAX_OPS) return undefined;
+  const graph = new Graph(ops);
+  try {
+    return graph.ops.length > 0 ? stateOf(graph, ops) : undefined;
+  } catch (e) {
+    if (e instanceof TooComplex) return undefined;
+    throw e;
+  }
+}
+
+function stateOf(graph: Graph, all: readonly Op[]): GroupState {
+  const { ops } = graph;
+  const powers = countAdminOps(graph);
+  const limited = countLimitedOps(graph, powers);
+  const byAdmins = [...ops.keys()].filter(i => powers[i] !== undefined);
+  const counting = [...ops.keys()].filter(i => powers[i] !== undefined || limited.ops.has(i));
+  const grants = grantsOf(graph, all, counting, powers, limited);
+  const memberships = grants.filter((grant): grant is Membership => !isLimited(grant.role));
+  const byUser = new Map<Address, Membership[]>();
+  memberships.forEach(one => append(byUser, one.user, one));
+  const admins = memberships.filter(({ role, until }) => role === 'admin' && until === undefined);
+  const covered = graph.pastOf(byAdmins);
+  const titled = ops[byAdmins.findLast(i => ops[i]!.op === 'set_title') ?? 0]!;
+  return {
+    create: ops[0]!,
+    title: titled.title ?? '',
+    titled,
+    timer: groupTimer(byAdmins.map(i => ops[i]!)),
+    history: byAdmins.map(i => historyIn(ops[i]!)).findLast(isOn => isOn !== undefined) ?? false,
+    takesResponses: ops[0]!.kind === 'group' || readTerms(ops[0]!.terms).get(Term.responses)?.length === 0,
+    heads: byAdmins
+      .filter(i => !covered.has(i))
+      .map(i => ops[i]!.op_id)
+      .sort(),
+    grants,
+    memberships,
+    byUser,
+    admins: [...new Set(admins.map(({ user }) => user))],
+    hasLinks: [...limited.adds.values()].some(({ ends }) => ends.length === 0),
+    counting: new Set(counting.map(i => ops[i]!.op_id)),
+    complete: new Set(graph.indexOf.keys()),
+  };
+}
+
+/** Whether an op takes a role from its target, if its author may do that. */
+function takes(op: Op, role: OpRole): boolean {
+  if (op.op === 'remove') return isLimited(role) ? op.role === role : !isLimited(op.role);
+  return role === 'admin' && isAdd(op, 'member');
+}
+
+/** The adds that count, each with the time at which it was taken back. */
+function grantsOf(graph: Graph, all: readonly Op[], counting: number[], powers: Powers, limited: Limited): Grant[] {
+  const trunk = graph.pastOf(counting);
+  counting.forEach(i => trunk.add(i));
+  const mayTake = (op: Op): boolean => op.op === 'remove' || isAdd(op, 'member');
+
+  const removals = new Map<Address, number[]>();
+  graph.ops.forEach((op, i) => {
+    if (powers[i] !== undefined && mayTake(op)) append(removals, op.target, i);
+  });
+  // A leave names only what it names of the trunk. So it needs no other ops, and its past may be incomplete.
+  const leaves = new Map<Address, { op: Op; named: number[]; time: bigint }[]>();
+  for (const op of all.filter(op => op.author === op.target && mayTake(op))) {
+    const named = graph.named(op).filter(i => trunk.has(i));
+    append(leaves, op.target, { op, named, time: named.map(i => graph.times[i]!).reduce(later, BigInt(op.hlc)) });
+  }
+
+  return counting.flatMap(add => {
+    const { op, op_id, target, author, ...fields } = graph.ops[add]!;
+    const role = add === 0 ? 'admin' : fields.role;
+    if (add > 0 && (op !== 'add' || (isLimited(role) && !limited.adds.has(add)))) return [];
+    const ends =
+      limited.adds.get(add)?.ends ??
+      (removals.get(target) ?? []).filter(
+        i => graph.isAfter(i, add) && takes(graph.ops[i]!, role) && (role === 'member' || powers[i]! < add),
+      );
+    const left = (leaves.get(target) ?? []).filter(({ op, named }) => {
+      graph.countCheck();
+      return takes(op, role) && named.some(i => i === add || graph.isAfter(i, add));
+    });
+    const [first] = [...ends.map(i => ({ op: graph.ops[i]!, time: graph.times[i]! })), ...left].sort(
+      (a, b) => Number(a.time - b.time) || (a.op.op_id < b.op.op_id ? -1 : 1),
+    );
+    const link = limited.ops.get(add);
+    return {
+      add: op_id,
+      user: target,
+      role,
+      addedBy: link?.maker ?? author,
+      signer: author,
+      byLink: link !== undefined,
+      from: graph.times[add]!,
+      until: first?.time,
+      endedBy: first?.op,
+    };
+  });
+}
+
+/**
+ * What a device keeps of ops that are too many to resolve: those of everybody who was ever an admin, their past, and
+ * the leaves of the users whom these add. A flood of joins is dropped, but no removal is forgotten.
+ */
+export function withoutFlood(ops: readonly Op[]): Op[] {
+  const byAuthor = new Map<Address, Op[]>();
+  ops.forEach(op => append(byAuthor, op.author, op));
+  const byId = new Map(ops.map(op => [op.op_id, op]));
+  // Both sets grow while they are iterated.
+  const admins = new Set(ops.filter(({ op }) => op === 'create').map(({ author }) => author));
+  const kept = new Set<Op>();
+  for (const admin of admins) {
+    for (const op of byAuthor.get(admin) ?? []) {
+      kept.add(op);
+      if (isAdd(op, 'admin')) admins.add(op.target);
+    }
+  }
+  for (const { prev = [] } of kept) prev.flatMap(id => byId.get(id) ?? []).forEach(op => kept.add(op));
+  const added = new Set([...kept].map(({ target }) => target));
+  return ops.filter(op => kept.has(op) || (op.author === op.target && added.has(op.author)));
+}

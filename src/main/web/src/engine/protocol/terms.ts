@@ -1,0 +1,61 @@
+/** The terms of an op: items of `u8 type, u16 length, value`, ascending by type. */
+import { base64, concat, Malformed, Reader, uint, unbase64 } from '../base/bytes';
+
+export const Term = {
+  expires: 1,
+  uses: 2,
+  forNodes: 3,
+  inviter: 4,
+  replaces: 5,
+  successor: 6,
+  picture: 7,
+  timer: 8,
+  group: 9,
+  consent: 10,
+  history: 11,
+  admin: 12,
+  responses: 14,
+  messageDays: 16,
+  fileDays: 17,
+  quota: 18,
+  largestFile: 19,
+  records: 32,
+  chats: 33,
+  authors: 34,
+  strangers: 35,
+} as const;
+
+export const MAX_TERMS_BYTES = 600;
+/** The limit in a create and a set_title. */
+export const MAX_TITLE_TERMS_BYTES = 5_120;
+
+/** The values of terms in base64, by type. Throws {@link Malformed} if they are cut off or out of order. */
+export function readTerms(terms = ''): Map<number, Uint8Array> {
+  const values = new Map<number, Uint8Array>();
+  const reader = new Reader(unbase64(terms));
+  for (let last = -1; reader.left > 0;) {
+    const type = reader.uint(1);
+    if (type <= last) throw new Malformed('terms out of order');
+    values.set(type, reader.take(reader.uint(2)));
+    last = type;
+  }
+  return values;
+}
+
+/** Whether an op turns on that new members see earlier messages, if it counts; undefined if it does not say. */
+export function historyIn({ op, terms }: { readonly op: string; readonly terms?: string | undefined }) {
+  const value = op === 'create' || op === 'set_title' ? readTerms(terms).get(Term.history) : undefined;
+  return value?.length === 1 ? value[0] === 1 : undefined;
+}
+
+export type TermValues = { readonly [name in keyof typeof Term]?: Uint8Array | undefined };
+
+/** Encodes terms in base64. They replace those of `others`; one without a value is left out. */
+export function writeTerms(values: TermValues, others = ''): string {
+  const all = new Map<number, Uint8Array | undefined>(readTerms(others));
+  for (const [name, value] of Object.entries(values)) all.set(Term[name as keyof typeof Term], value);
+  const items = [...all]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([type, value]) => (value ? [uint(type, 1), uint(value.length, 2), value] : []));
+  return base64(concat(...items));
+}

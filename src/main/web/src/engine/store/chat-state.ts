@@ -1,0 +1,83 @@
+/** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
+import type { Address, Time } from '../../model';
+import { TEXT, TIMER } from '../protocol/content';
+import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
+import type { Chat, Deleted, Message, Outgoing } from './documents';
+
+type Stamped = Pick<Message, 'author' | 'hlc'>;
+
+/** A message with a stamp from this period may still be on its way. */
+export const IN_TRANSIT_MS = 60_000;
+
+/** The type of a message that says that a group continues as another one. */
+export const MOVED = 10;
+
+const SHOWN: readonly number[] = [TEXT, MOVED, TIMER];
+
+/** Whether a message is displayed. Of the undecrypted ones, only texts are. */
+export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
+  closed ? type === TEXT : SHOWN.includes(type) && !erased?.hasDisappeared;
+
+const stampOf = ({ hlc, author }: Stamped): string => `${hlc} ${author}`;
+const stampSets = new WeakMap<Deleted, ReadonlySet<string>>();
+
+export function isDeleted({ deleted }: Pick<Chat, 'deleted'>, message: Stamped): boolean {
+  if (!deleted) return false;
+  if (!stampSets.has(deleted)) stampSets.set(deleted, new Set(deleted.also));
+  return compareHlc(message.hlc, deleted.upTo) <= 0 || stampSets.get(deleted)!.has(stampOf(message));
+}
+
+/**
+ * Describes all messages of a chat as deleted. The newest stamp is not a safe limit: a sender could set it in the
+ * future, and so hide what others write next. So the limit is never in the future, and ends at the first message of the
+ * last minute. The messages after it are named one by one.
+ * @param newest the messages on this device since `IN_TRANSIT_MS` before `now`, and the one before them
+ */
+export function deleteAll(chat: Chat, newest: readonly Stamped[], now: Time): Deleted {
+  const known = [...newest, ...(chat.last ? [chat.last] : [])].sort((a, b) => compareHlc(a.hlc, b.hlc));
+  const isPast = (hlc: string): boolean => compareHlc(hlc, hlcAt(now + 1)) < 0;
+  const past = known.map(({ hlc }) => hlc).filter(isPast);
+  const settled = hlcAt(now - IN_TRANSIT_MS);
+  const limit = past.find(hlc => compareHlc(hlc, settled) > 0) ?? past.at(-1) ?? (known.length > 0 ? settled : '0');
+  const { joined = '0', deleted } = chat;
+  const upTo = [limit, deleted?.upTo ?? '0', isPast(joined) ? joined : '0'].reduce(laterHlc);
+  const also = [...new Set([...(deleted?.also ?? []), ...known.map(stampOf)])];
+  return { upTo, also: also.filter(stamp => compareHlc(stamp.split(' ')[0]!, upTo) > 0), time: now };
+}
+
+/** Whether a message in the outbox belongs to a deletion that can still be undone. */
+export const isHeld = (chat: Chat | undefined, { id }: Outgoing): boolean =>
+  chat?.deleting?.outgoing.includes(id) === true;
+
+export const isBeforeJoining = ({ joined = '0' }: Chat, { hlc }: Pick<Message, 'hlc'>): boolean =>
+  compareHlc(hlc, joined) < 0;
+
+/** Whether a message, an op or a read position of the user with this hlc accepts a chat. */
+export const accepts = ({ rejoined = '0' }: Chat, hlc: string): boolean => compareHlc(hlc, rejoined) >= 0;
+
+/** Whether a message cannot be decrypted because it was written for the members before the user joined. */
+export const isClosedToNewcomer = (chat: Chat, message: Pick<Message, 'hlc' | 'closed'>): boolean =>
+  message.closed !== undefined && isBeforeJoining(chat, message);
+
+/** The hlc after which messages can be unread. */
+export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =>
+  [position, joined, deleted?.upTo ?? '0'].reduce(laterHlc);
+
+export const isUnread = (chat: Chat, message: Stamped & Pick<Message, 'type'>, self: Address): boolean =>
+  message.author !== self &&
+  message.type === 0 &&
+  compareHlc(message.hlc, unreadAfter(chat)) > 0 &&
+  !isDeleted(chat, message);
+
+export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
+
+/**
+ * A new message brings a chat back to the list: after a deletion, and from the archive unless it is muted.
+ * @param fetched the hlc of a message that may be new only to this device
+ */
+export const backInList = (chat: Chat, now: Time, fetched?: string): Chat => ({
+  ...chat,
+  unlisted: false,
+  archived:
+    chat.archived && (mutedUntil(chat) > now || (!!fetched && compareHlc(fetched, chat.archivedUpTo ?? '0') <= 0)),
+});

@@ -1,0 +1,43 @@
+/** The periods of which this device has all messages. What lies between them had expired before it could be fetched. */
+import type { Period, Time } from '../../model';
+import type { Coverage } from './documents';
+import type { Store } from './store';
+
+const CURRENT = 'current';
+export const MAX_PERIODS = 64;
+
+/** Oldest first. An archive or a transfer of the history carries them to another device. It is reactive. */
+export const coveredPeriods = ({ tables }: Store): readonly Period[] => tables.coverage.get(CURRENT)?.periods ?? [];
+
+/** The periods in which messages may be missing, oldest first. It is reactive. */
+export function missingPeriods(store: Store): Period[] {
+  const covered = coveredPeriods(store);
+  return covered.slice(1).map(({ from }, i) => ({ from: covered[i]!.to, to: from }));
+}
+
+/** Adds periods of which this device now has all messages. */
+export function withCovered(old: Coverage | undefined, periods: readonly Period[], now: Time): Coverage {
+  const past = periods.map(({ from, to }) => ({ from, to: Math.min(to, now) })).filter(({ from, to }) => from < to);
+  const joined: Period[] = [];
+  for (const period of [...(old?.periods ?? []), ...past].sort((a, b) => a.from - b.from)) {
+    const last = joined.at(-1);
+    if (!last || last.to < period.from) joined.push(period);
+    else joined[joined.length - 1] = { from: last.from, to: Math.max(last.to, period.to) };
+  }
+  return { ...old, periods: joined.slice(-MAX_PERIODS) };
+}
+
+export async function addCovered({ env, tables }: Store, periods: readonly Period[]): Promise<void> {
+  await tables.coverage.change(CURRENT, old => withCovered(old, periods, env.now()));
+}
+
+/** The newest missing period, until the user has dismissed it. It is reactive. */
+export function untoldPeriod(store: Store): Period | undefined {
+  const newest = missingPeriods(store).at(-1);
+  return newest && newest.to > (store.tables.coverage.get(CURRENT)?.told ?? 0) ? newest : undefined;
+}
+
+export async function dismissMissing(store: Store): Promise<void> {
+  const told = untoldPeriod(store)?.to;
+  if (told) await store.tables.coverage.change(CURRENT, old => old && { ...old, told });
+}

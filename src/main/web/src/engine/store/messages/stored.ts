@@ -1,0 +1,140 @@
+/** Connects stored messages to the rules of a conversation. Everything here is pure. */
+import { kindOf } from '../../../file-format';
+import type { Address, MessageId, Time } from '../../../model';
+import { type Content, contentIn, DELETE, EDIT, type Text, TEXT, TIMER } from '../../protocol/content';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import { plain } from '../../protocol/conversation/markdown';
+import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
+import { bySignedTime, compareIds, type Erased, type Posted } from '../../protocol/conversation/posted';
+import { attachmentOf, type FileItem } from '../../protocol/files/item';
+import { clean } from '../../protocol/names';
+import { compareHlc } from '../../protocol/records';
+import type { Change, Message, Preview } from '../documents';
+
+const PREVIEW_CHARS = 140;
+/** Larger pictures and voice messages are fetched only when the user opens them. */
+const MAX_UNASKED_BYTES = 16 * 1024 * 1024;
+/** Stands for a mention in a preview, since the reader's name for the person can change. */
+export const MENTION_MARK = '\ufffc';
+
+/** The beginning of a text in one line, without markers. */
+function lineOf(content: Pick<Text, 'text' | 'markdown' | 'mentions'>): { text: string; mentioned: Address[] } {
+  const all: Address[] = [];
+  const whole = plain({ ...content, text: content.text.replaceAll(MENTION_MARK, '\ufffd') }, ({ user }) => {
+    all.push(user);
+    return MENTION_MARK;
+  });
+  const text = clean(whole.slice(0, 4 * PREVIEW_CHARS)).slice(0, PREVIEW_CHARS);
+  return { text, mentioned: all.slice(0, text.split(MENTION_MARK).length - 1) };
+}
+
+/** The stable id of a message on this device, which does not change when it is sent. */
+export const idOf = ({ id, local }: Message): string => local ?? id;
+
+export const isFetchedUnasked = (file: FileItem): boolean =>
+  !file.isOld && file.size <= MAX_UNASKED_BYTES && ['picture', 'voice'].includes(kindOf(file));
+
+export const postedOf = (message: Message): Posted => ({
+  ...message,
+  content: message.closed || message.erased ? undefined : contentIn(message),
+});
+
+/** @param pending the user's changes that are still in the outbox */
+export const viewOf = (message: Message, facts: ChatFacts, now: Time, pending: readonly Posted[] = []): MessageView =>
+  messageView(postedOf(message), [...(message.changes ?? []), ...pending], facts, now);
+
+/** A change as it is stored with one of its targets. */
+export const changeOf = (
+  { id, author, ts, hlc, type, encrypted, isErasure }: Message,
+  content: Content,
+  target: MessageId,
+  receivedAt: Time,
+): Change => ({
+  id,
+  author,
+  ts,
+  hlc,
+  type,
+  encrypted,
+  ...(isErasure && { isErasure }),
+  content: content.type === DELETE ? { type: DELETE, targets: [target] } : content,
+  receivedAt,
+});
+
+/** Changes with the same key replace each other. One that may not count must not replace one that does. */
+const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change): string =>
+  [author, type, encrypted, isErasure, content.type === EDIT && content.text === ''].join();
+
+/** Whether an admin's delete counts depends on its stamp: if an earlier one does, the latest does too. */
+const replaces = (one: Change, other: Change): boolean =>
+  (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
+
+/** Keeps what can still count, so that a flood takes no more room than one change. Returns `known` if nothing is new. */
+export function mergeChanges(known: readonly Change[], news: readonly Change[]): readonly Change[] {
+  if (news.length === 0) return known;
+  const latest = new Map(known.map(change => [keyOf(change), change]));
+  let hasChanged = false;
+  for (const change of news) {
+    const other = latest.get(keyOf(change));
+    if (other && !replaces(change, other)) continue;
+    latest.set(keyOf(change), change);
+    hasChanged = true;
+  }
+  return hasChanged ? [...latest.values()] : known;
+}
+
+/** What stays of an erased message. */
+export const remainsOf = ({ id, author, ts, hlc, encrypted, local }: Message, erased: Erased): Message => ({
+  id,
+  author,
+  ts,
+  hlc,
+  type: TEXT,
+  text: '',
+  control: '',
+  encrypted,
+  ...(local && { local }),
+  erased,
+});
+
+export const firstReceived = (changes: readonly Change[]): Time =>
+  changes.reduce((first, { receivedAt }) => Math.min(first, receivedAt), Infinity);
+
+/**
+ * When to look at a message again. A delete that has not erased it may count once more of the group's ops are known.
+ * @param retryAt for a delete whose time has passed
+ */
+export function dueOf(message: Message, view: MessageView, now: Time, retryAt: Time): Time | undefined {
+  if (view.state === 'disappeared') return undefined;
+  const final = firstReceived(message.changes?.filter(({ type }) => type === DELETE) ?? []) + ADMIN_DELAY_MS;
+  const due = Math.min(view.eraseAt ?? Infinity, final > now ? final : retryAt);
+  return due === Infinity ? undefined : due;
+}
+
+/** The text that a view shows; undefined if it shows none. */
+export const textIn = ({ content }: MessageView): string | undefined =>
+  content?.type === TEXT ? content.text : undefined;
+
+export function previewOf(message: Message, view: MessageView): Preview {
+  const { id, local, author, hlc, type, closed, encrypted, shared, changes } = message;
+  const { state, content, admin, disappearsAt } = view;
+  const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
+  const { files } = content?.type === TEXT ? content : {};
+  return {
+    id,
+    ...(local && { local }),
+    author,
+    hlc,
+    type,
+    text,
+    encrypted,
+    ...(shared && { shared }),
+    ...(files && { files: files.map(attachmentOf) }),
+    ...(mentioned.length > 0 && { mentioned }),
+    ...(content?.type === TIMER && { seconds: content.seconds }),
+    ...(disappearsAt && { disappears: disappearsAt }),
+    ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),
+    ...(changes?.some(({ type }) => type === DELETE) && { hasDeletes: true }),
+    ...(closed && { closed }),
+  };
+}

@@ -1,0 +1,50 @@
+/** Runs a job for single chats. Runs for one chat never overlap, and a failure in one chat holds up no other. */
+import type { ChatId } from '../../model';
+import type { Cancel } from '../base/environment';
+import { isTemporary } from './node/problems';
+import type { Session } from './session';
+
+const RETRY_MS = 15_000;
+
+export class ChatJobs {
+  /** For each running job, whether it must run again. */
+  private readonly running = new Map<ChatId, boolean>();
+  private readonly timers = new Map<ChatId, Cancel>();
+
+  /** @param job may return the milliseconds after which it wants to run again */
+  constructor(
+    private readonly session: Session,
+    private readonly end: AbortSignal,
+    private readonly job: (chat: ChatId) => Promise<number | undefined>,
+  ) {
+    end.addEventListener('abort', () => this.timers.forEach(cancel => cancel()));
+  }
+
+  run(chat: ChatId): void {
+    if (this.end.aborted) return;
+    const isRunning = this.running.has(chat);
+    this.running.set(chat, isRunning);
+    if (!isRunning) this.session.background(this.runOnce(chat));
+  }
+
+  private async runOnce(chat: ChatId): Promise<void> {
+    this.timers.get(chat)?.();
+    let pause: number | undefined;
+    try {
+      // An effect may have asked for this run, and must not depend on what the job reads.
+      pause = await Promise.resolve(chat).then(this.job);
+    } catch (e) {
+      if (isTemporary(e)) pause = RETRY_MS;
+      throw e;
+    } finally {
+      const isDueAgain = this.running.get(chat);
+      this.running.delete(chat);
+      if (isDueAgain) this.run(chat);
+      else if (pause !== undefined && !this.end.aborted)
+        this.timers.set(
+          chat,
+          this.session.env.after(pause, () => this.run(chat)),
+        );
+    }
+  }
+}

@@ -1,0 +1,98 @@
+/** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
+import { type Address, Refusal } from '../../../model';
+import { type GroupState, membersOf } from '../../protocol/group';
+import type { Groups } from '../groups';
+import { keyOf } from '../../protocol/identity';
+import { ApiError } from '../node/api';
+import { identityOf, type People } from '../people';
+import { identityDigest } from '../../protocol/records';
+import type { Session } from '../session';
+import type { ChatAddress, Conditions } from '../../store/documents';
+import type { KeyChanges } from '../../protocol/rules/key-changes';
+import type { RosterWatch } from '../../features/succession/watch';
+import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
+
+/** How often a node may refuse one message with `moved_on` before the sender pauses. */
+export const MAX_REFUSALS = 5;
+
+/** An audience, and the conditions under which a node agrees that it is the present one. */
+export interface Snapshot extends Audience {
+  readonly conditions: Conditions;
+  /** Of a group, in seconds. */
+  readonly timer?: number;
+}
+
+/** Whether the node has refused a message because one of its conditions has failed. */
+export const isMovedOn = (e: unknown): e is ApiError => e instanceof ApiError && e.code === 'moved_on';
+
+export function hasChanged({ members: { changed } }: ApiError, condition: keyof Conditions): boolean {
+  return Array.isArray(changed) && changed.includes(condition);
+}
+
+/** The versions of these people's identities that this device has. */
+export function identitiesOf({ store }: Session, people: readonly Address[]): NonNullable<Conditions['identities']> {
+  const known = [...new Set(people)].flatMap(address => store.tables.person.at(address).peek() ?? []);
+  return known
+    .filter(({ ts }) => ts > 0)
+    .map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) }));
+}
+
+export class Audiences {
+  private readonly computed = new WeakMap<GroupState, { roster?: KeyChanges; gone: string; audience: Audience }>();
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly groups: Groups,
+    private readonly roster: Pick<RosterWatch, 'stored' | 'verify' | 'goneAmong'>,
+  ) {}
+
+  /** The audience by the ops on this device. They are fetched only if it has none. */
+  async of({ id, peer }: ChatAddress): Promise<Snapshot> {
+    const { self, store } = this.session;
+    const { changes, cursor: roster } = await this.roster.stored();
+    const conditions = { roster, identities: identitiesOf(this.session, [self, peer ?? self]) };
+    if (peer) {
+      const users = new Map([self, peer].map(user => [user, this.publicKeyOf(user)]));
+      const isOut = changes?.isOut(peer) || (!roster && (await this.roster.goneAmong([peer])).length > 0);
+      return { ...dialogAudience(users), ...(isOut && { readers: new Set([self]) }), conditions };
+    }
+    const stored = await store.tables.group.read(id);
+    const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.refresh(id);
+    const state = this.groups.require(id, ops);
+    if (withheld) throw new Refusal({ code: 'node_withholds', chat: id });
+    const gone = roster ? [] : await this.roster.goneAmong([...membersOf(state).keys()]);
+    return { ...this.ofGroup(state, changes, gone), conditions: { ...conditions, ops: cursor }, timer: state.timer };
+  }
+
+  private ofGroup(state: GroupState, roster: KeyChanges | undefined, gone: readonly Address[]): Audience {
+    const known = this.computed.get(state);
+    if (known && known.roster === roster && known.gone === gone.join()) return known.audience;
+    const audience = groupAudience(state, roster, gone);
+    this.computed.set(state, { roster, gone: gone.join(), audience });
+    return audience;
+  }
+
+  publicKeyOf(user: Address): Uint8Array | undefined {
+    return keyOf(identityOf(this.session.store.tables.person.at(user).peek()));
+  }
+
+  /** Fetches what is new about a chat's readers: all of it, or what a refusal says has changed. */
+  async refresh({ id, peer }: ChatAddress, refusal?: ApiError): Promise<void> {
+    const { self } = this.session;
+    const isDue = (condition: keyof Conditions): boolean => !refusal || hasChanged(refusal, condition);
+    await Promise.all([
+      !peer && isDue('ops') && this.groups.refresh(id),
+      isDue('roster') && this.refreshRoster(),
+      isDue('identities') && (peer || refusal) && this.people.askAll([self, peer ?? self], 0),
+    ]);
+  }
+
+  private async refreshRoster(): Promise<void> {
+    if (!this.session.store.tables.network.at('current').peek()?.roster) return;
+    await this.roster.verify().catch(e => {
+      // A roster that cannot be resolved is no longer a condition.
+      if (!(e instanceof Refusal)) throw e;
+    });
+  }
+}

@@ -1,0 +1,40 @@
+/** Messages that wait because the other user of their dialog has no public key. */
+import { effect } from '@preact/signals';
+import { keyOf } from '../../protocol/identity';
+import { identityOf } from '../people';
+import type { User } from '../../user';
+
+const ASK_EVERY_MS = 15_000;
+
+/** Sends each of them as soon as its reader has a key, until `end`. */
+export function sendWhenKeysCome({ session: { store, background }, people, status }: User, end: AbortSignal): void {
+  if (end.aborted) return;
+  const { outgoing, chat, person } = store.tables;
+  const failed = () =>
+    outgoing.ids.value.flatMap(id => {
+      const one = outgoing.get(id)!;
+      const peer = one.problem?.code === 'no_key' && chat.get(one.chat)?.peer;
+      return peer ? { id, peer } : [];
+    });
+  const stop = effect(() => {
+    const ready = failed().filter(({ peer }) => keyOf(identityOf(person.get(peer))));
+    if (ready.length > 0)
+      background(
+        outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))),
+      );
+  });
+  // The node may have no such dialog yet, and then sends no event about the reader's identity.
+  const stopAsking = store.env.every(ASK_EVERY_MS, () => {
+    if (status.value.state === 'live')
+      background(
+        people.askAll(
+          failed().map(({ peer }) => peer),
+          0,
+        ),
+      );
+  });
+  end.addEventListener('abort', () => {
+    stop();
+    stopAsking();
+  });
+}

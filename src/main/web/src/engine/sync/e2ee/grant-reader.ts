@@ -1,0 +1,121 @@
+/** Takes chat keys from the grants to the user. */
+import type { ChatId } from '../../../model';
+import { Malformed, unhex } from '../../base/bytes';
+import { Cache } from '../../base/cache';
+import { tolerate } from '../../base/errors';
+import { keepValid, pacer } from '../../base/pace';
+import { laterHlc, pathOf } from '../../protocol/records';
+import type { Session } from '../session';
+import type { ChatAddress, StoredKey } from '../../store/documents';
+import { checkMessage, controlOf, require, type WireMessage } from '../../protocol/wire';
+import type { Audience } from '../../protocol/e2ee/audience';
+import type { Audiences } from './audiences';
+import { GRANT, openGrant, parseGrant } from '../../protocol/e2ee/grant';
+import { type KeyStore, storedKey } from './key-store';
+import { privateKeyOf } from '../../protocol/e2ee/keys';
+
+const PAGE = 16;
+/** A hostile node could send pages for ever. */
+const MAX_PAGES = 1_000;
+/** A grant that names more unknown ops than this does not say what a device must know to pass its keys on. */
+const MAX_AWAITED_OPS = 8;
+
+/** How far the grants of a chat were read. Events bring the later ones, so it holds for an era and a secret. */
+interface Search {
+  readonly validFor: string;
+  /** Null at the end. */
+  next: string | null;
+  pages: number;
+  running?: Promise<void> | undefined;
+}
+
+export class GrantReader {
+  private readonly searches = new Map<ChatId, Search>();
+  /** The secret with which each grant was opened. */
+  private readonly opened = new Cache<string, string>(100_000);
+  private readonly answers = new Map<ChatId, string>();
+  private readonly listeners = new Set<(chat: ChatId) => void>();
+
+  /** @param audiences absent in the service worker, which passes no keys on */
+  constructor(
+    private readonly session: Session,
+    private readonly keys: KeyStore,
+    private readonly audiences?: Audiences,
+  ) {}
+
+  private get secret(): string | undefined {
+    return this.session.store.tables.account.at('me').peek()?.secret;
+  }
+
+  /** The hlc of the newest grant to the user alone. That is how a key request is answered. */
+  lastAnswer(chat: ChatId): string {
+    return this.answers.get(chat) ?? '0';
+  }
+
+  /** Calls `listener` when `lastAnswer` may have changed. Returns how to stop. */
+  onAnswer(listener: (chat: ChatId) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Reads the next page of grants, from the newest to the oldest. Returns false if none was left. */
+  async readPage(chat: ChatAddress): Promise<boolean> {
+    const validFor = `${this.session.store.tables.node.at('current').peek()?.era} ${this.secret}`;
+    if (this.searches.get(chat.id)?.validFor !== validFor) this.searches.set(chat.id, { validFor, next: '', pages: 0 });
+    const search = this.searches.get(chat.id)!;
+    if (search.next === null || !this.secret || chat.peer === this.session.self) return false;
+    await (search.running ??= this.fetchPage(chat, search).finally(() => (search.running = undefined)));
+    return true;
+  }
+
+  private async fetchPage(chat: ChatAddress, search: Search): Promise<void> {
+    const { messages, next } = await this.session.api.get<{ messages: WireMessage[]; next?: string | null }>(
+      `${pathOf(chat)}/messages?to=${this.session.self}&limit=${PAGE}${search.next && `&after=${search.next}`}`,
+    );
+    require(Array.isArray(messages), 'a list of messages');
+    await this.take(chat, messages.slice(0, PAGE));
+    search.next = next && ++search.pages < MAX_PAGES ? next : null;
+  }
+
+  /** Stores the keys of those messages that are grants to the user. Anybody may send one: a wrong key has another id. */
+  async take(chat: ChatAddress, wires: readonly WireMessage[]): Promise<void> {
+    const { env, self } = this.session;
+    const { secret } = this;
+    if (!secret || chat.peer === self) return;
+    const pause = pacer(env);
+    const unread = wires.filter(
+      ({ chat_id, kind, msg_type, msg_id }) =>
+        chat_id === chat.id && kind === chat.kind && msg_type === GRANT && this.opened.get(msg_id) !== secret,
+    );
+    const genuine = await keepValid(env, unread, wire => checkMessage(wire, self), pause);
+    const grants = genuine.filter(({ to }) => to?.includes(self));
+    if (grants.length === 0) return;
+    const audience = await this.audiences?.of(chat).catch(tolerate(env));
+    const keys: StoredKey[] = [];
+    // Of too many keys, the store keeps those that were added last.
+    for (const wire of grants.sort((a, b) => a.ts - b.ts)) {
+      keys.push(...(await this.keysIn(wire, secret, audience)));
+      await pause();
+    }
+    if (keys.length > 0) await this.keys.add(chat.id, keys);
+    for (const { msg_id, hlc, to } of grants) {
+      this.opened.set(msg_id, secret);
+      if (to!.length === 1) this.answers.set(chat.id, laterHlc(hlc, this.lastAnswer(chat.id)));
+    }
+    this.listeners.forEach(listener => listener(chat.id));
+  }
+
+  private async keysIn(wire: WireMessage, secret: string, audience: Audience | undefined): Promise<StoredKey[]> {
+    const { chat_id: chat, msg_id: id, author, to = [] } = wire;
+    try {
+      const grant = parseGrant(controlOf(wire), to.length);
+      const keys = await openGrant(grant, { chat, author }, to, this.session.self, privateKeyOf(unhex(secret)));
+      const unknown = grant.seen.filter(op => !audience?.knows(op));
+      const awaits = unknown.length <= MAX_AWAITED_OPS ? unknown : undefined;
+      return keys.map(key => ({ ...storedKey(key, chat, this.session.env.now()), grant: id, awaits }));
+    } catch (e) {
+      if (!(e instanceof Malformed)) throw e;
+      return [];
+    }
+  }
+}

@@ -1,0 +1,61 @@
+/** Asks for missing chat keys and answers the requests of others, without the user. Only the leader tab does it. */
+import { computed, effect } from '@preact/signals';
+import type { ChatId } from '../../../model';
+import { computedFor } from '../../base/signals';
+import type { User } from '../../user';
+import { ChatJobs } from '../chat-jobs';
+import { KeyAsker } from './key-asker';
+import { announcedSecret } from './own-key';
+
+/** Runs until `end`. */
+export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> {
+  const { session, status, conversations, keyGiver } = user;
+  const { store } = session;
+  const { chat, keyRequests, outgoing, node, group, keys } = store.tables;
+  await keyRequests.load();
+  const withUndecrypted = await store.db.chatsWithUndecrypted();
+  if (end.aborted) return;
+
+  // A node that is catching up may still get the grants.
+  const isReady = computed(() => status.value.state === 'live' && !status.value.catchingUp);
+  const secret = computed(() => announcedSecret(session));
+  const era = computed(() => node.get('current')?.era);
+  const mayPost = (id: ChatId): boolean => secret.value !== undefined && conversations.listOf(id).value === 'accepted';
+  const isWriting = computedFor(id => outgoing.ids.value.some(one => outgoing.get(one)!.chat === id));
+  const membership = computedFor(id => `${chat.get(id)!.joined} ${chat.get(id)!.role} ${chat.get(id)!.history}`);
+  const opCount = computedFor(id => group.get(id)?.ops.length);
+
+  const asker = new KeyAsker(user);
+  const asking = new ChatJobs(session, end, async id => (isReady.value ? asker.run(id, mayPost(id)) : undefined));
+  const answering = new ChatJobs(session, end, async id =>
+    isReady.value && mayPost(id) ? keyGiver.answerDue(chat.at(id).peek()!, isWriting(id).value) : undefined,
+  );
+
+  const watched = new Set<ChatId>();
+  const stops: (() => void)[] = [];
+  /** Runs both jobs for a chat now, and whenever something changes that they depend on. */
+  const watch = (id: ChatId): void => {
+    if (watched.has(id) || !chat.at(id).peek()) return;
+    watched.add(id);
+    const state = computed(() => [isReady.value, era.value, secret.value, mayPost(id), membership(id).value].join());
+    stops.push(
+      effect(() => {
+        void [state.value, keyRequests.get(id), keys.get(id), opCount(id).value];
+        asking.run(id);
+        answering.run(id);
+      }),
+      isWriting(id).subscribe(writes => writes && answering.run(id)),
+    );
+  };
+  const wake = (id: ChatId): void => (watched.has(id) ? asking.run(id) : watch(id));
+  stops.push(
+    store.onMessages(({ chat: id, added }) => added.some(({ closed }) => closed === 'waiting') && wake(id)),
+    user.grants.onAnswer(id => watched.has(id) && asking.run(id)),
+    keyRequests.ids.subscribe(ids => ids.forEach(watch)),
+  );
+  end.addEventListener('abort', () => stops.forEach(stop => stop()));
+  chat.ids
+    .peek()
+    .filter(id => withUndecrypted.has(chat.numberOf(id)!))
+    .forEach(watch);
+}

@@ -1,0 +1,120 @@
+/** The chat keys on this device. Every tab reads and writes them. */
+import type { Address, ChatId, Time } from '../../../model';
+import { hex, unhex } from '../../base/bytes';
+import { DAY } from '../../base/time';
+import type { Audience } from '../../protocol/e2ee/audience';
+import { type ChatKey, keyId, parseKey, selfKey } from '../../protocol/e2ee/chat-key';
+import { fits, type HeldKey } from '../../protocol/e2ee/key-rules';
+import { dialogId } from '../../protocol/records';
+import type { StoredKey } from '../../store/documents';
+import { FOR_EVER_DAYS, keptDays } from '../network';
+import type { Session } from '../session';
+
+/** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
+export const MAX_UNUSED_KEYS = 2_048;
+/** Somebody who replaces their public key no longer gets the keys that are older than this for having been a reader. */
+const REPAIRED_DAYS = 30;
+
+/** The id of the document with a key's noted readers. */
+export const readersId = (chat: ChatId, key: string): string => `${chat} ${key}`;
+
+export const storedKey = (key: ChatKey, chat: ChatId, now: Time): StoredKey => ({
+  id: keyId(key, chat),
+  key: hex(key.bytes),
+  used: now,
+});
+
+/** Adds keys to those of a chat. A known key keeps its grant, which may have been cleared on purpose. */
+export function withKeys(old: readonly StoredKey[], added: readonly StoredKey[]): StoredKey[] {
+  const all = new Map(old.map(key => [key.id, key]));
+  for (const key of added) {
+    const known = all.get(key.id) ?? key;
+    const writers = [...new Set([...(known.writers ?? []), ...(key.writers ?? [])])];
+    all.set(key.id, {
+      ...known,
+      used: Math.max(known.used, key.used),
+      writers: writers.length > 0 ? writers : undefined,
+      awaits: (key.awaits?.length ?? Infinity) < (known.awaits?.length ?? Infinity) ? key.awaits : known.awaits,
+    });
+  }
+  const dropped = new Set([...all.values()].filter(({ writers }) => !writers).slice(0, -MAX_UNUSED_KEYS));
+  return [...all.values()].filter(key => !dropped.has(key));
+}
+
+export class KeyStore {
+  private readonly parsed = new WeakMap<readonly StoredKey[], ReadonlyMap<string, HeldKey>>();
+  private readonly ownDialog: ChatId;
+
+  constructor(private readonly session: Session) {
+    this.ownDialog = dialogId(session.self, session.self);
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  /** The keys of a chat, by id. */
+  async of(chat: ChatId): Promise<ReadonlyMap<string, HeldKey>> {
+    const stored = chat === this.ownDialog ? this.ofOwnDialog() : ((await this.tables.keys.read(chat)) ?? []);
+    if (!this.parsed.has(stored))
+      this.parsed.set(
+        stored,
+        new Map(stored.map(({ key, ...rest }) => [rest.id, { ...parseKey(unhex(key))!, ...rest }])),
+      );
+    return this.parsed.get(stored)!;
+  }
+
+  private ofOwnDialog(): StoredKey[] {
+    const secret = this.tables.account.at('me').peek()?.secret;
+    return secret ? [storedKey(selfKey(unhex(secret)), this.ownDialog, 0)] : [];
+  }
+
+  /** Stores keys, and drops those whose messages no node has any longer. */
+  async add(chat: ChatId, keys: readonly StoredKey[]): Promise<void> {
+    const { message_days: days } = await this.session.api.node();
+    // `used` is up to a day behind, and nodes delete by whole days.
+    const oldest = this.session.env.now() - (Math.max(keptDays(this.session), days || FOR_EVER_DAYS) + 2) * DAY;
+    let expired: StoredKey[] = [];
+    await this.tables.keys.change(chat, (old = []) => {
+      const all = withKeys(old, keys);
+      // A wrong clock must not cost any keys.
+      expired = this.session.api.isClockWrong ? [] : all.filter(({ used }) => used < oldest);
+      return all.filter(key => !expired.includes(key));
+    });
+    if (expired.length > 0)
+      await this.tables.keyReaders.changeAll(new Map(expired.map(({ id }) => [readersId(chat, id), () => undefined])));
+  }
+
+  async change(chat: ChatId, id: string, edit: (old: StoredKey) => StoredKey): Promise<void> {
+    await this.tables.keys.change(chat, old => old?.map(key => (key.id === id ? edit(key) : key)));
+  }
+
+  /** Records who has written with which keys. Usually that is known already, and nothing is written. */
+  async noteUses(chat: ChatId, uses: readonly { key: HeldKey; author: Address; ts: Time }[]): Promise<void> {
+    const news = uses.filter(({ key, author, ts }) => !key.writers?.includes(author) || ts > key.used + DAY);
+    if (news.length === 0 || chat === this.ownDialog) return;
+    const now = this.session.env.now();
+    const used = news.map(({ key: { id, bytes }, author, ts }) => {
+      return { id, key: hex(bytes), used: Math.min(ts, now), writers: [author] };
+    });
+    await this.tables.keys.change(chat, (old = []) => withKeys(old, used));
+  }
+
+  /** Notes the present readers beside those of these keys that fit. Each key must have opened or sealed a message. */
+  async noteReaders(chat: ChatId, keys: Iterable<HeldKey>, audience: Audience): Promise<void> {
+    for (const { id } of [...keys].filter(key => fits(key, audience))) {
+      const noted = new Set(await this.tables.keyReaders.read(readersId(chat, id)));
+      if ([...audience.readers].every(reader => noted.has(reader))) continue;
+      await this.tables.keyReaders.change(readersId(chat, id), (old = []) => [
+        ...new Set([...old, ...audience.readers]),
+      ]);
+    }
+  }
+
+  /** The readers that are noted beside a key; undefined if it has never fit. */
+  async notedReaders(chat: ChatId, { id, made }: HeldKey): Promise<Address[] | undefined> {
+    const noted = await this.session.store.db.get('keyReaders', readersId(chat, id));
+    const changedAt = (reader: Address): Time => this.tables.person.at(reader).peek()?.keyChanged ?? 0;
+    return noted?.value.filter(reader => made >= changedAt(reader) - REPAIRED_DAYS * DAY);
+  }
+}

@@ -1,0 +1,64 @@
+/** Decrypts messages with the chat keys on this device. */
+import type { Address, Time } from '../../../model';
+import { base64, Malformed, unbase64 } from '../../base/bytes';
+import { SHARED } from '../../protocol/content';
+import { pacer } from '../../base/pace';
+import type { Session } from '../session';
+import type { ChatAddress, Closed, Message } from '../../store/documents';
+import type { Audiences } from './audiences';
+import type { HeldKey } from '../../protocol/e2ee/key-rules';
+import type { KeyStore } from './key-store';
+import { announcedSecret } from './own-key';
+import { open, OtherVersion, parse } from '../../protocol/e2ee/sealed';
+
+export class Opener {
+  /** @param audiences absent in the service worker, which passes no keys on */
+  constructor(
+    private readonly session: Session,
+    private readonly keys: KeyStore,
+    private readonly audiences?: Audiences,
+  ) {}
+
+  /** Decrypts those of some verified messages that are `waiting`. Where that fails, `closed` has the reason. */
+  async open(chat: ChatAddress, messages: readonly Message[], pause = pacer(this.session.env)): Promise<Message[]> {
+    if (!messages.some(({ closed }) => closed === 'waiting')) return [...messages];
+    const keys = await this.keys.of(chat.id);
+    const uses: { key: HeldKey; author: Address; ts: Time }[] = [];
+    const results: Message[] = [];
+    for (const message of messages) {
+      const [result, key] = message.closed === 'waiting' ? this.openOne(chat, message, keys) : [message];
+      results.push(result);
+      if (key) uses.push({ key, author: message.author, ts: message.ts });
+      await pause();
+    }
+    await this.keys.noteUses(chat.id, uses);
+    if (uses.length > 0 && chat.peer !== this.session.self)
+      this.session.background(this.noteReaders(chat, new Set(uses.map(({ key }) => key))));
+    return results;
+  }
+
+  private async noteReaders(chat: ChatAddress, keys: Iterable<HeldKey>): Promise<void> {
+    if (this.audiences) await this.keys.noteReaders(chat.id, keys, await this.audiences.of(chat));
+  }
+
+  private openOne(chat: ChatAddress, message: Message, keys: ReadonlyMap<string, HeldKey>): [Message, HeldKey?] {
+    try {
+      const sealed = parse(unbase64(message.control));
+      const key = keys.get(sealed.keyId);
+      const { closed: _, ...known } = { ...message, ...(sealed.shared && { shared: true }) };
+      if (!key) return [{ ...known, closed: 'waiting' }];
+      const { type, text, control } = open(sealed, key, { chat: chat.id, author: message.author });
+      // The user's own dialog has no other key than that of this device's secret, which may have been replaced.
+      const fromOwnDevice = type === SHARED && chat.peer === this.session.self && !!announcedSecret(this.session);
+      return [{ ...known, type, text, control: base64(control), ...(fromOwnDevice && { fromOwnDevice }) }, key];
+    } catch (e) {
+      return [{ ...message, closed: reasonOf(e) }];
+    }
+  }
+}
+
+function reasonOf(e: unknown): Closed {
+  if (!(e instanceof Malformed)) throw e;
+  if (!(e instanceof OtherVersion)) return 'damaged';
+  return e.isNewer ? 'newer_version' : 'unavailable';
+}

@@ -1,0 +1,50 @@
+/** An index of the stored messages that wait for a key, so that a new key needs no look at the others. */
+import type { ChatId, MessageId } from '../../../model';
+import { unbase64 } from '../../base/bytes';
+import type { Session } from '../session';
+import type { Message } from '../../store/documents';
+import { parse } from '../../protocol/e2ee/sealed';
+
+export interface Waiting extends Pick<Message, 'id' | 'author' | 'hlc' | 'closed' | 'shared' | 'until'> {
+  readonly keyId: string;
+}
+
+function note(index: Map<MessageId, Waiting>, { id, author, hlc, closed, shared, until, control }: Message): void {
+  if (closed !== 'waiting') index.delete(id);
+  else index.set(id, { id, author, hlc, closed, shared, until, keyId: parse(unbase64(control)).keyId });
+}
+
+export class Undecrypted {
+  private readonly indexes = new Map<ChatId, Map<MessageId, Waiting>>();
+  private readonly loading = new Map<ChatId, Promise<void>>();
+
+  constructor(private readonly session: Session) {
+    session.store.onMessages(({ chat, added, changed }) => {
+      const index = this.indexes.get(chat);
+      if (index) [...added, ...changed].forEach(message => note(index, message));
+    });
+  }
+
+  /** The waiting messages of a chat. It can name some that were deleted since. */
+  async of(chat: ChatId): Promise<Waiting[]> {
+    if (!this.loading.has(chat)) this.loading.set(chat, this.load(chat));
+    await this.loading.get(chat);
+    return [...this.indexes.get(chat)!.values()];
+  }
+
+  private async load(chat: ChatId): Promise<void> {
+    const index = new Map<MessageId, Waiting>();
+    this.indexes.set(chat, index);
+    try {
+      for (const message of await this.session.store.closedMessages(chat)) note(index, message);
+    } catch (e) {
+      this.loading.delete(chat);
+      throw e;
+    }
+  }
+
+  /** For messages that were decrypted. A change has no row then, so no write tells of it. */
+  remove(chat: ChatId, messages: readonly Pick<Message, 'id'>[]): void {
+    for (const { id } of messages) this.indexes.get(chat)?.delete(id);
+  }
+}

@@ -1,0 +1,99 @@
+/** Changes groups whose ops this device has. */
+import { type ChatId, Refusal } from '../../model';
+import { ApiError } from './node/api';
+import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
+import type { Groups } from './groups';
+import { type Change, sendOps } from './op-sender';
+import type { Session } from './session';
+import { type TermValues, writeTerms } from '../protocol/terms';
+
+export class GroupWriter {
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+  ) {}
+
+  /** Creates a group; the first of the `changes` is the create op. */
+  create(chat: ChatId, changes: readonly Change[]): Promise<void> {
+    return this.send(chat, changes, []);
+  }
+
+  /** Fetches the current state of a group, and applies changes to it. */
+  async change(
+    chat: ChatId,
+    changesOf: (state: GroupState) => readonly Change[],
+    namesOf = (state: GroupState, ops: readonly Op[]) => this.seen(state, ops),
+  ): Promise<void> {
+    for (let attempt = 0; ; attempt++) {
+      const { ops } = await this.groups.refresh(chat);
+      const state = this.groups.require(chat, ops);
+      try {
+        return await this.send(chat, changesOf(state), namesOf(state, ops));
+      } catch (e) {
+        // Retries once if somebody else changed the group in the meantime.
+        if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
+      }
+    }
+  }
+
+  /**
+   * Changes the title or some of its terms, and keeps the rest. The timer and the history are not repeated. They stay in
+   * effect anyway, and repeating them could undo the change that another admin makes at the same time.
+   */
+  retitle(chat: ChatId, { title, ...values }: { readonly title?: string } & TermValues): Promise<void> {
+    return this.change(chat, ({ create: { kind }, titled, title: same }) => {
+      const terms = writeTerms({ timer: undefined, history: undefined, responses: undefined, ...values }, titled.terms);
+      const target = this.session.self;
+      return [{ op: 'set_title', target, role: 'member', kind, title: title ?? same, ...(terms && { terms }) }];
+    });
+  }
+
+  /**
+   * Leaves a group. The op names the user's own adds, since a join by a link is in the past of no head. If the group is
+   * too large to resolve, the node says what to name.
+   */
+  async leave(chat: ChatId): Promise<void> {
+    const { self, api, store } = this.session;
+    const leave = (kind: Change['kind']): Change[] => [{ op: 'remove', target: self, role: 'member', kind }];
+    // Only an admin can name more, with a chain of ops.
+    const names = (heads: readonly string[], adds: readonly string[], isAdmin: boolean): string[] =>
+      isAdmin ? [...heads, ...adds] : [...new Set([...adds, ...heads])].slice(0, MAX_HEADS);
+    try {
+      await this.change(
+        chat,
+        ({ create }) => leave(create.kind),
+        (state, ops) => {
+          const adds = membershipsOf(state, self).flatMap(({ add, until }) => (until === undefined ? add : []));
+          return names(this.seen(state, ops), adds, state.admins.includes(self));
+        },
+      );
+    } catch (e) {
+      if (!(e instanceof Refusal && e.problem.code === 'group_too_large')) throw e;
+      const page = await api.get<{ heads: string[]; own_adds: string[] }>(`/groups/${chat}/invitations?limit=1`);
+      const { kind } = (await store.tables.group.read(chat))!.ops.find(({ op }) => op === 'create')!;
+      await this.send(chat, leave(kind), names(page.heads, page.own_adds, false));
+    }
+  }
+
+  /**
+   * The `prev` of a new op: the heads and, if there is room, the user's newest op, so that a node cannot roll that op
+   * back.
+   */
+  private seen(state: GroupState, ops: readonly Op[]): string[] {
+    const own = ops
+      .filter(({ author, op_id }) => author === this.session.self && state.counting.has(op_id))
+      .sort((a, b) => b.ts - a.ts)[0];
+    const heads = state.heads.slice(0, MAX_HEADS);
+    const all = own && heads.length < MAX_HEADS ? [...new Set([...heads, own.op_id])] : heads;
+    return [...all].sort();
+  }
+
+  /** Sends a chain of ops that is after all of `seen`, and updates the group's ops on this device. */
+  async send(chat: ChatId, changes: readonly Change[], seen: readonly string[], undo = false): Promise<void> {
+    await sendOps(this.session.api, chat, changes, seen, { undo });
+    await this.groups.refresh(chat).catch(e => {
+      // A user who has just left may not read the ops any more.
+      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+    });
+  }
+}

@@ -1,0 +1,339 @@
+/** Signed requests to the node in use. */
+import { type Access, Refusal } from '../../../model';
+import { Activity } from '../../base/activity';
+import { utf8 } from '../../base/bytes';
+import { type Environment, timeoutSignal } from '../../base/environment';
+import { ExpectedError } from '../../base/errors';
+import { type RecordKind, type Signable, signingString } from '../../protocol/records';
+import type { Signature, Signer } from '../../protocol/signing';
+import { Siblings } from './siblings';
+
+const TIMEOUT_MS = 20_000;
+/** The node accepts signatures that are up to 30 seconds old. */
+const MAX_CLOCK_ERROR_MS = 20_000;
+/**
+ * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest
+ * node could keep requests dated in the future and replay them later.
+ */
+const MAX_CORRECTION_MS = 2 * 3_600_000;
+/** How often a request is sent while a load balancer may have a better node for it. */
+const BALANCER_ATTEMPTS = 3;
+/** The same for an operator's request, which only one of the nodes accepts. */
+const OPERATOR_ATTEMPTS = 24;
+
+export interface NodeInfo {
+  /** The peer id to sign for. With siblings it need not be that of the node that has answered. */
+  readonly peer_id: string;
+  readonly has_siblings?: boolean;
+  readonly version: string;
+  readonly access?: Access;
+  readonly message_days?: number;
+  readonly file_days?: number;
+  readonly largest_file?: number;
+  readonly other_nodes?: readonly { readonly url: string; readonly peer_id: string }[];
+  readonly limits: { readonly [name: string]: number };
+  readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
+}
+
+/** Another node than the page's own. */
+export interface NodeAddress {
+  /** Its base URL, which ends with a slash. */
+  readonly url: string;
+  /** The peer id for which requests to it are signed, whatever it says. */
+  readonly peer: string;
+}
+
+interface Peer {
+  readonly peer_id: string;
+  readonly sync: readonly { readonly domain: string; readonly equal_ms_ago: number | null }[];
+}
+
+/** The node refused a request. */
+export class ApiError extends ExpectedError {
+  constructor(
+    readonly status: number,
+    readonly code: string,
+    readonly detail: string,
+    readonly retryAfterMs: number,
+    readonly requestId: string | undefined,
+    readonly results: readonly OpResult[],
+    /** All members of the error response, including those that only some errors have. */
+    readonly members: { readonly [name: string]: unknown } = {},
+  ) {
+    super(`${status} ${code}: ${detail}`);
+  }
+}
+
+export interface OpResult {
+  readonly op_id: string;
+  readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
+  readonly hlc?: string;
+  readonly code?: string;
+  /** With `stale_prev`: the ops of links and nodes that the op must name too. */
+  readonly unseen?: readonly string[];
+}
+
+/** No node answered. */
+export class Unreachable extends ExpectedError {}
+
+/** A signed write. It is idempotent: if it is sent again, the node stores it only once. */
+export interface SignedWrite extends Signature {
+  readonly method: 'POST' | 'PUT' | 'DELETE';
+  readonly path: string;
+  readonly body: string;
+  readonly ts: number;
+  readonly node: string;
+}
+
+/** The body of a request that is no JSON, with its BLAKE3 hash. */
+interface Binary {
+  readonly bytes: Uint8Array;
+  readonly digest: Uint8Array;
+}
+
+type Outgoing = Omit<RequestInit, 'headers'> & { readonly headers?: Record<string, string> };
+
+export class Api {
+  /** The requests in progress. A stream counts until its headers have arrived. */
+  readonly activity = new Activity();
+  private info: Promise<NodeInfo> | undefined;
+  /** The peer id of the other node that `info` is about. */
+  private infoOf: string | undefined;
+  private clockError = 0;
+  private running = new AbortController();
+
+  /**
+   * @param base the base URL of the page's own node. Paths are appended to it, and are signed without it.
+   * @param away the node that is used in its place at the moment, if any
+   * @param end aborts all requests
+   */
+  constructor(
+    readonly env: Environment,
+    readonly base: string,
+    readonly signer: Signer,
+    private readonly away: () => NodeAddress | undefined = () => undefined,
+    private readonly end?: AbortSignal,
+    readonly siblings = new Siblings(env),
+  ) {}
+
+  /** The base URL of the node in use. */
+  get url(): string {
+    return this.away()?.url ?? this.base;
+  }
+
+  get isAway(): boolean {
+    return this.away() !== undefined;
+  }
+
+  /** Requests of another key, which go to the same node. */
+  signedBy(signer: Signer): Api {
+    return new Api(this.env, this.base, signer, this.away, undefined, this.siblings);
+  }
+
+  /** Fails the requests that are running, because their node is no longer used. */
+  abortRunning(): void {
+    this.running.abort();
+    this.running = new AbortController();
+  }
+
+  /** How far this device's clock is behind that of the node, in milliseconds. */
+  get clockErrorMs(): number {
+    return this.clockError;
+  }
+
+  get isClockWrong(): boolean {
+    return Math.abs(this.clockError) > MAX_CLOCK_ERROR_MS;
+  }
+
+  /** The node's info, cached unless `fresh`. */
+  node(fresh = false): Promise<NodeInfo> {
+    const peer = this.away()?.peer;
+    if (!this.info || fresh || peer !== this.infoOf) {
+      const asked = this.activity.track(this.ask(peer));
+      this.infoOf = peer;
+      this.info = asked;
+      asked.catch(() => {
+        if (this.info === asked) this.info = undefined;
+      });
+    }
+    return this.info;
+  }
+
+  private async ask(expected: string | undefined): Promise<NodeInfo> {
+    const sent = this.env.now();
+    const response = await this.fetch('/node', {});
+    const received = this.env.now();
+    const info = await jsonOf<NodeInfo>(response);
+    this.siblings.exist = info.has_siblings === true;
+    if (expected && info.peer_id !== expected && !this.siblings.exist)
+      throw new Unreachable('another node has the address');
+    // oxlint-disable-next-line no-restricted-globals -- parsing reads no clock
+    const date = Date.parse(response.headers.get('date') ?? '');
+    // The Date header has a resolution of one second.
+    if (date) this.clockError = Math.abs(date - sent) < 2_000 ? 0 : date + 500 - (sent + received) / 2;
+    return { ...info, peer_id: expected ?? this.siblings.choose(info.peer_id) };
+  }
+
+  /** Sends a signed GET. It is signed with the node's time, unless the clocks differ by more than two hours. */
+  async get<T>(path: string): Promise<T> {
+    return this.activity.track(jsonOf<T>(await this.request('GET', path)));
+  }
+
+  /** Sends a signed POST whose body is not itself a record. */
+  async post<T>(path: string, body: unknown): Promise<T> {
+    return this.activity.track(jsonOf<T>(await this.request('POST', path, JSON.stringify(body))));
+  }
+
+  /** Sends a signed request; resolves when the headers of the response have arrived. */
+  async request(
+    method: 'GET' | SignedWrite['method'],
+    path: string,
+    body: string | Binary = '',
+    init: Outgoing = {},
+  ): Promise<Response> {
+    for (let attempt = 0; ; attempt++) {
+      const { url } = this;
+      const { peer_id: node } = await this.node(attempt > 0);
+      const correction = Math.max(-MAX_CORRECTION_MS, Math.min(this.clockError, MAX_CORRECTION_MS));
+      const ts = Math.round(this.env.now() + correction);
+      const signature = await this.sign(
+        { method, path, ...(typeof body === 'string' ? { body: utf8(body) } : { digest: body.digest }) },
+        ts,
+        node,
+      );
+      if (url !== this.url) throw new Unreachable('another node is in use now');
+      try {
+        return await this.fetch(path, {
+          method,
+          body: typeof body === 'string' ? body || null : (body.bytes as BufferSource),
+          ...init,
+          headers: { ...this.headers({ ...signature, ts, node }, body), ...init.headers },
+        });
+      } catch (e) {
+        const outdated = e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'stale_timestamp');
+        if (!outdated) throw e;
+        if (attempt > 0) throw correction === this.clockError ? e : new Refusal({ code: 'clock', ms: this.clockError });
+      }
+    }
+  }
+
+  /**
+   * Signs a record, which every node will verify. It uses this device's time, never the node's.
+   * @param replacedTs the signed time of a record that this one replaces; it is signed later than that
+   */
+  async prepare(
+    method: SignedWrite['method'],
+    path: string,
+    body: unknown,
+    record: RecordKind,
+    content: Uint8Array,
+    replacedTs = 0,
+  ): Promise<SignedWrite> {
+    const { peer_id: node } = await this.node();
+    const ts = Math.max(this.env.now(), replacedTs + 1);
+    const signature = await this.sign({ record, content }, ts, node);
+    return { ...signature, method, path, body: body === undefined ? '' : JSON.stringify(body), ts, node };
+  }
+
+  /** Signs a write for the node in use, if it was signed for another. Its time stays, and so does the record's id. */
+  async signAgain(write: SignedWrite, record: RecordKind, content: Uint8Array): Promise<SignedWrite> {
+    const { peer_id: node } = await this.node();
+    return node === write.node ? write : { ...write, ...(await this.sign({ record, content }, write.ts, node)), node };
+  }
+
+  async write<T>(write: SignedWrite): Promise<T> {
+    const init = { method: write.method, body: write.body || null, headers: this.headers(write, write.body) };
+    return this.activity.track(jsonOf<T>(await this.fetch(write.path, init)));
+  }
+
+  /** Creates a signature. Group ops need it directly, because their signature is in the body. */
+  sign(signed: Signable, ts: number, node: string): Promise<Signature> {
+    return this.signer.sign(signingString(signed, this.signer.address, ts, node));
+  }
+
+  private headers(signed: Signature & { ts: number; node: string }, body: string | Binary): Record<string, string> {
+    const written = this.siblings.written(this.signer.address);
+    return {
+      'X-User': this.signer.address,
+      'X-Ts': String(signed.ts),
+      'X-Node': signed.node,
+      'X-Sig': signed.sig,
+      'X-Sig-Version': String(signed.sig_version),
+      ...(written && { 'X-Written': written }),
+      ...(body && { 'Content-Type': typeof body === 'string' ? 'application/json' : 'application/octet-stream' }),
+    };
+  }
+
+  /** Repeats a request at once if a load balancer may choose another node for it. */
+  private async fetch(path: string, init: Outgoing): Promise<Response> {
+    const { url } = this;
+    const signal = firstOf(init.signal ?? timeoutSignal(this.env, TIMEOUT_MS), this.end ?? this.running.signal);
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.activity.track(this.fetchOnce(path, { ...init, signal }));
+      } catch (e) {
+        if (attempt < attemptsAfter(e, this.siblings.exist) && !signal.aborted && url === this.url) continue;
+        if (e instanceof ApiError && (e.code === 'wrong_node' || e.code === 'not_this_node')) {
+          this.siblings.refuse(init.headers?.['X-Node']);
+          this.info = undefined;
+        }
+        throw e;
+      }
+    }
+  }
+
+  private async fetchOnce(path: string, init: Outgoing): Promise<Response> {
+    let response: Response;
+    try {
+      response = await fetch(this.url.replace(/\/$/, '') + path, {
+        cache: 'no-store',
+        credentials: 'omit',
+        redirect: 'error',
+        ...init,
+      });
+    } catch (e) {
+      throw new Unreachable(`no answer to ${init.method ?? 'GET'} ${path.split('?')[0]}`, { cause: e });
+    }
+    const written = response.headers.get('x-written');
+    if (written) this.siblings.wrote(this.signer.address, written);
+    if (response.ok) return response;
+    throw await errorOf(response);
+  }
+}
+
+/** A proxy has found no node that answers. */
+class BadGateway extends Unreachable {}
+
+/** How often a request that fails like this is sent in all. */
+function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
+  if (e instanceof BadGateway) return hasSiblings === false ? 1 : BALANCER_ATTEMPTS;
+  if (!(e instanceof ApiError)) return hasSiblings ? BALANCER_ATTEMPTS : 1;
+  if (e.code === 'not_this_node') return OPERATOR_ATTEMPTS;
+  const isOfOneNode = ['unavailable', 'not_ready', 'node_removed'].includes(e.code);
+  return isOfOneNode && hasSiblings !== false ? BALANCER_ATTEMPTS : 1;
+}
+
+/** Like `AbortSignal.any`, which older browsers lack. There, a request to a node that hangs runs into its timeout. */
+const firstOf = (own: AbortSignal, shared: AbortSignal): AbortSignal => AbortSignal.any?.([own, shared]) ?? own;
+
+/** The connection can break after the status has arrived. An answer that is no JSON comes from a proxy. */
+export const jsonOf = <T>(response: Response): Promise<T> =>
+  response.json().catch(cause => Promise.reject(new Unreachable('no whole answer', { cause })));
+
+async function errorOf(response: Response): Promise<ApiError | Unreachable> {
+  const problem = await response.json().catch(() => ({}));
+  // An error without a code comes from a proxy.
+  if (typeof problem?.code !== 'string')
+    return new ([502, 503, 504].includes(response.status) ? BadGateway : Unreachable)(`a status of ${response.status}`);
+  const seconds = Number(response.headers.get('retry-after')) || 1;
+  const requestId = response.headers.get('x-request-id') ?? undefined;
+  return new ApiError(
+    response.status,
+    problem.code,
+    String(problem.detail ?? ''),
+    seconds * 1000,
+    requestId,
+    problem.results ?? [],
+    problem,
+  );
+}

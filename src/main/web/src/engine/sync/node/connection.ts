@@ -1,0 +1,85 @@
+/** Reconnects with exponential backoff. */
+import { type Environment, withJitter } from '../../base/environment';
+import { reportIfUnexpected } from '../../base/errors';
+
+const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 30_000;
+/** For a user whom the node does not let in. That ends only when an admin adds the user. */
+const LONGEST_REFUSED_PAUSE_MS = 300_000;
+/** The idle timeout. The node sends something every 15 seconds. */
+const SILENCE_MS = 40_000;
+
+/** Runs one connection until it ends; calls `heard` whenever data arrives from the node. */
+export type Connect = (signal: AbortSignal, heard: () => void) => Promise<void>;
+
+export class Connection {
+  private wake = (): void => undefined;
+  /** Whether `retry` was called while an attempt was running. */
+  private hurried = false;
+  private stop = (): void => undefined;
+
+  constructor(
+    private readonly env: Environment,
+    private readonly connect: Connect,
+    /** Returns whether the node has refused the user. */
+    private readonly lost: (e: unknown) => boolean,
+  ) {}
+
+  /** Stays connected until `end`. */
+  async run(end: AbortSignal): Promise<void> {
+    let pause = FIRST_PAUSE_MS;
+    while (!end.aborted) {
+      const began = this.env.now();
+      this.hurried = false;
+      let longest = LONGEST_PAUSE_MS;
+      try {
+        await this.once(end);
+      } catch (e) {
+        if (end.aborted) reportIfUnexpected(this.env, e);
+        else if (this.lost(e)) longest = LONGEST_REFUSED_PAUSE_MS;
+      }
+      pause = this.env.now() - began > SILENCE_MS ? FIRST_PAUSE_MS : Math.min(longest, 2 * pause);
+      if (!this.hurried) await this.wait(withJitter(pause, this.env.random), end);
+    }
+  }
+
+  /** Connects at once, for example because the device has a network again. */
+  retry(): void {
+    this.hurried = true;
+    this.wake();
+  }
+
+  /** Closes a connection that a failed request has shown to be dead, and reconnects. */
+  renew(): void {
+    this.stop();
+  }
+
+  private async once(end: AbortSignal): Promise<void> {
+    const connection = new AbortController();
+    const stop = (): void => connection.abort();
+    this.stop = stop;
+    end.addEventListener('abort', stop);
+    let cancelTimer = this.env.after(SILENCE_MS, stop);
+    try {
+      await this.connect(connection.signal, () => {
+        cancelTimer();
+        cancelTimer = this.env.after(SILENCE_MS, stop);
+      });
+    } finally {
+      cancelTimer();
+      end.removeEventListener('abort', stop);
+    }
+  }
+
+  private wait(ms: number, end: AbortSignal): Promise<void> {
+    return new Promise(resolve => {
+      const cancelTimer = this.env.after(ms, () => this.wake());
+      this.wake = () => {
+        cancelTimer();
+        end.removeEventListener('abort', this.wake);
+        resolve();
+      };
+      end.addEventListener('abort', this.wake);
+    });
+  }
+}

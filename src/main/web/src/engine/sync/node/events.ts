@@ -1,0 +1,60 @@
+/** Reads a stream of server-sent events, as {@link fetch} gives it. */
+import { Malformed } from '../../base/bytes';
+import { Unreachable } from './api';
+
+export interface ServerEvent {
+  /** The cursor after this event. */
+  readonly id: string;
+  readonly type: string;
+  readonly data: string;
+}
+
+/** An event has at most one record, whose JSON is shorter than this. */
+const MAX_EVENT_CHARS = 1 << 20;
+
+/**
+ * Yields an event for each block, and one without data for blocks that only move the cursor. `heard` is called for
+ * every chunk, comments included, so that the caller can detect a dead connection.
+ */
+export async function* readEvents(body: ReadableStream<Uint8Array>, heard: () => void): AsyncGenerator<ServerEvent> {
+  const reader = body.getReader();
+  const decoder = new TextDecoder();
+  let rest = '';
+  let id = '';
+  let type = '';
+  // Each line ends with a line feed, so that empty lines count towards the limit too.
+  let data = '';
+  let changed = false;
+  try {
+    for (;;) {
+      const { done, value } = await reader
+        .read()
+        .catch(cause => Promise.reject(new Unreachable('broken off', { cause })));
+      if (done) return;
+      heard();
+      const lines = (rest + decoder.decode(value, { stream: true })).split(/\r?\n/);
+      rest = lines.pop()!;
+      if (rest.length + data.length > MAX_EVENT_CHARS) throw new Malformed('an event without end');
+      for (const line of lines) {
+        if (line === '') {
+          if (changed || data.length > 0) yield { id, type: type || 'message', data: data.slice(0, -1) };
+          type = '';
+          data = '';
+          changed = false;
+          continue;
+        }
+        const colon = line.indexOf(':');
+        const field = colon < 0 ? line : line.slice(0, colon);
+        const content = colon < 0 ? '' : line.slice(colon + 1).replace(/^ /, '');
+        if (field === 'data') data += `${content}\n`;
+        else if (field === 'event') type = content;
+        else if (field === 'id') {
+          id = content;
+          changed = true;
+        }
+      }
+    }
+  } finally {
+    reader.cancel().catch(() => undefined);
+  }
+}

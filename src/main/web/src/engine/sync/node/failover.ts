@@ -1,0 +1,233 @@
+/** Chooses the node: the page's own while that works, and otherwise another one of its list. Only one tab does it. */
+import { blake3 } from '@noble/hashes/blake3.js';
+import { computed, effect } from '@preact/signals';
+import type { Time } from '../../../model';
+import { hex, utf8 } from '../../base/bytes';
+import { type Cancel, timeoutSignal, within } from '../../base/environment';
+import { reportIfUnexpected, tolerate } from '../../base/errors';
+import type { NetworkState, WireNode } from '../network';
+import type { Session } from '../session';
+import type { KnownNode, NodeList } from '../../store/documents';
+import { Api, ApiError, type NodeInfo, Unreachable } from './api';
+import { Siblings } from './siblings';
+
+/** How often the node in use is asked. A stream stays silent for much longer when its node hangs. */
+const WATCH_MS = 4_000;
+/** The same for a hidden page, and while no node answers. It is also how often the page's own node is tried again. */
+const SLOW_WATCH_MS = 15_000;
+/** If the node in use has not answered by then, the others are asked too, and the first answer decides. */
+const HEAD_START_MS = 2_500;
+const PROBE_MS = 10_000;
+
+/** The nodes at which the page at `base` may go on. */
+export const othersIn = (list: NodeList | undefined, base: string): KnownNode[] =>
+  list?.nodes.filter(({ url, peer }) => peer !== list.home && url !== base) ?? [];
+
+/** A node that refuses the user works: the others would answer the same. */
+const isFailure = (e: unknown): boolean => !(e instanceof ApiError) || e.status >= 500 || e.code === 'wrong_node';
+
+export class Failover {
+  private checking: Promise<void> | undefined;
+  private learning = Promise.resolve();
+  private cancelWatch: Cancel | undefined;
+  /** Whether the node in use must serve a signed request, since it has failed one. */
+  private isSuspect = false;
+  private triedHome = 0;
+
+  constructor(
+    private readonly session: Session,
+    private readonly network: NetworkState,
+    private readonly end: AbortSignal,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.nodes;
+  }
+
+  private get list(): NodeList | undefined {
+    return this.table.at('current').peek();
+  }
+
+  private get others(): KnownNode[] {
+    return othersIn(this.list, this.session.api.base);
+  }
+
+  /** Watches the node in use, and calls `switched` whenever the page goes on at another. Returns how to stop. */
+  start(switched: () => void): () => void {
+    const peer = computed(() => this.table.get('current')?.away?.peer);
+    let last = peer.peek();
+    const stops = [
+      effect(() => {
+        if (peer.value !== last) queueMicrotask(switched);
+        last = peer.value;
+      }),
+      this.network.nodes.subscribe(nodes => nodes && this.learn(() => this.learnRoster(nodes))),
+    ];
+    this.session.background(this.check());
+    return () => {
+      stops.forEach(stop => stop());
+      this.cancelWatch?.();
+    };
+  }
+
+  /** Called when a request has failed. */
+  failed(e: unknown): void {
+    if (!isFailure(e)) return;
+    this.isSuspect = true;
+    this.session.background(this.check());
+  }
+
+  /** Called with each answer of the node in use to `GET /node`. Fails if the page has gone on at another instead. */
+  async answered(info: NodeInfo): Promise<void> {
+    const { api } = this.session;
+    if (api.isAway) return;
+    if (this.others.length > 0 && !this.isHome(info.peer_id)) {
+      this.isSuspect = true;
+      await this.check();
+    }
+    if (api.isAway) throw new Unreachable('another node has the address');
+    if (info.access !== 'private') this.learn(() => this.learnSetting(info));
+  }
+
+  /** Whether this is the page's own node, or one that the roster has put in its place. */
+  private isHome(peer: string): boolean {
+    const { network, home, homeRemoved, nodes } = this.list!;
+    if (network === undefined) return true;
+    return peer === home ? !homeRemoved : nodes.some(one => one.peer === peer && one.url === this.session.api.base);
+  }
+
+  private check(): Promise<void> {
+    this.checking ??= this.choose()
+      .catch(tolerate(this.session.env, false))
+      .then(hasNode => {
+        this.checking = undefined;
+        this.cancelWatch?.();
+        const pause = hasNode && !globalThis.document?.hidden ? WATCH_MS : SLOW_WATCH_MS;
+        if (!this.end.aborted)
+          this.cancelWatch = this.session.env.after(pause, () => this.session.background(this.check()));
+      });
+    return this.checking;
+  }
+
+  /** Returns whether some node works. */
+  private async choose(): Promise<boolean> {
+    const away = this.list?.away;
+    const others = this.others.filter(({ peer }) => peer !== away?.peer);
+    if (!away && others.length === 0) return true;
+    if (away && Math.abs(this.session.env.now() - this.triedHome) >= SLOW_WATCH_MS)
+      this.session.background(this.tryHome());
+    let works = false;
+    const present = this.probe(away, this.isSuspect).then(
+      () => void (works = true),
+      e => (isFailure(e) ? Promise.reject(e) : void (works = true)),
+    );
+    await within(
+      this.session.env,
+      HEAD_START_MS,
+      present.catch(() => undefined),
+    );
+    const candidates = works ? [] : away ? [undefined, ...others] : others;
+    const chosen = await Promise.any([
+      present.then(() => away),
+      ...candidates.map(node => this.probe(node, true).then(() => node)),
+    ]).catch(({ errors }: AggregateError) => {
+      errors.forEach(e => reportIfUnexpected(this.session.env, e));
+      return null;
+    });
+    if (chosen === null) return false;
+    this.isSuspect = false;
+    if (chosen !== away) await this.use(chosen, away);
+    return true;
+  }
+
+  /**
+   * Fails unless a node answers with the peer id that is expected there.
+   * @param node undefined for the page's own
+   * @param signed whether it must serve the user too; a node that was removed, or has no store, does not
+   */
+  private async probe(node: KnownNode | undefined, signed: boolean): Promise<NodeInfo> {
+    const { base, signer } = this.session.api;
+    // Behind a load balancer a sibling may answer, as long as it accepts what is signed for the page's own node.
+    const siblings = new Siblings(this.session.env, () => (this.list?.homeRemoved ? undefined : this.list?.home));
+    const api = new Api(
+      this.session.env,
+      base,
+      signer,
+      () => node,
+      timeoutSignal(this.session.env, PROBE_MS),
+      siblings,
+    );
+    const expected = async (): Promise<NodeInfo> => {
+      const info = await api.node();
+      if (!node && !this.isHome(info.peer_id)) throw new Unreachable('another node has the address');
+      return info;
+    };
+    const info = await expected();
+    if (signed) await api.get('/conversations?limit=1').finally(expected);
+    return info;
+  }
+
+  /** Returns to the page's own node if that works and has caught up. */
+  private async tryHome(): Promise<void> {
+    this.triedHome = this.session.env.now();
+    const info = await this.probe(undefined, true).catch(tolerate(this.session.env));
+    const away = this.list?.away;
+    if (away && info && !info.network.catching_up) await this.use(undefined, away);
+  }
+
+  /** Changes nothing if the page has left `from` meanwhile, or the roster has removed the node. */
+  private async use(node: KnownNode | undefined, from: NodeList['away']): Promise<void> {
+    if (!from) this.triedHome = this.session.env.now();
+    await this.table.change('current', old =>
+      old && old.away?.peer === from?.peer ? withNode(old, node, this.session.api.base, this.session.env.now()) : old,
+    );
+  }
+
+  /** Lists are stored one at a time. After a failure the next answer of the node brings another attempt. */
+  private learn(work: () => Promise<void>): void {
+    this.learning = this.session.activity.track(this.learning.then(work)).catch(tolerate(this.session.env));
+  }
+
+  /** In an open network only the page's own node is believed: the user trusts it already, for it serves the page. */
+  private async learnSetting({ peer_id: home, other_nodes: listed }: NodeInfo): Promise<void> {
+    if (!listed?.length && !this.list) return;
+    const { configuredNodes } = await import('./node-list');
+    if (!this.session.api.isAway) await this.keep({ home, nodes: configuredNodes(listed, this.session.api.base) });
+  }
+
+  /** What a node says about the others only tells when to look at the signed records. */
+  private async learnRoster(claimed: readonly WireNode[]): Promise<void> {
+    const { api } = this.session;
+    const network = this.network.roster?.id;
+    const home = api.isAway ? this.list!.home : (await api.node()).peer_id;
+    const said = JSON.stringify([network, home, claimed.map(({ address, url }) => [address, url])]);
+    const claim = hex(blake3(utf8(said)));
+    if (!network || claim === this.list?.claim) return;
+    if (!this.list && !claimed.some(node => node.url && node.peer_id !== home)) return;
+    const { verifiedNodes } = await import('./node-list');
+    const known = this.list?.network === network ? this.list.nodes : [];
+    const { isWhole, ...verified } = await verifiedNodes(this.session, network, home, known);
+    await this.keep({ network, home, ...verified, claim: isWhole ? claim : undefined });
+  }
+
+  private async keep(learned: Omit<NodeList, 'away' | 'switched'>): Promise<void> {
+    const { base } = this.session.api;
+    const merge = (old: NodeList | undefined): NodeList => {
+      const list = { ...learned, away: old?.away, switched: old?.switched };
+      const others = othersIn(list, base);
+      const stays = others.find(({ peer }) => peer === list.away?.peer);
+      if (stays) return stays.url === list.away!.url ? list : withNode(list, stays, base, this.session.env.now());
+      // A node that was removed is left at once, even if no other one answers yet.
+      if (list.homeRemoved && others.length > 0) return withNode(list, others[0], base, this.session.env.now());
+      return list.away ? withNode(list, undefined, base, this.session.env.now()) : list;
+    };
+    if (JSON.stringify(merge(this.list)) !== JSON.stringify(this.list)) await this.table.change('current', merge);
+  }
+}
+
+/** The list with another node in use; undefined is the page's own. */
+function withNode(list: NodeList, node: KnownNode | undefined, base: string, switched: Time): NodeList {
+  if (!node) return { ...list, away: undefined, switched };
+  if (!othersIn(list, base).some(({ peer }) => peer === node.peer)) return list;
+  return { ...list, away: { url: node.url, peer: node.peer }, switched };
+}

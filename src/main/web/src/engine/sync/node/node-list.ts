@@ -1,0 +1,136 @@
+/** Reads the list of a network's nodes. In a private network it rests on signed records, so no node can add another. */
+import { secp256k1 } from '@noble/curves/secp256k1.js';
+import type { Address, ChatId } from '../../../model';
+import { originOf } from '../../browser/location';
+import { hex, uint, unbase64 } from '../../base/bytes';
+import { tolerate } from '../../base/errors';
+import type { Op } from '../../protocol/group';
+import { keepValid } from '../../base/pace';
+import { MAX_OPS, resolve, withoutFlood } from '../../protocol/rules/resolve';
+import type { Session } from '../session';
+import { addressOfPoint } from '../../protocol/signing';
+import type { KnownNode, NodeList } from '../../store/documents';
+import { checkIdentity, checkOp, isPeerId, opOf, require, type WireIdentity, type WireOp } from '../../protocol/wire';
+import type { NodeInfo } from './api';
+
+/** All of them are asked at once when the node in use fails. */
+const MAX_NODES = 32;
+/** The most identities that a node returns for one request. */
+const MAX_IDENTITIES = 256;
+const OPS_PAGE = 500;
+const MAX_OPS_PAGES = 200;
+
+const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
+const PEER_ID_BYTES = 39;
+/** What a peer id has before its compressed key. */
+const PEER_ID_PREFIX = '002508021221';
+/** Readers use only so much of a node's identity. */
+const BLOB_BYTES = 128;
+const SCHEMES: { readonly [type: number]: string } = { 2: 'https://', 3: 'http://' };
+
+/** The address of the key in a peer id. */
+export function addressOfPeer(peer: string): Address {
+  require(isPeerId(peer) && [...peer].every(char => BASE58.includes(char)), 'a peer id');
+  const bytes = uint(
+    [...peer].reduce((value, char) => value * 58n + BigInt(BASE58.indexOf(char)), 0n),
+    PEER_ID_BYTES,
+  );
+  require(hex(bytes).startsWith(PEER_ID_PREFIX), 'a peer id');
+  return addressOfPoint(secp256k1.Point.fromHex(hex(bytes).slice(PEER_ID_PREFIX.length)).toBytes(false));
+}
+
+/** A node's base URL; undefined unless the policy of the page at `base` lets it connect there. */
+function baseOf(text: unknown, base: string): string | undefined {
+  if (typeof text !== 'string' || !URL.canParse(text)) return undefined;
+  const { protocol, hostname, origin, pathname } = new URL(text);
+  const isLocal = protocol === 'http:' && hostname === '127.0.0.1' && originOf(new URL(base)) === 'this_machine';
+  return protocol === 'https:' || isLocal ? origin + pathname.replace(/\/?$/, '/') : undefined;
+}
+
+/** The nodes that an open node names. */
+export function configuredNodes(listed: NodeInfo['other_nodes'] = [], base: string): KnownNode[] {
+  return listed.slice(0, MAX_NODES).flatMap(({ url, peer_id: peer }) => {
+    const usable = baseOf(url, base);
+    return usable && isPeerId(peer) ? { url: usable, peer } : [];
+  });
+}
+
+function urlIn(blob: Uint8Array): string | undefined {
+  let url: string | undefined;
+  const bytes = blob.subarray(0, BLOB_BYTES);
+  for (let at = 0, end; at + 2 <= bytes.length && (end = at + 2 + bytes[at + 1]!) <= bytes.length; at = end) {
+    const scheme = SCHEMES[bytes[at]!];
+    if (scheme) url = scheme + new TextDecoder().decode(bytes.subarray(at + 2, end));
+  }
+  return url;
+}
+
+/**
+ * Fetches the roster's ops that decide about its nodes, and stores them with those that the device has. So a node that
+ * withholds a removal cannot make the device forget it.
+ */
+async function opsAboutNodes({ api, store }: Session, network: ChatId): Promise<readonly Op[]> {
+  // Behind a load balancer, each node lists all ops once.
+  const byId = new Map<string, WireOp>();
+  for (let pages = 0, after = ''; ; pages++) {
+    require(pages < MAX_OPS_PAGES, 'a roster of a bounded size');
+    const page = await api.get<{ ops: WireOp[]; cursor: string; next: string | null }>(
+      `/groups/${network}/ops?limit=${OPS_PAGE}${after}`,
+    );
+    for (const op of page.ops.slice(0, OPS_PAGE)) byId.set(op.op_id, op);
+    if (!page.next) break;
+    after = `&after=${page.cursor}`;
+  }
+  const served = [...byId.values()];
+  const known = (await store.tables.rosterOps.read(network)) ?? [];
+  const ids = new Set(known.map(({ op_id }) => op_id));
+  // Most ops are joins of people, whose signatures need no check here.
+  const needed = new Set([...withoutFlood([...known, ...served]), ...served.filter(({ role }) => role === 'node')]);
+  const unknown = served.filter(op => needed.has(op) && !ids.has(op.op_id));
+  require(known.length + unknown.length <= MAX_OPS, 'a roster of a bounded size');
+  const valid = await keepValid(store.env, unknown, op => checkOp(op, network));
+  const all = [...known, ...valid.filter(({ op_id }) => !ids.has(op_id) && ids.add(op_id)).map(opOf)];
+  if (all.length > known.length) await store.tables.rosterOps.change(network, () => all);
+  return all;
+}
+
+/**
+ * The nodes that the roster's ops have added and not removed, each at the URL that it has signed itself.
+ * @param home the peer id of the page's own node
+ * @param known the list so far. A node keeps its entry unless it has signed a newer identity.
+ * @returns `isWhole` is false if the node has not sent the identities
+ */
+export async function verifiedNodes(
+  session: Session,
+  network: ChatId,
+  home: string,
+  known: readonly KnownNode[],
+): Promise<Pick<NodeList, 'nodes' | 'homeRemoved'> & { isWhole: boolean }> {
+  const state = resolve(await opsAboutNodes(session, network));
+  require(state !== undefined, 'a roster');
+  const live = state.grants.filter(({ role, until }) => role === 'node' && until === undefined);
+  const addresses = [...new Set(live.map(({ user }) => user))];
+  const asked = addresses.slice(0, MAX_IDENTITIES);
+  // Even if this fails, the nodes that were removed must go.
+  const identities = await session.api
+    .post<{ identities: WireIdentity[] }>('/identities', { addresses: asked })
+    .then(answer => answer.identities.slice(0, MAX_IDENTITIES))
+    .catch(tolerate(session.env));
+  const signed = await keepValid(session.env, identities ?? [], identity => {
+    checkIdentity(identity, session.env.now());
+    // With the peer id of another node, it would get signatures that it could use there.
+    require(addressOfPeer(identity.origin) === identity.address, 'its own peer id');
+  });
+  const nodes = asked.flatMap(address => {
+    const old = known.find(({ peer }) => addressOfPeer(peer) === address);
+    const identity = signed.find(one => one.address === address && one.ts > (old?.ts ?? 0));
+    if (!identity) return old ?? [];
+    const url = baseOf(urlIn(unbase64(identity.blob)), session.api.base);
+    return url ? { url, peer: identity.origin, ts: identity.ts } : [];
+  });
+  return {
+    nodes: nodes.slice(0, MAX_NODES),
+    homeRemoved: !addresses.includes(addressOfPeer(home)),
+    isWhole: identities !== undefined,
+  };
+}

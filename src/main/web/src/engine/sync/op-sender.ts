@@ -1,0 +1,128 @@
+/** Signs ops of a group or of the roster, and sends them until the node has answered. It needs none of the chat's ops. */
+import type { ChatId } from '../../model';
+import { sleep } from '../base/environment';
+import { MAX_HEADS } from '../protocol/group';
+import { type Api, ApiError, type OpResult, Unreachable } from './node/api';
+import { type OpFields, opContent, opId } from '../protocol/records';
+import type { Signature } from '../protocol/signing';
+import { isHash } from '../protocol/wire';
+
+const ATTEMPTS = 4;
+const PAUSE_MS = 1_000;
+/** The maximum number of ops in one request. */
+const BATCH = 100;
+/** The most ops of links and nodes that one change names. */
+const MAX_NAMED = 20_000;
+/** How often the node may answer one change with more ops to name. */
+const MAX_ROUNDS = 100;
+
+/** A requested change; `prev` is added when it is signed. */
+export type Change = Omit<OpFields, 'prev'>;
+export type SignedOp = OpFields & Signature & { readonly ts: number };
+
+export interface SendOptions {
+  /** The ops are meant to make void what they don't name. */
+  readonly undo?: boolean;
+  /** Called before `count` more ops of links and nodes are named. It rejects to prevent that. */
+  readonly beforeNaming?: (count: number) => Promise<void>;
+}
+
+export async function signOp(api: Api, chat: ChatId, op: OpFields): Promise<{ id: string; signed: SignedOp }> {
+  const { peer_id: node } = await api.node();
+  const content = opContent(chat, op);
+  const ts = api.env.now();
+  const signature = await api.sign({ record: 'member', content }, ts, node);
+  return { id: opId(api.signer.address, ts, content), signed: { ...op, ts, ...signature } };
+}
+
+/**
+ * Sends a chain of ops that is after all of `seen`: each op names the one before. If the node answers that an op lacks
+ * ops of links or nodes, that op names them too and is sent again.
+ * @param seen the heads first, since only the first op of a chain can name them
+ */
+export async function sendOps(
+  api: Api,
+  chat: ChatId,
+  changes: readonly Change[],
+  seen: readonly string[],
+  { undo, beforeNaming }: SendOptions = {},
+): Promise<void> {
+  let names = [...new Set(seen)];
+  let left = changes;
+  let batch = BATCH;
+  let rounds = 0;
+  const named = new Set<string>();
+  while (left.length > 0) {
+    const { ids, ops, rests } = await signChain(api, chat, left.slice(0, batch), names);
+    const refusal = await postOps(api, `/groups/${chat}/ops`, { ops, ...(undo && { undo }) }).catch(e => {
+      if (e instanceof ApiError && e.code === 'stale_prev') return e;
+      throw e;
+    });
+    const taken = refusal ? Math.max(0, refusal.results.findIndex(isRejected)) : ops.length;
+    if (taken > 0) {
+      const { done, unnamed } = rests[taken - 1]!;
+      names = [ids[taken - 1]!, ...unnamed];
+      left = left.slice(done);
+      if (done > 0) {
+        rounds = 0;
+        named.clear();
+      }
+    }
+    if (!refusal) continue;
+    const unseen = unseenIn(refusal).filter(id => !named.has(id));
+    if (unseen.length === 0 || named.size + unseen.length > MAX_NAMED || ++rounds > MAX_ROUNDS) throw refusal;
+    await beforeNaming?.(unseen.length);
+    unseen.forEach(id => named.add(id));
+    names = [...new Set([...names, ...unseen])];
+    // The next changes may be refused too, and would be signed again each time.
+    batch = 1;
+  }
+}
+
+/** Signs the ops of one request. If one op cannot name all of `names`, configures without terms come first. */
+async function signChain(api: Api, chat: ChatId, changes: readonly Change[], names: readonly string[]) {
+  const configure: Change = { op: 'configure', target: api.signer.address, role: 'member', kind: changes[0]!.kind };
+  const ids: string[] = [];
+  const ops: SignedOp[] = [];
+  /** After each op: how many changes are done, and which ids no op has named yet. */
+  const rests: { done: number; unnamed: readonly string[] }[] = [];
+  for (let done = 0, unnamed = names; done < changes.length && ops.length < BATCH;) {
+    const all = [...ids.slice(-1), ...unnamed];
+    unnamed = all.slice(MAX_HEADS);
+    const change = unnamed.length > 0 ? configure : changes[done++]!;
+    const op = change.op === 'create' ? change : { ...change, prev: all.slice(0, MAX_HEADS).sort() };
+    const { id, signed } = await signOp(api, chat, op);
+    ids.push(id);
+    ops.push(signed);
+    rests.push({ done, unnamed });
+  }
+  return { ids, ops, rests };
+}
+
+const isRejected = ({ status }: OpResult): boolean => status === 'rejected';
+
+function unseenIn({ members, results }: ApiError): string[] {
+  const unseen = results.find(isRejected)?.unseen ?? members['unseen'];
+  return Array.isArray(unseen) ? unseen.filter(isHash) : [];
+}
+
+/**
+ * Sends signed ops, and retries with the same ones. Newly signed ops would have other ids, and both sets might be
+ * stored. Fails if any op is rejected.
+ */
+export async function postOps(api: Api, path: string, body: object): Promise<undefined> {
+  const { url } = api;
+  for (let attempt = 1; ; attempt++) {
+    if (api.url !== url) throw new Unreachable('the ops are signed for another node');
+    try {
+      const { results } = await api.post<{ results: readonly OpResult[] }>(path, body);
+      const rejected = results.find(isRejected);
+      if (!rejected) return undefined;
+      const detail = 'a part of the change was rejected';
+      throw new ApiError(409, rejected.code ?? 'refused', detail, 0, undefined, results, { ...rejected });
+    } catch (e) {
+      if (!(e instanceof Unreachable) || attempt === ATTEMPTS) throw e;
+      await sleep(api.env, attempt * PAUSE_MS);
+    }
+  }
+}

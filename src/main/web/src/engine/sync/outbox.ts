@@ -1,0 +1,347 @@
+/** The outbox: sends the user's messages, even much later, and never twice. */
+import { type ChatId, type MessageId, type Problem, Refusal, type Time } from '../../model';
+import { base64, unbase64, utf8 } from '../base/bytes';
+import { Cache } from '../base/cache';
+import { tolerate } from '../base/errors';
+import { DELETE, encodeContent, filesOf, REACTION, TEXT, TIMER } from '../protocol/content';
+import { latestTimer } from '../protocol/conversation/chat-timer';
+import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
+import { isHeld } from '../store/chat-state';
+import type { Edit } from '../store/database';
+import type { Chat, Message, Outgoing, Signed } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+import { contentToSend, filesToSend, needsUpload, timerOf } from '../store/messages/outgoing';
+import { viewOf } from '../store/messages/stored';
+import type { Chats } from './chats';
+import { isMovedOn, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
+import { announcedSecret } from './e2ee/own-key';
+import type { Sealer, Sharing } from './e2ee/sealer';
+import { ApiError, Unreachable } from './node/api';
+import { isRetryable, problemOf } from './node/problems';
+import { contentOfRecord, postMessage, signMessage } from './post';
+import type { Session } from './session';
+
+/** The type of records whose encrypted content does not count as unread. */
+export const NOT_FOR_READING = 3;
+
+/** How often to check whether the device's clock was corrected. */
+const CLOCK_CHECK_MS = 30_000;
+
+/** After this time the node is asked again whether it has a message's files. */
+const UPLOAD_VALID_MS = 3_600_000;
+
+/** The pause after a chat's members have changed faster than a message could follow. */
+const MOVED_ON_PAUSE_MS = 2_000;
+
+export type Outcome =
+  /** Only failed messages are left. */
+  | 'done'
+  /** The node does not answer. */
+  | 'unreachable'
+  /** The node accepts nothing now, or the device's clock is wrong: try again later. */
+  | { readonly problem: Problem; readonly retryMs: number };
+
+export class Outbox {
+  /** The ids of the latest messages, by those that they had in the outbox. Another tab may still name these. */
+  private readonly sentAs = new Cache<string, MessageId>(1_000);
+
+  constructor(
+    private readonly session: Session,
+    private readonly sealer: Sealer,
+    private readonly chats: Chats,
+    private readonly messages: Messages,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.outgoing;
+  }
+
+  /** The ids of the messages that can be sent now. It is reactive. */
+  get ready(): string[] {
+    const { chat } = this.session.store.tables;
+    if (!announcedSecret(this.session)) return [];
+    // A message waits for its files, and its replies and changes wait for it. All others pass it.
+    const waiting = new Set<string | undefined>();
+    return this.table.ids.value.filter(id => {
+      const one = this.table.get(id)!;
+      if (one.problem || isHeld(chat.get(one.chat), one)) return false;
+      if (needsUpload(one) || waiting.has(one.replyTo) || one.targets?.some(target => waiting.has(target)))
+        waiting.add(id);
+      return !waiting.has(id);
+    });
+  }
+
+  /** Sends all messages that are ready, in the order in which they were written. */
+  async send(): Promise<Outcome> {
+    const tried = new Set<string>();
+    const paused = new Set<ChatId>();
+    const isNext = (id: string): boolean => !tried.has(id) && !paused.has(this.table.at(id).peek()!.chat);
+    for (let id; (id = this.ready.find(isNext));) {
+      tried.add(id);
+      const outgoing = this.table.at(id).peek()!;
+      try {
+        await this.sendWhileRefused(outgoing);
+      } catch (e) {
+        if (e instanceof Unreachable) return 'unreachable';
+        // The user's key was replaced. The message waits until this device has the new secret.
+        if (!announcedSecret(this.session)) return 'done';
+        if (isMovedOn(e)) {
+          paused.add(outgoing.chat);
+          continue;
+        }
+        const problem = problemOf(
+          this.session.env,
+          e,
+          this.session.store.tables.network.at('current').peek()?.roster?.settings.quota,
+        );
+        if (problem.code === 'clock' || problem.code === 'storage_full') return { problem, retryMs: CLOCK_CHECK_MS };
+        if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
+        await this.fail(outgoing, problem);
+      }
+    }
+    if (paused.size === 0) return 'done';
+    return { problem: { code: 'busy', until: this.session.env.now() + MOVED_ON_PAUSE_MS }, retryMs: MOVED_ON_PAUSE_MS };
+  }
+
+  /** Sends a message. If the node knows more about its readers, it learns that and tries again. */
+  private async sendWhileRefused({ id, chat }: Outgoing): Promise<void> {
+    const current = () => this.table.at(id).peek();
+    for (let refusals = 1; current(); refusals++) {
+      try {
+        return await this.sendOne(current()!);
+      } catch (e) {
+        // It would be gone from the chat by now.
+        if (e instanceof ApiError && (e.code === 'erased' || e.code === 'expired'))
+          return void (await discard(this.session, id, () => true));
+        if (!isMovedOn(e) || refusals >= MAX_REFUSALS) throw e;
+        await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
+      }
+    }
+  }
+
+  /** Gives a refused message new conditions if its key is still good. Else it will be sealed again. */
+  private async revise(chat: Chat, id: string, refusal: ApiError): Promise<void> {
+    const outgoing = this.table.at(id).peek();
+    const signed = outgoing?.signed;
+    await this.sealer.catchUp(chat, refusal, signed?.keyId);
+    if (!signed) return;
+    const isShared = this.sharingOf(chat, outgoing, await this.targetsOf(outgoing));
+    const choice = await this.sealer.confirm(chat, signed.keyId ?? '', isShared).catch(tolerate(this.session.env));
+    const isGood = choice && this.timerFor(chat, outgoing, choice.audience) === signed.timer;
+    const revised = isGood ? { ...signed, conditions: choice.conditions } : undefined;
+    await this.table.change(id, old => (old?.signed?.id === signed.id ? { ...old, signed: revised } : old));
+  }
+
+  /**
+   * A failed edit or delete of the user's own message stays, and shows at that message. Other changes have no place to
+   * show a failure, so they are taken back, and the chat says so.
+   */
+  private async fail({ id, chat, type, targets }: Outgoing, problem: Problem): Promise<void> {
+    const { store, self } = this.session;
+    const target = targets && (await store.db.message(store.tables.chat.numberOf(chat)!, targets[0]!));
+    const stays = type !== TIMER && type !== REACTION && (target?.author ?? self) === self;
+    if (!stays) {
+      const change = type === TIMER ? 'timer' : type === REACTION ? 'reaction' : 'delete';
+      await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
+    }
+    await this.table.change(id, old => (old && stays ? { ...old, problem } : undefined));
+  }
+
+  private async sendOne(outgoing: Outgoing): Promise<void> {
+    const chat = this.session.store.tables.chat.at(outgoing.chat).peek();
+    if (!chat) throw new Refusal({ code: 'not_member' });
+    // Its target comes first in the outbox, so it has failed if it is still there.
+    const unsent = outgoing.targets && this.table.at(outgoing.targets[0]!).peek();
+    if (unsent && outgoing.type === DELETE) return discard(this.session, unsent.id, () => true).then(() => undefined);
+    if (unsent?.problem) throw new Refusal(unsent.problem);
+    // Another node may lack the files.
+    const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
+    if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
+      return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
+    let { signed } = outgoing;
+    let hlc = signed && (await this.sendAgain(chat, signed));
+    if (!hlc) {
+      if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
+        return void (await this.table.change(
+          outgoing.id,
+          old => old && { ...old, signed: undefined, uploaded: undefined },
+        ));
+      const withdraws = await this.filesDeletedBy(this.withSentIds(outgoing));
+      const fresh = await this.sign(chat, outgoing);
+      // If another tab has signed the message first, its version is sent.
+      const stored = await this.table.change(
+        outgoing.id,
+        old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh, withdraws } : old),
+      );
+      if (!stored) return;
+      signed = stored.signed!;
+      hlc = await postMessage(this.session, signed, signed.conditions);
+    }
+    await this.keep(outgoing, signed!, hlc);
+  }
+
+  /**
+   * Resends a signed message with its first time and bytes, so that it has the same id at every node. Returns its hlc if
+   * a node has it, undefined if it is too old and must be signed anew.
+   */
+  private async sendAgain(chat: Chat, { write, id, conditions }: Signed): Promise<string | undefined> {
+    const { api } = this.session;
+    const fields = JSON.parse(write.body);
+    const content = contentOfRecord(chat, { ...fields, control: unbase64(fields.control ?? '') });
+    await api.node(true);
+    try {
+      return await postMessage(this.session, { id, write: await api.signAgain(write, 'message', content) }, conditions);
+    } catch (e) {
+      if (!(e instanceof ApiError && e.code === 'stale_timestamp')) throw e;
+    }
+    try {
+      // Another node may have received and forwarded it.
+      return (await this.session.api.get<{ hlc: string }>(`/records/${id}`)).hlc;
+    } catch (e) {
+      if (e instanceof ApiError && e.code === 'not_found') return undefined;
+      throw e;
+    }
+  }
+
+  private async sign(chat: Chat, unsent: Outgoing): Promise<Signed> {
+    const { api, env, self } = this.session;
+    await api.node(api.isClockWrong);
+    if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
+    const outgoing = this.withSentIds(unsent);
+    const { type, text } = outgoing;
+    const targets = await this.targetsOf(outgoing);
+    if (type === DELETE && targets.every(({ author }) => author === self)) return this.signErasure(chat, outgoing);
+
+    // The node takes any message of a channel's reader, but the others would show none except a reaction.
+    if (chat.kind === 'channel' && chat.role === 'member' && type !== REACTION)
+      throw new Refusal({ code: 'not_admin' });
+    const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
+    const timer = this.timerFor(chat, outgoing, choice.audience);
+    const content = contentToSend({ ...outgoing, timer: type === TIMER ? outgoing.timer : timer });
+    const control = content
+      ? encodeContent(content.type === TEXT ? { ...content, previous: chat.lastText } : content).control
+      : unbase64(outgoing.control);
+    const bytes = utf8(text).length + control.length + 9;
+    if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
+    const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
+    const { key, conditions } = choice;
+    const sealed = seal(key, { chat: chat.id, author: self }, { type, text, control }, env.random);
+    const fields = { msg_type: type === TEXT ? TEXT : NOT_FOR_READING, text: '', control: sealed, until };
+    await this.sealer.use(chat, choice);
+    const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, type, targets[0]));
+    return {
+      ...signed,
+      control: base64(control),
+      shared: key.shared || undefined,
+      until,
+      keyId: key.id,
+      timer,
+      conditions,
+    };
+  }
+
+  /** The user's delete of their own messages. The nodes see what it names, so it is not encrypted. */
+  private async signErasure(chat: Chat, { targets = [] }: Outgoing): Promise<Signed> {
+    const erases = [...new Set(targets)].sort();
+    const fields = { msg_type: DELETE, text: '', control: new Uint8Array(), erases };
+    const { control } = encodeContent({ type: DELETE, targets: erases });
+    return { ...(await signMessage(this.session, chat, fields)), control: base64(control), isErasure: true };
+  }
+
+  /** Those of the messages that a change targets which are stored. */
+  private async targetsOf(outgoing: Outgoing): Promise<Message[]> {
+    const { db, tables } = this.session.store;
+    const { chat, targets = [] } = this.withSentIds(outgoing);
+    const found = await Promise.all(targets.map(id => db.message(tables.chat.numberOf(chat)!, id)));
+    return found.flatMap(message => message ?? []);
+  }
+
+  /** The timer of a text in seconds; else 0. A text that was written to disappear does so, even if the timer is off now. */
+  private timerFor(chat: Chat, { type, timer }: Outgoing, audience: Snapshot): number {
+    return type === TEXT ? timer || (audience.timer ?? timerOf(chat, this.session.env.now())) : 0;
+  }
+
+  /** Later members may read what is written while the history is on: the texts that stay, and their changes. */
+  private sharingOf(chat: Chat, outgoing: Outgoing, targets: readonly Message[]): Sharing {
+    if (outgoing.type === TEXT) return audience => audience.history && !this.timerFor(chat, outgoing, audience);
+    // Whoever may read a text must learn of its delete, even if the history is off now.
+    return ({ history }) => (history || outgoing.type === DELETE) && !chat.peer && targets.some(({ shared }) => shared);
+  }
+
+  /** When the last of some texts disappears; undefined if one stays. */
+  private endOf({ id }: Chat, texts: readonly Message[]): Time | undefined {
+    const [facts, now] = [this.messages.facts(id), this.session.env.now()];
+    const end = Math.max(...texts.map(text => viewOf(text, facts, now).disappearsAt ?? Infinity));
+    return Number.isFinite(end) ? end : undefined;
+  }
+
+  private withSentIds(outgoing: Outgoing): Outgoing {
+    const sent = (id: string): MessageId => this.sentAs.get(id) ?? id;
+    const { replyTo, targets } = outgoing;
+    return { ...outgoing, replyTo: replyTo && sent(replyTo), targets: targets?.map(sent) };
+  }
+
+  /** The signed time of what a change or a timer replaces; 0 if nothing. */
+  private replacedBy(chat: Chat, type: number, target: Message | undefined): Time {
+    if (type === TIMER) return latestTimer(chat.timers ?? [], this.session.env.now())?.ts ?? 0;
+    const own = target?.changes?.filter(one => one.author === this.session.self && one.type === type) ?? [];
+    return Math.max(0, ...own.map(({ ts }) => ts));
+  }
+
+  /** The ids of the user's files that a delete takes with it. They must be read before it erases their messages. */
+  private async filesDeletedBy({
+    chat,
+    type,
+    targets = [],
+    withdraws,
+  }: Outgoing): Promise<readonly string[] | undefined> {
+    if (type !== DELETE || withdraws) return withdraws;
+    const { store, self } = this.session;
+    const found = await Promise.all(targets.map(id => store.db.message(store.tables.chat.numberOf(chat)!, id)));
+    const files = found.flatMap(message => (message?.author === self ? filesOf(message) : []));
+    return files.flatMap(({ id, isOld }) => (isOld ? [] : id));
+  }
+
+  /** Moves a sent message from the outbox to the chat's history. */
+  private async keep({ id: local, chat, type, text }: Outgoing, signed: Signed, hlc: string): Promise<void> {
+    const { id, write, control, shared, until, isErasure } = signed;
+    const message: Message = {
+      ...{ id, author: this.session.self, ts: write.ts, hlc, type, text, control, encrypted: !isErasure, local },
+      ...(shared && { shared }),
+      ...(until && { until }),
+      ...(isErasure && { isErasure }),
+    };
+    this.sentAs.set(local, id);
+    await this.messages.add(chat, [message]);
+    await this.chats.received(chat, [message], false);
+    for (const later of this.table.ids.peek()) {
+      const { replyTo, targets } = this.table.at(later).peek() ?? {};
+      if (replyTo === local || targets?.includes(local))
+        await this.table.change(later, old => old && this.withSentIds(old));
+    }
+    await this.table.change(local, () => undefined);
+  }
+}
+
+/** The ids of the changes in the outbox that target a message. */
+export const changesOf = ({ store: { tables } }: Session, target: MessageId): string[] =>
+  tables.outgoing.ids.peek().filter(id => tables.outgoing.at(id).peek()!.targets?.includes(target));
+
+/** Takes a message out of the outbox if `mayGo` says so, and its changes with it. Returns whether it is gone. */
+export async function discard(session: Session, id: string, mayGo: (outgoing: Outgoing) => boolean): Promise<boolean> {
+  let goes = false;
+  await session.store.tables.outgoing.changeAll(
+    new Map<string, Edit<'outgoing'>>([
+      [
+        id,
+        old => {
+          goes = old !== undefined && mayGo(old);
+          return goes ? undefined : old;
+        },
+      ],
+      ...changesOf(session, id).map((change): [string, Edit<'outgoing'>] => [change, old => (goes ? undefined : old)]),
+    ]),
+  );
+  return goes;
+}
+

@@ -1,0 +1,134 @@
+/** The user's own identity (name, picture and encryption key), maintained by all of the user's devices. */
+import type { Problem } from '../../model';
+import { base64, unbase64 } from '../base/bytes';
+import { encodeIdentity, type Identity, keyOf, NO_IDENTITY, withName, withPicture } from '../protocol/identity';
+import { isSecretOf, publicKeyOfSecret } from './e2ee/own-key';
+import { Unreachable } from './node/api';
+import { identityOf, type People } from './people';
+import { requireFitting } from '../protocol/profile-picture';
+import { hlcAt, identityContent, isNewerIdentity } from '../protocol/records';
+import type { Session } from './session';
+import type { Account } from '../store/documents';
+
+const ME = 'me';
+/** No node accepts an identity that is further ahead. It is from a wrong clock, and any other replaces it. */
+const MAX_AHEAD_MS = 50_000;
+
+export class OwnIdentity {
+  /** Whether publishing was postponed: the node is still catching up, and may not have the user's newest key yet. */
+  isPostponed = false;
+
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+  ) {}
+
+  private get table() {
+    return this.session.store.tables.account;
+  }
+
+  private get account(): Account {
+    return this.table.at(ME).peek()!;
+  }
+
+  /** The newest identity of the user that this device has seen. */
+  private get known() {
+    return this.session.store.tables.person.at(this.session.self).peek();
+  }
+
+  /** The signed time that the next identity must be later than; 0 if there is none. */
+  private get replacedTs(): number {
+    const ts = this.known?.ts ?? 0;
+    return ts > this.session.env.now() + MAX_AHEAD_MS ? 0 : ts;
+  }
+
+  change(edit: (old: Account) => Account): Promise<Account | undefined> {
+    // After a lock-out, work that has begun for the old key must not change the new account.
+    return this.table.change(ME, old => (old?.address === this.session.self ? edit(old) : old));
+  }
+
+  /**
+   * Compares the identity at the node with the secret of this device, and publishes the first key or a new name if one
+   * is due, or the present ones again if the node has an older identity, or a private node has none. Never replaces a key that
+   * was made elsewhere: that is the user's decision.
+   * @returns a problem that the user has to decide on
+   */
+  async check(): Promise<Problem | undefined> {
+    this.isPostponed = false;
+    const served = await this.people.fetch(this.session.self);
+    const { known } = this;
+    const identity = identityOf(known);
+    const key = keyOf(identity);
+    if (!known || !key) return this.begin(identity);
+    if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
+    if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
+    const isServedOlder = served !== undefined && this.replacedTs > 0 && isNewerIdentity(known, served);
+    this.isPostponed = (!served || isServedOlder) && (await this.session.api.node(true)).network.catching_up;
+    if (this.isPostponed) return undefined;
+    // The node may hide a newer key, so the user decides whether this one is published again. But in a private network,
+    // identities are deleted by purges.
+    if (!served && (await this.session.api.node()).access !== 'private') return { code: 'keys_unknown' };
+    if (!served || isServedOlder || (this.account.name ?? this.account.picture) !== undefined)
+      await this.publish(identity!);
+    return undefined;
+  }
+
+  /** Publishes the first key, unless another one may exist that the node hides. */
+  private async begin(identity: Identity | undefined): Promise<Problem | undefined> {
+    const { network } = await this.session.api.node(true);
+    this.isPostponed = network.catching_up;
+    if (this.isPostponed) return undefined;
+    const { identityTs, madeHere, secret } = this.account;
+    if (!secret || !(identity?.isOutdated || (madeHere && identityTs === 0))) return { code: 'keys_unknown' };
+    await this.publish(identity ?? NO_IDENTITY);
+    return undefined;
+  }
+
+  /** Announces the key of this device's secret, and the name and picture that the user has chosen. */
+  async publish({ items }: Identity): Promise<void> {
+    const { name, picture, secret } = this.account;
+    const next = { items, key: publicKeyOfSecret(secret!) };
+    const named = name === undefined ? next : withName(next, name);
+    const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
+    const write = await this.session.api.prepare(
+      'PUT',
+      '/identity',
+      { blob: base64(blob) },
+      'identity',
+      identityContent(blob),
+      this.replacedTs,
+    );
+    await this.session.api.write(write);
+    // Remembers it, in case the node goes on serving an older one.
+    const { ts, node: origin, sig, sig_version } = write;
+    await this.people.learn({
+      address: this.session.self,
+      blob: base64(blob),
+      ts,
+      hlc: hlcAt(ts),
+      origin,
+      sig,
+      sig_version,
+    });
+    await this.change(old => ({
+      ...old,
+      identityTs: write.ts,
+      ...(old.name === name && { name: undefined }),
+      ...(old.picture === picture && { picture: undefined }),
+    }));
+    await this.people.ask(this.session.self, 0);
+  }
+
+  async rename(name: string): Promise<void> {
+    withName(NO_IDENTITY, name);
+    await this.change(old => ({ ...old, name }));
+    await this.check();
+  }
+
+  async setPicture(picture: Uint8Array | undefined): Promise<void> {
+    requireFitting(picture);
+    await this.change(old => ({ ...old, picture: picture ? base64(picture) : '' }));
+    // Without a connection it is published with the next one.
+    await this.check().catch(e => e instanceof Unreachable || Promise.reject(e));
+  }
+}

@@ -1,0 +1,238 @@
+/** This device's knowledge of other users. It trusts only what they signed, never the node's claims. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Address, Person, Time } from '../../model';
+import { equal, Malformed, unbase64 } from '../base/bytes';
+import { Cache } from '../base/cache';
+import { keepValid } from '../base/pace';
+import { computedFor } from '../base/signals';
+import { DAY } from '../base/time';
+import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from '../protocol/identity';
+import { distinctTags, isMisleading, skeleton } from '../protocol/names';
+import { pictureUrl } from '../protocol/profile-picture';
+import { identityDigest, isNewerIdentity } from '../protocol/records';
+import { checkIdentity, type WireIdentity } from '../protocol/wire';
+import type { Person as Known } from '../store/documents';
+import { ApiError } from './node/api';
+import type { Session } from './session';
+
+/** Nodes don't announce a new name or picture, so people whom the user looks at are fetched again after this time. */
+export const FRESH_MS = 60_000;
+const WITHOUT_KEY_MS = 10_000;
+/** The most identities that a node returns for one request. */
+const BATCH = 256;
+
+const identities = new Cache<string, Identity | undefined>(10_000);
+
+export const identityOf = (person: Pick<Known, 'blob'> | undefined): Identity | undefined =>
+  person && identities.of(person.blob, () => parseIdentity(unbase64(person.blob)));
+
+const UNKNOWN: Omit<Known, 'address'> = { blob: '', ts: 0, asked: 0 };
+
+export const newPerson = (address: Address): Known => ({ ...UNKNOWN, address });
+
+/** A person after the node has answered with a verified identity, or with none. */
+export function withIdentity(old: Known, identity: Pick<WireIdentity, 'blob' | 'ts'> | undefined, now: Time): Known {
+  const asked = now;
+  if (!identity || !isNewerIdentity(identity, old)) return { ...old, asked };
+  const parsed = parseIdentity(unbase64(identity.blob));
+  const former = nameOf(identityOf(old));
+  const renamed = former !== '' && former !== nameOf(parsed);
+  const formerKey = keyOf(identityOf(old));
+  const isKeyReplaced = formerKey && !equal(formerKey, keyOf(parsed) ?? new Uint8Array());
+  return {
+    ...old,
+    blob: identity.blob,
+    ts: identity.ts,
+    asked,
+    ...(isKeyReplaced && { keyChanged: now }),
+    ...(renamed && { formerName: { name: former, until: identity.ts } }),
+  };
+}
+
+export class People {
+  /** A person as the page shows it. The object stays the same until something in it changes. */
+  readonly at: (address: Address) => ReadonlySignal<Person> = computedFor((address, old) => {
+    const person = this.show(address);
+    return old && JSON.stringify(person) === JSON.stringify(old) ? old : person;
+  });
+
+  private readonly nickname = computedFor(address => this.session.store.tables.person.get(address)?.nickname);
+  private readonly chosenName = computedFor(
+    address => this.nickname(address).value ?? nameOf(this.identity(address).value),
+  );
+  private readonly skeleton = computedFor(address => skeleton(this.chosenName(address).value));
+  private readonly shownName = computedFor(address => {
+    const name = this.chosenName(address).value;
+    return !this.nickname(address).value && isMisleading(name, this.skeleton(address).value) ? '' : name;
+  });
+
+  /**
+   * The tags of all people whose name looks like another name. All of them get one: a device cannot know who
+   * had the name first, and even a verified person can take the name of another.
+   */
+  private readonly tags = computed(() => {
+    const { person } = this.session.store.tables;
+    const bySkeleton = new Map<string, Address[]>();
+    for (const address of person.ids.value) {
+      if (!this.chosenName(address).value || this.namesake(address).value) continue;
+      const key = this.skeleton(address).value;
+      if (!bySkeleton.has(key)) bySkeleton.set(key, []);
+      bySkeleton.get(key)!.push(address);
+    }
+    const lookalikes = [...bySkeleton.values()].filter(alike => alike.length > 1);
+    const tags = new Map(lookalikes.flatMap(distinctTags));
+    // An owner whom an admin has confirmed keeps the plain name, if only the keys of the thief look like it.
+    for (const address of tags.size > 0 ? person.ids.value : []) {
+      const { next, confirmedBy, rivals = [] } = this.succession(address).value ?? {};
+      const alike = next && confirmedBy ? bySkeleton.get(this.skeleton(next).value) : undefined;
+      if (alike?.every(one => one === next || rivals.includes(one))) tags.delete(next!);
+    }
+    return tags;
+  });
+
+  private readonly succession = computedFor(address => this.session.store.tables.person.get(address)?.succession);
+  /** The new key of a person, if it has kept the name. The two are no lookalikes of each other. */
+  private readonly namesake = computedFor((address): Address | undefined => {
+    const next = this.succession(address).value?.next;
+    return next && this.skeleton(next).value === this.skeleton(address).value ? next : undefined;
+  });
+
+  private readonly identity = computedFor(address => identityOf(this.session.store.tables.person.get(address)));
+  private readonly chosenPicture = computedFor(address => pictureUrl(pictureOf(this.identity(address).value)));
+  /** Strangers and blocked people have none: a picture can offend, and no decoder should run for them. */
+  private readonly shownPicture = computedFor(address => {
+    if (!pictureOf(this.identity(address).value)) return undefined;
+    const { blocked, colleague } = this.session.store.tables.person.get(address)!;
+    const isShown = !blocked && (colleague || address === this.session.self || this.isContact(address));
+    return isShown ? this.chosenPicture(address).value : undefined;
+  });
+
+  /** @param isContact reads signals */
+  constructor(
+    private readonly session: Session,
+    private readonly isContact: (address: Address) => boolean,
+  ) {}
+
+  /** A blocked person has no name, except in the list in which the user looks for them. */
+  show(address: Address, evenIfBlocked = false): Person {
+    const known = this.session.store.tables.person.at(address).value;
+    const name = known?.blocked && !evenIfBlocked ? '' : this.shownName(address).value;
+    const tag = name && this.tags.value.get(this.namesake(address).value ?? address);
+    const picture = this.shownPicture(address).value;
+    return {
+      address,
+      name,
+      ...(name && known?.nickname && { profileName: this.profileName(address) }),
+      ...(picture && { picture }),
+      ...(tag && { tag }),
+      // Somebody else may have a key that was replaced.
+      ...(known?.checked && !known.succession && { verified: known.checked }),
+      ...(known?.succession && { replaced: true }),
+      ...(known?.blocked && { blocked: true }),
+      ...(address === this.session.self && { isMe: true }),
+      ...((known?.outside || known?.out) && { outside: true }),
+    };
+  }
+
+  private profileName(address: Address): string {
+    const name = nameOf(this.identity(address).value);
+    return isMisleading(name) ? '' : name;
+  }
+
+  isBlocked(address: Address): boolean {
+    return this.session.store.tables.person.at(address).peek()?.blocked === true;
+  }
+
+  /** Stores an identity from a node, if its user signed it and no newer one is known. */
+  async learn(identity: WireIdentity): Promise<void> {
+    checkIdentity(identity, this.session.env.now());
+    await this.change(identity.address, old => withIdentity(old, identity, this.session.env.now()));
+  }
+
+  /** Like `learn`, for many. It skips invalid identities, and does not verify those that are known. */
+  async learnAll(identities: readonly WireIdentity[]): Promise<void> {
+    const { person } = this.session.store.tables;
+    const news = identities.filter(one => isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN));
+    const valid = await keepValid(this.session.env, news, one => checkIdentity(one, this.session.env.now()));
+    // They may have been fetched minutes ago, so they don't count as fresh.
+    const edit = (one: WireIdentity) => (old: Known | undefined) => ({
+      ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one, this.session.env.now()),
+      asked: old?.asked ?? 0,
+    });
+    if (valid.length > 0) await person.changeAll(new Map(valid.map(one => [one.address, edit(one)])));
+  }
+
+  change(address: Address, edit: (old: Known) => Known): Promise<Known | undefined> {
+    return this.session.store.tables.person.change(address, old => edit(old ?? { ...UNKNOWN, address }));
+  }
+
+  /**
+   * Whether a person was fetched within `maxAge`. People without a key are fetched sooner: they may get one at any
+   * moment.
+   */
+  private isFresh(address: Address, maxAge: number): boolean {
+    const known = this.session.store.tables.person.at(address).peek();
+    const patience = keyOf(identityOf(known)) ? maxAge : Math.min(maxAge, WITHOUT_KEY_MS);
+    return known !== undefined && Math.abs(this.session.env.now() - known.asked) < patience;
+  }
+
+  /**
+   * Fetches the people who are not fresh, in few requests. If an identity is invalid, it fails after storing the
+   * others.
+   */
+  async askAll(addresses: readonly Address[], maxAge = DAY): Promise<void> {
+    const old = [...new Set(addresses)].filter(address => !this.isFresh(address, maxAge));
+    let valid = true;
+    for (let from = 0; from < old.length; from += BATCH)
+      valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
+    if (!valid) throw new Malformed('an invalid identity');
+  }
+
+  /** Returns whether all identities were valid. */
+  private async fetchBatch(addresses: readonly Address[]): Promise<boolean> {
+    const { person } = this.session.store.tables;
+    const asked = addresses.map(address => person.at(address).peek() ?? { ...UNKNOWN, address });
+    const body = {
+      addresses: asked.filter(({ ts }) => !ts).map(({ address }) => address),
+      known: asked
+        .filter(({ ts }) => ts)
+        .map(one => ({ address: one.address, ts: one.ts, digest: identityDigest(one) })),
+    };
+    const { identities: all } = await this.session.api.post<{ identities: WireIdentity[] }>('/identities', body);
+    if (!all.every(({ address }) => addresses.includes(address))) throw new Malformed('the identity of somebody else');
+    const served = new Map(all.map(identity => [identity.address, identity]));
+    const valid = await keepValid(this.session.env, addresses, address => {
+      const identity = served.get(address);
+      if (identity) checkIdentity(identity, this.session.env.now());
+    });
+    await person.changeAll(
+      new Map(
+        valid.map(address => [
+          address,
+          old => withIdentity(old ?? { ...UNKNOWN, address }, served.get(address), this.session.env.now()),
+        ]),
+      ),
+    );
+    return valid.length === addresses.length;
+  }
+
+  /** Returns a person, fetched again unless fresh. */
+  async ask(address: Address, maxAge = DAY): Promise<Known | undefined> {
+    if (!this.isFresh(address, maxAge)) await this.fetch(address);
+    return this.session.store.tables.person.at(address).peek();
+  }
+
+  /** Fetches and learns an identity. Returns what the node has, which may be older than what this device knows. */
+  async fetch(address: Address): Promise<WireIdentity | undefined> {
+    try {
+      const identity = await this.session.api.get<WireIdentity>(`/identity/${address}`);
+      if (identity.address !== address) throw new Malformed('the identity of somebody else');
+      await this.learn(identity);
+      return identity;
+    } catch (e) {
+      if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
+      await this.change(address, old => ({ ...old, asked: this.session.env.now() }));
+      return undefined;
+    }
+  }
+}

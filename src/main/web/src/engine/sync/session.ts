@@ -1,0 +1,27 @@
+import type { Address } from '../../model';
+import { Activity } from '../base/activity';
+import type { Environment } from '../base/environment';
+import type { Api } from './node/api';
+import type { Person } from '../store/documents';
+import type { Store } from '../store/store';
+
+/** Whether a key was the user's before a device was locked out. The roster's ops must agree that it is out. */
+export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.formerSelf && person.out);
+
+/** Whether an address is the user's, or was. Only `self` has any rights. */
+export const isOwn = ({ self, store }: Session, address: Address): boolean =>
+  address === self || wasOwn(store.tables.person.at(address).peek());
+
+/** The context that all parts of the engine share once the user's keys are loaded. */
+export interface Session {
+  readonly self: Address;
+  readonly env: Environment;
+  readonly store: Store;
+  readonly api: Api;
+  /** Takes work that nobody waits for. A storage failure is shown to the user, and an unexpected error is reported. */
+  readonly background: (work: Promise<unknown>) => void;
+  /** Like `background`, for a loop that may wait for ever. Only the steps that it tracks keep the engine busy. */
+  readonly loop: (work: Promise<unknown>) => void;
+  /** The work in progress, which includes all that `background` has taken. */
+  readonly activity: Activity;
+}

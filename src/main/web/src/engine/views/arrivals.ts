@@ -1,0 +1,69 @@
+/** Notifies the user of new messages once, however many tabs are open. */
+import type { Arrival, ChatId } from '../../model';
+import type { Messages } from '../store/messages/messages';
+import type { People } from '../sync/people';
+import type { Session } from '../sync/session';
+import type { Message } from '../store/documents';
+import type { Conversations } from './conversations';
+import type { Contents } from './contents';
+
+/** How long to wait for a visible tab to answer. */
+const ANSWER_MS = 150;
+
+/** An older message is no news, however it comes. */
+const MAX_AGE_MS = 86_400_000;
+
+const isVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
+
+export class Arrivals {
+  private seen = (): void => undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly messages: Messages,
+    private readonly contents: Contents,
+    private readonly people: People,
+    private readonly conversations: Conversations,
+    private readonly isOpen: (chat: ChatId) => boolean,
+    private readonly tell: (arrival: Arrival) => void,
+  ) {
+    const { tabs } = session.store;
+    tabs.subscribe(({ arrived, seen }) => {
+      if (seen) this.seen();
+      if (arrived && isVisible()) {
+        tabs.broadcast({ seen: true });
+        session.background(this.show(arrived.chat, arrived.messages));
+      }
+    });
+  }
+
+  /**
+   * Passes new messages from the leader tab to the others. The leader announces them itself if it is visible or no
+   * other tab is.
+   */
+  async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
+    const messages = arrived.filter(({ ts }) => this.session.env.now() - ts < MAX_AGE_MS);
+    if (messages.length === 0) return;
+    const seenElsewhere = new Promise<boolean>(resolve => {
+      this.seen = () => resolve(true);
+      this.session.env.after(ANSWER_MS, () => resolve(false));
+    });
+    this.session.store.tabs.broadcast({ arrived: { chat, messages } });
+    if (isVisible() || !(await seenElsewhere)) await this.show(chat, messages);
+  }
+
+  /** Requests are not announced. A muted chat only while it is open, and a muted group also for a mention. */
+  private async show(id: ChatId, messages: readonly Message[]): Promise<void> {
+    const { db, tables } = this.session.store;
+    const chat = this.conversations.accepted.peek().find(one => one.id === id);
+    if (!chat) return;
+    await this.messages.loadFacts(id);
+    for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author))) {
+      // It may have been deleted since.
+      const message = (await db.message(tables.chat.numberOf(id)!, arrived.id)) ?? arrived;
+      const view = this.contents.view(id, message);
+      const isHeard = !chat.muted || this.isOpen(id) || (view.mentionsUser && !chat.peer);
+      if (isHeard && view.state === 'shown') this.tell({ chat, message: this.contents.message(id, message, view) });
+    }
+  }
+}
