@@ -11,7 +11,10 @@ const FIRST = ['ui/app', 'engine/index'];
 /** In the order in which users need them. A module belongs to the first bundle whose pattern matches its path. */
 const BUNDLES = [
   // What everybody with an account needs at once.
-  ['chats', /^ui\/main-layout|^engine\/(user|sync\/(e2ee|chat-list)|features\/(actions\/messages|files|keys\/words|push\/subscription))/],
+  [
+    'chats',
+    /^ui\/main-layout|^engine\/(user|sync\/e2ee|features\/(actions\/messages|files|keys\/words|push\/subscription))/,
+  ],
   ['screens', /^(?!.*operator)/],
   ['operator', /operator/],
 ];

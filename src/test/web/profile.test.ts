@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, concat, uint } from 'engine/base/bytes';
-import { encodeIdentity, NO_IDENTITY, nameOf, parseIdentity, pictureOf, withName, withPicture } from 'engine/protocol/identity';
+import {
+  encodeIdentity,
+  NO_IDENTITY,
+  nameOf,
+  parseIdentity,
+  pictureOf,
+  withName,
+  withPicture,
+} from 'engine/protocol/identity';
 import { pictureUrl } from 'engine/protocol/profile-picture';
 import { FRESH_MS } from 'engine/sync/people';
 import { addressOf, closeAll, dialog, environmentOf, openGroup, person, rowOf, say, texts } from './people';

@@ -3,7 +3,15 @@ import { after, test } from 'node:test';
 import { hex, unhex } from 'engine/base/bytes';
 import { newChat } from 'engine/sync/chats';
 import { nameOfBrowser } from 'engine/features/devices/device-list';
-import { beats, decodeEntries, encodeEntries, entriesIn, type Entry, inMessages, Kind } from 'engine/protocol/shared-entries';
+import {
+  beats,
+  decodeEntries,
+  encodeEntries,
+  entriesIn,
+  type Entry,
+  inMessages,
+  Kind,
+} from 'engine/protocol/shared-entries';
 import { CHAT_FIELDS, type Field, PERSON_FIELDS, SETTING_FIELDS } from 'engine/features/devices/fields';
 import { newPerson } from 'engine/sync/people';
 import type { StoredEntry } from 'engine/store/documents';

@@ -196,10 +196,11 @@ export type Problem =
   /** The link is for a node, not for a person. */
   | { readonly code: 'link_for_node' }
   /**
-   * This account is not in the node's private network. Its history stays readable. `removed`: the same node has served
-   * it as a member before. `replaced`: a new account has taken its place.
+   * This account is not in the node's private network. Its history stays readable. `removed`: the node says that it was
+   * removed or has left. `replaced`: a new account has taken its place. `lost`: the node has served it before, and has
+   * lost its join.
    */
-  | { readonly code: 'not_invited'; readonly removed?: boolean; readonly replaced?: boolean }
+  | { readonly code: 'not_invited'; readonly removed?: boolean; readonly replaced?: boolean; readonly lost?: boolean }
   /** The account is less than a day old as a successor, so only an admin can replace it. */
   | { readonly code: 'replaced_today' }
   /** The node itself is no longer in its private network. */
@@ -298,6 +299,8 @@ export interface Conversation {
   readonly role?: Role;
   /** The user has a new account, which no admin of this group has added yet. */
   readonly awaitsAdmin?: true;
+  /** The server has lost that the user joined this group. Messages wait until it knows that again. */
+  readonly joinLost?: true;
   /** Set in a dialog until the user has accepted the peer's new account. */
   readonly newAccount?: NewAccount;
   /** In a group, a member whose new account waits for the user to add it. A later message ends this. */
@@ -440,6 +443,8 @@ export interface Chat {
   readonly typing: ReadonlySignal<readonly Person[]>;
   /** The first message that was unread when the conversation was opened. */
   readonly firstUnread?: MessageId;
+  /** The late messages before the read position that the user has not seen, oldest first. They count as unread. */
+  readonly unseen: ReadonlySignal<readonly MessageId[]>;
 
   showEarlier(): Promise<void>;
   showLater(): Promise<void>;
@@ -507,6 +512,8 @@ export interface Chat {
   saveDraft(text: string, mentions?: readonly DraftMention[]): void;
   /** Marks all messages up to this one as read. A request gets no read receipt before `people.accept`. */
   markRead(message: MessageId): void;
+  /** Notes that some messages of `unseen` were on the screen. */
+  markSeen(messages: readonly MessageId[]): void;
   /** Asks whether a second node has a sent message of the user. If so, its `delivery` says it. Never fails. */
   checkCopies(message: MessageId): Promise<Copies>;
 }
@@ -612,6 +619,8 @@ export interface Message {
   readonly encrypted: boolean;
   /** Set only for the user's own messages. */
   readonly delivery?: Delivery;
+  /** It arrived after this device had shown its part of the conversation without it. */
+  readonly late?: true;
   /** When it was last edited. */
   readonly edited?: Time;
   /** At most 20, the most used first. */
@@ -712,6 +721,8 @@ export type Delivery =
   /** This many bytes of its files have been sent. */
   | { readonly state: 'sending'; readonly done: number; readonly of: number }
   | { readonly state: 'sent' }
+  /** It was sent, but the server has lost it and does not take it back yet. The device keeps trying. */
+  | { readonly state: 'lost' }
   | { readonly state: 'on_nodes'; readonly nodes: number }
   /** `time` is when the last of them read it; it is known only while they have read nothing newer. */
   | { readonly state: 'read'; readonly time?: Time; readonly by: readonly Person[]; readonly nodes?: number }

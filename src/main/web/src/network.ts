@@ -119,8 +119,6 @@ export interface ColleagueQuery {
 export interface Colleagues {
   /** `total` is the number of all that match. */
   find(query: ColleagueQuery): Promise<{ readonly colleagues: readonly Colleague[]; readonly total: number }>;
-  /** Asks the node which of these people are not in the network. The answer is `Person.outside`. */
-  checkDepartures(people: readonly Address[]): void;
   /** Tells the network's admins about a message of a channel, with a link by which they can purge it. */
   report(chat: ChatId, message: MessageId): Promise<void>;
   dismissNotice(): void;

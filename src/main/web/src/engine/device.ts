@@ -115,6 +115,7 @@ export class Device {
       this.user.peek()?.stop();
       this.user.value = undefined;
     }
+    if (await this.db.needsUpgrade()) await (await import('./store/upgrade')).upgradeRows(this.store);
     if ('secrets' in stored.peek()!) await (await import('./store/one-secret')).keepOneSecret(this.store);
     if (stored.peek()!.carryOver) await (await import('./features/succession/carry-over')).carryOver(this.store);
     const account = stored.peek();
@@ -157,7 +158,8 @@ export class Device {
   private async endPush(): Promise<void> {
     const api = this.user.peek()?.session.api;
     const id = this.store.tables.account.at('me').peek()?.push;
-    if (api && id) await import('./features/push/subscription').then(push => push.end(api, id)).catch(tolerate(this.env));
+    if (api && id)
+      await import('./features/push/subscription').then(push => push.end(api, id)).catch(tolerate(this.env));
   }
 
   private gone(): void {

@@ -1,23 +1,23 @@
 /** The engine: everything that the page shows and does, without HTML. */
 import { computed } from '@preact/signals';
-import { activeUser } from './base/errors';
 import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
+import type { Environment } from './base/environment';
+import { activeUser } from './base/errors';
+import { originOf } from './browser/location';
+import { installWorker } from './browser/offline';
+import { DEFAULT_SETTINGS } from './default-settings';
+import { Device } from './device';
 import { AccountActions } from './features/actions/account';
 import { ChatActions } from './features/actions/chats';
 import { PeopleActions } from './features/actions/people';
 import { Search } from './features/actions/search';
-import { DEFAULT_SETTINGS } from './default-settings';
-import { Device } from './device';
 import { moveIn, removeWhenMoved } from './features/devices/moving';
 import { endTransfer, transfersIn } from './features/devices/transfers';
-import type { Environment } from './base/environment';
-import { MAX_FILE_BYTES } from './protocol/files/item';
-import { installWorker } from './browser/offline';
-import { originOf } from './browser/location';
 import { networkParts } from './features/network';
 import { PendingLink } from './features/network/pending-link';
-import { CONNECTING } from './sync/status';
+import { MAX_FILE_BYTES } from './protocol/files/item';
+import { CONNECTING } from './store/status';
 
 /**
  * Opens the engine with the data in this browser.
@@ -120,7 +120,8 @@ export async function openParley(
     close: () => user()?.close(),
     search: (text, filter) => search.search(text, filter),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
-    setPush: async on => (await import('./features/push/subscription'))[on ? 'start' : 'stop'](activeUser(user()).session),
+    setPush: async on =>
+      (await import('./features/push/subscription'))[on ? 'start' : 'stop'](activeUser(user()).session),
     onArrival(listener) {
       listeners.add(listener);
       return () => listeners.delete(listener);

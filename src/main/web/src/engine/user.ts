@@ -1,4 +1,5 @@
 /** Wires up all parts of the engine for one user, from the keys to the views. */
+import { Roster } from './sync/roster';
 import { computed, effect, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Address, Arrival, ChatId, Me } from '../model';
 import { Activity } from './base/activity';
@@ -15,17 +16,21 @@ import { watchTransfers } from './features/devices/transfers';
 import { Eraser } from './features/eraser';
 import { Files } from './features/files/files';
 import type { Place } from './features/network/invitations';
-import { Newcomers } from './features/network/newcomers';
+import { watchLostJoins } from './features/network/lost-joins';
 import { Successors } from './features/succession/successors';
-import { RosterWatch } from './features/succession/watch';
 import { Typing } from './features/typing';
 import { nameOf } from './protocol/identity';
 import { pictureUrl } from './protocol/profile-picture';
 import { keySigner } from './protocol/signing';
-import type { Account, Chat } from './store/documents';
+import type { WireSignal } from './protocol/wire';
+import { unreadOf } from './store/chat-state';
+import type { Account, Chat, Message } from './store/documents';
 import { Messages } from './store/messages/messages';
 import { Room } from './store/room';
+import { CONNECTING, type Status } from './store/status';
 import type { Store } from './store/store';
+import { Backfill } from './sync/backfill';
+import { ChatList } from './sync/chat-list';
 import { Chats } from './sync/chats';
 import { Audiences } from './sync/e2ee/audiences';
 import { GrantReader } from './sync/e2ee/grant-reader';
@@ -35,8 +40,12 @@ import { KeyGiver } from './sync/e2ee/key-giver';
 import { KeyStore } from './sync/e2ee/key-store';
 import { Opener } from './sync/e2ee/opener';
 import { Sealer } from './sync/e2ee/sealer';
+import { EventHandler } from './sync/event-handler';
 import { Groups } from './sync/groups';
+import { HandBack } from './sync/hand-back';
 import { History } from './sync/history';
+import { IdentityWatch } from './sync/identity-watch';
+import { Ingest } from './sync/ingest';
 import { NetworkState } from './sync/network';
 import { Api } from './sync/node/api';
 import { Failover, othersIn } from './sync/node/failover';
@@ -47,7 +56,7 @@ import { OwnIdentity } from './sync/own-identity';
 import { identityOf, People } from './sync/people';
 import { Reader } from './sync/reader';
 import type { Session } from './sync/session';
-import { CONNECTING, type Status } from './sync/status';
+import { StatusBoard } from './sync/status';
 import { Sync } from './sync/sync';
 import { Arrivals } from './views/arrivals';
 import { ChatView, type Parts } from './views/chat';
@@ -65,12 +74,12 @@ export class User {
   readonly typing: Typing;
   readonly groups: Groups;
   readonly network: NetworkState;
-  readonly newcomers: Newcomers;
   readonly successors: Successors;
-  readonly rosterWatch = new RosterWatch(this);
+  readonly roster: Roster;
   readonly messages: Messages;
   readonly contents: Contents;
   readonly chats: Chats;
+  readonly ingest: Ingest;
   readonly history: History;
   readonly audiences: Audiences;
   readonly chatKeys: KeyStore;
@@ -87,7 +96,7 @@ export class User {
   /** Undefined until it is loaded, soon after the start. */
   readonly devices: Signal<DeviceList | undefined> = signal(undefined);
   readonly opened: Signal<ChatView | undefined> = signal(undefined);
-  readonly status: Signal<Status> = signal(CONNECTING);
+  readonly status: Signal<Status>;
   /** Whether the node has said that the user is not in its private network. */
   readonly isOutside = computed(() => this.status.value.problems.some(({ code }) => code === 'not_invited'));
   /** False after a storage error. */
@@ -98,6 +107,9 @@ export class User {
   private readonly end = new AbortController();
   private readonly sealer: Sealer;
   private readonly outbox: Outbox;
+  private readonly board: StatusBoard;
+  private readonly identityWatch: IdentityWatch;
+  private readonly backfill: Backfill;
   private readonly sync: Sync;
   private loadedShared: Promise<Shared> | undefined;
   private leads = false;
@@ -108,31 +120,36 @@ export class User {
     private readonly base: URL,
     arrived: (arrival: Arrival) => void,
   ) {
-    this.people = new People(session, address => this.contacts.has(address));
+    const end = this.end.signal;
+    this.room = new Room(session.store, end);
+    const board = (this.board = new StatusBoard(session.store.tabs, this.room));
+    this.status = board.status;
+    const people = (this.people = new People(session, address => this.contacts.has(address)));
+    const groups = (this.groups = new Groups(session, id => this.chats.group(id)));
+    const messages = (this.messages = new Messages(session));
+    const chats = (this.chats = new Chats(session, groups, messages));
+    const network = (this.network = new NetworkState(session));
+    const roster = (this.roster = new Roster(session, network, people, groups, chats));
     this.successors = new Successors(session);
-    this.typing = new Typing(session, this.people);
-    this.groups = new Groups(session);
-    this.network = new NetworkState(session, this.people);
-    this.newcomers = new Newcomers(session, this.people, this.end.signal);
-    this.audiences = new Audiences(session, this.people, this.groups, this.rosterWatch);
-    this.chatKeys = new KeyStore(session);
-    this.grants = new GrantReader(session, this.chatKeys, this.audiences);
+    this.typing = new Typing(session, people);
+    this.audiences = new Audiences(session, people, groups, roster);
+    const keys = (this.chatKeys = new KeyStore(session));
+    const grants = (this.grants = new GrantReader(session, keys, this.audiences));
     this.grantWriter = new GrantWriter(session, this.audiences);
-    const opener = new Opener(session, this.chatKeys, this.audiences);
-    const reader = new Reader(session, this.groups, opener);
-    const messages = (this.messages = new Messages(session, this.groups, async all => (await this.map()).take(all)));
-    this.contents = new Contents(session, this.people, messages);
-    this.chats = new Chats(session, this.groups, messages);
-    this.history = new History(session, reader, opener, this.chatKeys, this.grants, this.chats, messages);
-    this.sealer = new Sealer(session, this.people, this.audiences, this.chatKeys, this.grantWriter, this.history);
-    this.identity = new OwnIdentity(session, this.people);
-    this.contacts = new Contacts(session, this.people);
+    const opener = new Opener(session, keys, this.audiences);
+    const reader = new Reader(session, opener, grants);
+    const takeShared = async (all: readonly Message[]) => (await this.map()).take(all);
+    const ingest = (this.ingest = new Ingest(session, groups, reader, opener, keys, grants, messages, takeShared));
+    this.history = new History(session, groups, chats, ingest);
+    this.contents = new Contents(session, people, messages);
+    this.sealer = new Sealer(session, people, this.audiences, keys, this.grantWriter, this.history);
+    this.identity = new OwnIdentity(session, people);
+    this.contacts = new Contacts(session, people);
     this.deletions = new Deletions(session, messages);
-    this.files = new Files(session, this.status, this.end.signal);
+    this.files = new Files(session, this.status, end);
     this.conversations = new Conversations(
       session,
       this.people,
-      this.groups,
       this.contacts,
       this.contents,
       this.deletions,
@@ -142,9 +159,14 @@ export class User {
       new Clock(session.env, this.end.signal),
       this.successors,
     );
-    this.outbox = new Outbox(session, this.sealer, this.chats, messages);
-    this.progress = new Progress(session, this.conversations);
-    this.room = new Room(session.store, this.end.signal);
+    const handBack = new HandBack(session, board, groups, this.files.uploadAgain, end);
+    this.outbox = new Outbox(session, board, this.sealer, chats, messages, ingest, {
+      sent: () => handBack.wrote(),
+      unreachable: () => this.sync.renew(),
+    });
+    const isAccepted = (id: ChatId): boolean => this.conversations.listOf(id).value === 'accepted';
+    this.backfill = new Backfill(session, this.history, isAccepted, () => this.opened.peek()?.id);
+    this.progress = new Progress(session, this.conversations, this.backfill);
     const arrivals = new Arrivals(
       session,
       messages,
@@ -154,35 +176,13 @@ export class User {
       id => this.opened.peek()?.id === id,
       arrived,
     );
-    const list = async () =>
-      new (await import('./sync/chat-list')).ChatList(
-        session,
-        this.chats,
-        this.people,
-        this.history,
-        reader,
-        this.grants,
-        messages,
-      );
-    this.sync = new Sync(
-      {
-        session,
-        people: this.people,
-        groups: this.groups,
-        chats: this.chats,
-        history: this.history,
-        list,
-        outbox: this.outbox,
-        network: this.network,
-        failover: new Failover(session, this.network, this.end.signal),
-        newcomers: this.newcomers,
-        identity: this.identity,
-        typing: this.typing,
-        ranOutOfRoom: () => this.room.ranOut(),
-      },
-      status => this.tell(status),
-      (chat, messages) => session.background(arrivals.announce(chat, messages)),
+    const identity = (this.identityWatch = new IdentityWatch(session, this.identity, board, end));
+    const events = new EventHandler(session, people, identity, roster, groups, chats, ingest, handBack, (chat, news) =>
+      session.background(arrivals.announce(chat, news)),
     );
+    const failover = new Failover(session, network, end);
+    const signalled = (wire: WireSignal): void => this.typing.take(wire);
+    this.sync = new Sync({ session, board, events, network, failover, identity, handBack, signalled });
   }
 
   static of(account: Account, store: Store, base: URL, siblings: Siblings, arrived: (arrival: Arrival) => void): User {
@@ -241,7 +241,9 @@ export class User {
   /** Only a reload starts the sync again. This tab stays the leader, so the other tabs are told too. */
   private syncDied(e: unknown): void {
     this.failed(e);
-    if (!this.end.signal.aborted) this.tell({ ...CONNECTING, state: 'offline', problems: [{ code: 'unexpected' }] });
+    if (this.end.signal.aborted) return;
+    this.board.report('stream', { code: 'unexpected' });
+    this.board.change({ state: 'offline' });
   }
 
   private failed(e: unknown): void {
@@ -290,11 +292,6 @@ export class User {
     return talks.some(({ answered }) => answered) ? { copyDue: 'answered' } : {};
   }
 
-  private tell(status: Status): void {
-    this.status.value = status;
-    this.session.store.tabs.broadcast({ status });
-  }
-
   private async askPersistence(): Promise<void> {
     const storage = globalThis.navigator?.storage;
     if (storage) this.persists.value = (await storage.persisted?.().catch(tolerate(this.session.env))) ?? false;
@@ -312,6 +309,8 @@ export class User {
     tabs.broadcast({ ask: true });
     await tabs.lead(this.end.signal);
     this.leads = true;
+    // The status so far was that of the last leader.
+    this.board.change(CONNECTING);
     this.session.background(this.shared().then(shared => shared.lead(this.end.signal)));
     this.session.background(exchangeKeys(this, this.end.signal));
     let awaitsKeys = false;
@@ -322,11 +321,16 @@ export class User {
           import('./sync/e2ee/awaited-keys').then(({ sendWhenKeysCome }) => sendWhenKeysCome(this, this.end.signal)),
         );
       }
-      const waits = this.outbox.ready.length > 0;
-      if (waits && this.status.value.state === 'live') queueMicrotask(() => this.session.loop(this.sync.send()));
     });
+    this.outbox.start(this.end.signal);
+    const { session, people, roster, groups, chats, ingest, status } = this;
     const stops = [
       stop,
+      new ChatList(session, people, roster, groups, chats, ingest).start(this.board),
+      this.backfill.start(status, this.room.isFull),
+      watchLostJoins(session, status, groups, () => this.sync.admitted()),
+      this.watchReadPositions(),
+      this.watchPush(),
       this.files.lead(this.sealer, id => this.conversations.listOf(id).value === 'accepted'),
       watchTransfers(this, this.end.signal),
       this.watchGroups(),
@@ -335,12 +339,36 @@ export class User {
       this.watchNetworkName(),
       this.watchJoins(),
       this.watchSuccessions(),
-      this.rosterWatch.start(),
+      roster.watchPeople(),
     ];
     this.end.signal.addEventListener('abort', () => stops.forEach(one => one()));
-    this.session.background(import('./sync/backfill').then(part => new part.Backfill(this).run(this.end.signal)));
     globalThis.addEventListener?.('online', () => this.sync.retry());
     await this.sync.run(this.end.signal);
+  }
+
+  /** Sends the read positions that the node lacks, on each connection and after its list. Returns how to stop. */
+  private watchReadPositions(): () => void {
+    const { chat, node } = this.session.store.tables;
+    const lostJoins = computed(() => chat.ids.value.filter(id => chat.get(id)!.joinLost).length);
+    const isDue = computed(() => this.board.isLive.value && node.get('current')?.listed === true);
+    return effect(() => {
+      void lostJoins.value;
+      if (isDue.value) queueMicrotask(() => this.session.background(this.chats.sendReadReceipts()));
+    });
+  }
+
+  /** Renews the push subscription once in an epoch. After a failure the next connection tries again. */
+  private watchPush(): () => void {
+    const { epoch, tables } = this.session.store;
+    let renewedIn: string | undefined;
+    const renew = async (): Promise<void> => {
+      if (!(await (await import('./features/push/subscription')).renew(this.session))) renewedIn = undefined;
+    };
+    return effect(() => {
+      if (!this.board.isLive.value || epoch.value === renewedIn) return;
+      renewedIn = epoch.value;
+      if (tables.account.at('me').peek()?.push) this.session.background(renew());
+    });
   }
 
   /** Stores the members of each group as soon as it is accepted. Returns how to stop. */
@@ -397,7 +425,8 @@ export class User {
     const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
     const promote = async (roster: ChatId): Promise<void> => {
       // A device that has made a link for an admin has the roster's ops. The others need not load them.
-      if (await group.read(roster)) await new (await import('./features/network/admin')).AdminActions(this).promoteNewcomers();
+      if (await group.read(roster))
+        await new (await import('./features/network/admin')).AdminActions(this).promoteNewcomers();
     };
     return effect(() => {
       if (!people.value) return;
@@ -418,7 +447,9 @@ export class User {
     const stops = [
       effect(() => {
         if ([...continuations.value.keys()].some(id => !continuedIn(id).value))
-          this.session.background(import('./features/succession/dialogs').then(({ continueDialogs }) => continueDialogs(this)));
+          this.session.background(
+            import('./features/succession/dialogs').then(({ continueDialogs }) => continueDialogs(this)),
+          );
       }),
       resumes.subscribe(isDue => {
         if (isDue) this.session.background(import('./features/succession/lock-out').then(({ resume }) => resume(this)));
@@ -435,7 +466,7 @@ export class User {
 
   /** Compares the keys of this device with those announced, after the user has changed them. */
   checkKeys(): void {
-    if (this.leads) this.session.background(this.sync.checkKeys());
+    if (this.leads) this.identityWatch.check();
     else this.session.store.tabs.broadcast({ check: true });
   }
 
@@ -453,9 +484,7 @@ export class User {
     this.opened.peek()?.close();
     this.opened.value = view;
     this.stopWatchingPeople();
-    const stops = [this.watchPeople(() => group?.named.value ?? [chat.peer!])];
-    stops.push(this.watchDepartures(() => group?.named.value ?? [chat.peer!]));
-    this.stopWatchingPeople = () => stops.forEach(stop => stop());
+    this.stopWatchingPeople = this.watchPeople(() => group?.named.value ?? [chat.peer!]);
     await view.start();
     if (!chat.accepted && this.conversations.listOf(id).peek() === 'accepted') await this.acceptOpened(chat);
     if (group) session.background(chats.askReads(id));
@@ -481,10 +510,11 @@ export class User {
   }
 
   /** Opening a chat from a contact accepts it. The node learns that from a read position, even in an empty group. */
-  private async acceptOpened({ id, joined, rejoined, unread }: Chat): Promise<void> {
+  private async acceptOpened(chat: Chat): Promise<void> {
+    const { id, joined, rejoined } = chat;
     const { chats, session } = this;
     await chats.accept(id);
-    if (joined && unread === 0) await chats.moveTo(id, rejoined ?? joined, chats.tellsReads);
+    if (joined && unreadOf(chat) === 0) await chats.moveTo(id, rejoined ?? joined, chats.tellsReads);
     session.background(chats.sendReadReceipts());
   }
 
@@ -500,17 +530,6 @@ export class User {
       // After a temporary failure they are fetched with the next change of the status.
       asking.catch(e => isTemporary(e) && others.forEach(person => met.delete(person)));
       this.session.background(asking);
-    });
-  }
-
-  /** Checks whether people are in the private network, and again as the status is renewed. Returns how to stop. */
-  private watchDepartures(named: () => readonly Address[]): () => void {
-    let isFirst = true;
-    return effect(() => {
-      if (this.status.value.state !== 'live') return;
-      const others = named().filter(one => one !== this.session.self);
-      this.session.background(this.rosterWatch.check(others, isFirst ? 0 : undefined));
-      isFirst = false;
     });
   }
 

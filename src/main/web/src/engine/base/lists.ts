@@ -10,7 +10,11 @@ export function append<K, V>(map: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Works on up to `limit` items at a time. After a failure it begins no more, and fails when the others have ended. */
-export async function severalAtOnce<T>(items: readonly T[], limit: number, work: (item: T) => Promise<void>): Promise<void> {
+export async function severalAtOnce<T>(
+  items: readonly T[],
+  limit: number,
+  work: (item: T) => Promise<void>,
+): Promise<void> {
   const failures: unknown[] = [];
   let next = 0;
   const worker = async (): Promise<void> => {

@@ -4,42 +4,25 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, Deletion } from '../../model';
-import { deleteAll, IN_TRANSIT_MS, isDeleted } from '../store/chat-state';
 import { tolerate } from '../base/errors';
-import type { Messages } from '../store/messages/messages';
-import { compareHlc, hlcAt, timeOf } from '../protocol/records';
-import type { Session } from '../sync/session';
-import { orderAfter } from '../store/database';
+import { orderAfter } from '../protocol/cursors';
+import { hlcAt } from '../protocol/records';
+import { deleteAll, IN_TRANSIT_MS, isDeleted, withRecheck } from '../store/chat-state';
 import type { Chat, Deleted } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+import type { Session } from '../sync/session';
 
 function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat {
-  const { unlisted, last, unread, unreadCapped, untold, draft, draftMentions, pinned, archived, archivedUpTo } = chat;
-  // It has arrived since the user deleted the chat.
-  const newer = last && !isDeleted({ deleted }, last) ? last : undefined;
-  const unreadSince = newer ? Math.min(unread, 1) : 0;
+  const { unlisted, last, untold, draft, draftMentions, pinned, archived, archivedUpTo } = chat;
   return {
     ...chat,
     deleted,
     deleting: {
-      before: {
-        deleted: chat.deleted,
-        unlisted,
-        last,
-        unread: unread - unreadSince,
-        unreadCapped,
-        untold,
-        draft,
-        draftMentions,
-        pinned,
-        archived,
-        archivedUpTo,
-      },
+      before: { deleted: chat.deleted, unlisted, untold, draft, draftMentions, pinned, archived, archivedUpTo },
       outgoing,
     },
-    unlisted: !newer,
-    last: newer,
-    unread: unreadSince,
-    unreadCapped: false,
+    // A message may have arrived since the user deleted the chat.
+    unlisted: !last || isDeleted({ deleted }, last),
     untold: untold && chat.accepted,
     draft: '',
     draftMentions: undefined,
@@ -49,27 +32,20 @@ function marked(chat: Chat, deleted: Deleted, outgoing: readonly string[]): Chat
   };
 }
 
-/** Undoes `marked`, and keeps what has happened since. */
+/** Undoes `marked`, and keeps what has happened since. Older messages that came meanwhile were not stored. */
 function restored({ deleting, ...chat }: Chat): Chat {
   if (!deleting) return chat;
   const { before } = deleting;
-  const last = compareHlc(chat.last?.hlc ?? '0', before.last?.hlc ?? '0') > 0 ? chat.last : before.last;
-  const hasReadSince = compareHlc(chat.position, before.last?.hlc ?? '0') >= 0;
-  return {
+  return withRecheck({
     ...chat,
     deleted: before.deleted,
     unlisted: before.unlisted && chat.unlisted,
-    last,
-    time: last ? timeOf(last.hlc) : chat.time,
-    ...(!hasReadSince && { unread: before.unread + chat.unread, unreadCapped: before.unreadCapped }),
     untold: before.untold || chat.untold,
     ...(!chat.draft && { draft: before.draft, draftMentions: before.draftMentions }),
     pinned: before.pinned,
     archived: before.archived && chat.unlisted,
     archivedUpTo: before.archivedUpTo,
-    // Older messages that were fetched meanwhile were not stored.
-    complete: undefined,
-  };
+  });
 }
 
 export class Deletions {
@@ -102,12 +78,12 @@ export class Deletions {
       try {
         const [deleted] = await prepared;
         await this.erase(id);
-        await this.chats.change(id, old => old && marked(old, deleted, unsent));
+        await this.messages.rederive(id, old => marked(old, deleted, unsent));
       } finally {
         this.marking.value = this.marking.peek().filter((_, i, all) => i !== all.indexOf(id));
       }
       if (await decision) await this.erase(id);
-      else await this.messages.changeChat(id, restored);
+      else await this.messages.rederive(id, restored);
     });
     this.session.background(done);
     const deletion = { undo: () => decide(false), commit: () => (decide(true), done) };
@@ -141,6 +117,8 @@ export class Deletions {
   private async erase(id: ChatId): Promise<void> {
     // Read from the disk, since the notice of another tab's undo may still be on its way.
     const chat = (await this.session.store.db.get('chat', id))?.value;
-    if (chat?.deleting) await (await import('../store/erase')).erase(this.session.store, chat);
+    if (!chat?.deleting) return;
+    await (await import('../store/erase')).erase(this.session.store, chat);
+    await this.messages.rederive(id);
   }
 }

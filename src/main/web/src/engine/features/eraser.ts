@@ -1,21 +1,13 @@
 /** Erases messages when their time has come. Every tab does it, since timers are slow in a hidden one. */
 import type { ChatId, MessageId, Time } from '../../model';
-import { contentIn, isChange, TEXT, TIMER } from '../protocol/content';
 import type { Cancel } from '../base/environment';
+import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
 import { ApiError } from '../sync/node/api';
 import type { Session } from '../sync/session';
-import type { Message } from '../store/documents';
-import type { Messages } from '../store/messages/messages';
 
 /** Timers stand still while a device sleeps, so a long wait is made of short ones. */
 const LONGEST_WAIT_MS = 60_000;
-
-function needsNewRow(message: Message): boolean {
-  if (message.closed) return message.type !== TEXT;
-  const content = contentIn(message);
-  return content?.type === TEXT ? Boolean(content.files ?? content.timer) : content?.type === TIMER;
-}
 
 export class Eraser {
   private next: Time = Infinity;
@@ -36,7 +28,6 @@ export class Eraser {
       this.cancelTimer?.();
     });
     await this.sweep();
-    if (await this.session.store.db.hasOldMessages()) await this.upgrade();
   }
 
   private wakeAt(time: Time): void {
@@ -72,28 +63,5 @@ export class Eraser {
       if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
     }
     await this.messages.review(chat, ids, true);
-  }
-
-  /** Applies the changes and timers that an earlier version has stored without knowing them, and indexes its files. */
-  private async upgrade(): Promise<void> {
-    const { db, tables } = this.session.store;
-    for (const chat of tables.chat.ids.peek()) {
-      const number = tables.chat.numberOf(chat)!;
-      const isInDialog = tables.chat.at(chat).peek()!.peer !== undefined;
-      for await (const page of db.allPages(number)) {
-        const rowless = page.filter(
-          one => !one.closed && (isChange(one.type) || (one.type === TIMER && !(isInDialog && contentIn(one)))),
-        );
-        await this.messages.add(chat, rowless);
-        await db.withRows(number, async rows => {
-          for (const { id } of rowless) if (await rows.get(id)) await rows.delete(id);
-        });
-        await this.messages.review(
-          chat,
-          page.filter(needsNewRow).map(({ id }) => id),
-        );
-      }
-    }
-    await db.markUpgraded();
   }
 }

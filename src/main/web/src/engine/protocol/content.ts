@@ -26,7 +26,17 @@ export const SHARED = 16;
 export const isChange = (type: number): boolean => type === REACTION || type === EDIT || type === DELETE;
 
 /** The types of items. `target` is the message that a text replies to, or that a change changes. */
-const Item = { target: 1, oldFile: 2, file: 3, timer: 5, mention: 6, markdown: 7, forwarded: 8, previous: 10 } as const;
+const Item = {
+  target: 1,
+  oldFile: 2,
+  file: 3,
+  timer: 5,
+  mention: 6,
+  markdown: 7,
+  forwarded: 8,
+  repeats: 9,
+  previous: 10,
+} as const;
 
 /** The address of `@all`. */
 export const ALL: Address = `0x${'00'.repeat(20)}`;
@@ -51,6 +61,12 @@ export interface Previous {
   readonly ts: Time;
 }
 
+/** What the id of a message derives from, beside its author. */
+export interface Attempt {
+  readonly digest: string;
+  readonly ts: Time;
+}
+
 export interface Text extends Markup {
   readonly type: typeof TEXT;
   readonly text: string;
@@ -61,6 +77,8 @@ export interface Text extends Markup {
   /** How many seconds after its signed time it disappears; absent or 0 for never. */
   readonly timer?: number | undefined;
   readonly previous?: Previous | undefined;
+  /** The first attempt to send this text, if it had to be signed again. */
+  readonly repeats?: Attempt | undefined;
 }
 
 export interface Reaction {
@@ -132,8 +150,9 @@ function decodeTimer(control: Uint8Array): number | undefined {
   return value && new Reader(value).uint(4);
 }
 
-function decodePrevious(control: Uint8Array): Previous | undefined {
-  const value = find(control, Item.previous, 40);
+/** An item of a hash and a signed time. */
+function decodeDated(control: Uint8Array, item: number): Previous | undefined {
+  const value = find(control, item, 40);
   if (!value) return undefined;
   const reader = new Reader(value);
   const [id, high, ts] = [hex(reader.take(32)), reader.uint(2), reader.uint(6)];
@@ -196,7 +215,8 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
   if (control.length === 0) return { type: TEXT, text };
   const files = decodeFiles(control);
   if (!text && files.length === 0) return undefined;
-  const [replyTo, timer, previous] = [decodeReplyTo(control), decodeTimer(control), decodePrevious(control)];
+  const [replyTo, timer] = [decodeReplyTo(control), decodeTimer(control)];
+  const [previous, first] = [decodeDated(control, Item.previous), decodeDated(control, Item.repeats)];
   return {
     type: TEXT,
     text,
@@ -206,6 +226,7 @@ function decodeText(text: string, control: Uint8Array): Text | undefined {
     ...(find(control, Item.forwarded, 0) && { forwarded: true }),
     ...(timer && { timer }),
     ...(previous && { previous }),
+    ...(first && { repeats: { digest: first.id, ts: first.ts } }),
   };
 }
 
@@ -258,7 +279,7 @@ export function encodeContent(content: Content): Fields {
   });
   switch (content.type) {
     case TEXT: {
-      const { text, replyTo, files = [], timer, forwarded, previous } = content;
+      const { text, replyTo, files = [], timer, forwarded, repeats, previous } = content;
       return fields(
         text,
         encodeReplyTo(replyTo),
@@ -266,6 +287,7 @@ export function encodeContent(content: Content): Fields {
         timer ? encodeTimer(timer) : NOTHING,
         encodeMarkup(text, content),
         forwarded ? encode(Item.forwarded, NOTHING) : NOTHING,
+        repeats ? encode(Item.repeats, concat(unhex(repeats.digest), uint(repeats.ts, 8))) : NOTHING,
         previous ? encode(Item.previous, concat(unhex(previous.id), uint(previous.ts, 8))) : NOTHING,
       );
     }

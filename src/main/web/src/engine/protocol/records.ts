@@ -34,13 +34,16 @@ export function filePurgeId(author: Address, fileId: string): string {
   return hex(hash('p2p-mes/file-ref/1', unhex(author), unhex(fileId)));
 }
 
-const recordId =
-  (type: 'msg' | 'op') =>
-  (author: Address, ts: number, content: Uint8Array): string =>
-    hex(hash(`p2p-mes/${type}/1`, unhex(author), uint(ts, 8), blake3(content)));
+const recordId = (type: 'msg' | 'op', author: Address, ts: number, digest: Uint8Array): string =>
+  hex(hash(`p2p-mes/${type}/1`, unhex(author), uint(ts, 8), digest));
 
-export const messageId = recordId('msg');
-export const opId = recordId('op');
+/** @param digest the hash of the message's content */
+export const messageIdOf = (author: Address, ts: number, digest: Uint8Array): string =>
+  recordId('msg', author, ts, digest);
+export const messageId = (author: Address, ts: number, content: Uint8Array): string =>
+  messageIdOf(author, ts, blake3(content));
+export const opId = (author: Address, ts: number, content: Uint8Array): string =>
+  recordId('op', author, ts, blake3(content));
 
 /** The largest possible time of a stamp. */
 export const LATEST = 2 ** 47 - 1;

@@ -3,7 +3,28 @@ import type { Address, ChatId, MessageId } from '../../model';
 import { Malformed, unbase64 } from '../base/bytes';
 import { MINUTE } from '../base/time';
 import { MAX_HEADS, type Op } from './group';
-import { dialogId, type Directive, groupId, hlcAt, identityContent, isLimited, type Kind, KINDS, LATEST, MAX_NAMED, messageContent, messageId, opContent, opId, OPS, type RecordKind, ROLES, signalContent, signingString, timeOf } from './records';
+import {
+  dialogId,
+  type Directive,
+  groupId,
+  hlcAt,
+  identityContent,
+  isLimited,
+  type Kind,
+  KINDS,
+  LATEST,
+  MAX_NAMED,
+  messageContent,
+  messageId,
+  opContent,
+  opId,
+  OPS,
+  type RecordKind,
+  ROLES,
+  signalContent,
+  signingString,
+  timeOf,
+} from './records';
 import { isSignedBy, type Signature } from './signing';
 import { MAX_TERMS_BYTES, MAX_TITLE_TERMS_BYTES, readTerms } from './terms';
 
@@ -154,7 +175,7 @@ export function checkSignal(signal: WireSignal): void {
   checkSignature({ ...signal, hlc: hlcAt(ts) }, author, 'signal', signalContent(chat, peer));
 }
 
-/** The fields of a verified op that are stored. */
+/** The fields of a verified op without its signature. */
 export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms, author, ts, hlc }: Op): Op {
   return {
     op_id,
@@ -169,6 +190,51 @@ export function opOf({ op_id, op, target, role, kind, nonce, title, prev, terms,
     ...(title && { title }),
     ...(prev && { prev }),
     ...(terms && { terms }),
+  };
+}
+
+/** The fields of a verified op with its signature. */
+export function signedOpOf(op: WireOp): WireOp {
+  return { ...opOf(op), origin: op.origin, sig: op.sig, sig_version: op.sig_version };
+}
+
+/** The fields of a verified message. An event has more, and a dishonest node may add any. */
+export function signedMessageOf(wire: WireMessage): WireMessage {
+  const {
+    msg_id,
+    chat_id,
+    kind,
+    author,
+    peer,
+    msg_type,
+    text,
+    control,
+    to,
+    erases,
+    until,
+    ts,
+    hlc,
+    origin,
+    sig,
+    sig_version,
+  } = wire;
+  return {
+    msg_id,
+    chat_id,
+    kind,
+    author,
+    peer,
+    msg_type,
+    text,
+    control,
+    to,
+    erases,
+    until,
+    ts,
+    hlc,
+    origin,
+    sig,
+    sig_version,
   };
 }
 

@@ -1,8 +1,9 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../../model';
 import { TEXT, TIMER } from '../protocol/content';
+import { type ChatFacts, isForOthers, isHidden, mayWrite } from '../protocol/conversation/chat-facts';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
-import type { Chat, Deleted, Message, Outgoing } from './documents';
+import type { Chat, Deleted, ListedUnread, Message, Outgoing } from './documents';
 
 type Stamped = Pick<Message, 'author' | 'hlc'>;
 
@@ -68,6 +69,36 @@ export const isUnread = (chat: Chat, message: Stamped & Pick<Message, 'type'>, s
   message.type === 0 &&
   compareHlc(message.hlc, unreadAfter(chat)) > 0 &&
   !isDeleted(chat, message);
+
+/**
+ * Whether the user sees a stored message. It is decided anew each time, since a later op or block can change the answer
+ * either way.
+ */
+export const isVisible = (chat: Pick<Chat, 'deleted'>, facts: ChatFacts, message: Message): boolean =>
+  isShown(message) &&
+  !isDeleted(chat, message) &&
+  !isHidden(facts, message.author) &&
+  !isForOthers(facts, message) &&
+  (!facts.group || mayWrite(facts, message.author, message.hlc));
+
+/** Whether a text that arrives now belongs to a part of the chat that this device has shown as complete. */
+export const isLate = (chat: Chat, message: Message, self: Address): boolean =>
+  chat.shown !== undefined &&
+  message.type === TEXT &&
+  message.author !== self &&
+  !isBeforeJoining(chat, message) &&
+  compareHlc(message.hlc, chat.shown.from) > 0 &&
+  compareHlc(message.hlc, chat.shown.upTo) < 0;
+
+/** The node's count of unread messages, while it is of use. */
+export const listedUnreadOf = (chat: Chat): ListedUnread | undefined =>
+  chat.listedUnread?.after === unreadAfter(chat) ? chat.listedUnread : undefined;
+
+/** How many messages after the read position are unread, also those that this device has not fetched yet. */
+export const unreadOf = (chat: Chat): number => Math.max(chat.unread, listedUnreadOf(chat)?.count ?? 0);
+
+/** Makes the device compare a chat with the node again. */
+export const withRecheck = (chat: Chat): Chat => ({ ...chat, rechecks: (chat.rechecks ?? 0) + 1 });
 
 export const mutedUntil = ({ muted }: Chat): Time => (muted === true ? Infinity : muted || 0);
 

@@ -3,15 +3,14 @@ import { type IDBPDatabase, openDB } from 'idb';
 import type { MessageId, Time } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
+import { LAST, orderOf } from '../protocol/cursors';
 import type { Change, Chat, Documents, DocumentType, Message, Outgoing } from './documents';
-import type { RowCipher, Sealed } from './row-cipher';
 import { deleteUnsent, markSent } from './held';
+import type { RowCipher, Sealed } from './row-cipher';
 import { deleteUnusedFile, documentRow, Rows, shredCopies, type Waiting, waitingTag } from './rows';
-import { LAST, orderOf, type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
+import { type Schema, type StoredDocument, upgrade, VERSION, type Write } from './schema';
 import { LOCK, Transactions } from './transactions';
 import type { Lock, Vault } from './vault';
-
-export { LAST, orderAfter, orderOf } from './schema';
 
 export interface Found<T extends DocumentType> {
   readonly number: number;
@@ -138,17 +137,6 @@ export class Database {
     });
   }
 
-  /** The sort positions of a chat's decrypted messages between two positions, both included. It reads no rows. */
-  openedPositions(chat: number, from: string, to: string): Promise<Set<string>> {
-    return this.transactions.read(async () => {
-      const { store } = this.db.transaction('messages');
-      const all = await store.getAllKeys(IDBKeyRange.bound([chat, from], [chat, to]), 2 * PAGE);
-      const positions = new Set(all.map(([, order]) => order));
-      if (all.length > 0) for (const [, order] of await store.index('closed').getAllKeys(chat)) positions.delete(order);
-      return positions;
-    });
-  }
-
   /** The reads and writes in progress. */
   get activity(): Activity {
     return this.transactions.activity;
@@ -183,19 +171,22 @@ export class Database {
     );
   }
 
-  /** Whether an earlier version has stored the messages, without applying their changes. */
-  async hasOldMessages(): Promise<boolean> {
+  /** Whether an earlier version has stored the rows. */
+  async needsUpgrade(): Promise<boolean> {
     return (await this.db.get('upgrades', 'messages')) === true;
   }
 
-  async markUpgraded(): Promise<void> {
-    await this.transactions.write(({ tx }) => tx.objectStore('upgrades').delete('messages'));
-  }
-
-  /** A message of a chat. That of another chat is not found, since a reply can name any id. */
+  /**
+   * A message of a chat, also by the id of another attempt to send it. That of another chat is not found, since a reply
+   * can name any id.
+   */
   message(chat: number, id: string): Promise<Message | undefined> {
     return this.transactions.read(async cipher => {
-      const row = await this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
+      const rowOf = (id: string) => this.db.getFromIndex('messages', 'tag', cipher.tag('message', id));
+      let row = await rowOf(id);
+      const waiting = !row && (await this.db.get('changes', waitingTag(cipher, chat, id)));
+      const { storedAs } = waiting ? cipher.open<Waiting>(waiting) : {};
+      if (storedAs) row = await rowOf(storedAs);
       return row?.chat === chat ? cipher.open<Message>(row) : undefined;
     });
   }

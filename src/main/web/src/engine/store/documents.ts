@@ -1,10 +1,10 @@
 /** The documents that a device stores. Everything is JSON: bytes are hex or base64. */
 import type {
-  DraftMention,
   Access,
   Address,
   Attachment,
   ChatId,
+  DraftMention,
   MessageId,
   Period,
   Problem,
@@ -15,14 +15,15 @@ import type {
 } from '../../model';
 import type { Network } from '../../network';
 import type { Offer } from '../features/network/offer';
-import type { NodeAddress, SignedWrite } from '../sync/node/api';
-import type { Content, Markup, Previous } from '../protocol/content';
+import type { Attempt, Content, Markup, Previous } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
-import type { Entry } from '../protocol/shared-entries';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { FileItem, OldFile } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
 import type { Kind } from '../protocol/records';
+import type { Entry } from '../protocol/shared-entries';
+import type { WireOp } from '../protocol/wire';
+import type { NodeAddress, SignedWrite } from '../sync/node/api';
 
 /** The document types; the comment on each names its id. */
 export interface Documents {
@@ -37,7 +38,7 @@ export interface Documents {
   /** A network id. The verified ops of its roster that decide about its nodes. */
   rosterOps: readonly Op[];
   /** `current` */
-  network: NetworkState;
+  network: StoredNetwork;
   /** `current` */
   joining: JoinAttempt;
   /** A chat id. */
@@ -54,7 +55,7 @@ export interface Documents {
   person: Person;
   /** A chat id. */
   group: Group;
-  /** The chat id of an accepted group. Its members are stored apart from its ops, which are slow to load and resolve. */
+  /** The id of an accepted group or of the roster. Its members are stored apart from its ops, which are slow to load and resolve. */
   members: readonly Address[];
   /** The kind and key of an entry in the map that the user's devices share. */
   entry: StoredEntry;
@@ -84,6 +85,8 @@ export interface Account {
   readonly madeHere: boolean;
   /** The secret for encryption; absent if only a signing key was imported. */
   readonly secret?: string | undefined;
+  /** A new secret and its words. They replace the present ones once the user's identity announces them. */
+  readonly next?: { readonly secret: string; readonly secondEntropy: string } | undefined;
   /** The signed time of the newest identity that this device has seen or published. */
   readonly identityTs: Time;
   /** The name that the user has chosen, until it is published. */
@@ -115,12 +118,18 @@ export interface NodeState {
   readonly peer: string;
   /** The cursor at which the event stream resumes. */
   readonly cursor?: string | undefined;
+  /** The peer id of the node that served the last stream. Behind a load balancer that can be a sibling of `peer`. */
+  readonly servedBy: string;
   /** Changes when events were missed: what was compared with the node before must be compared again. */
-  readonly era: string;
-  /** Whether the list of conversations was read in this era. From then on, events keep it up to date. */
+  readonly epoch: string;
+  /** Whether the list of conversations was read in this epoch. From then on, events keep it up to date. */
   readonly listed?: boolean | undefined;
-  /** Events after this hlc may have been missed. It is set until the list was read. */
-  readonly missedAfter?: string | undefined;
+  /** For how many days the node keeps messages; absent or 0 for ever. */
+  readonly messageDays?: number | undefined;
+  /** The node was asked whether it has this device's records that are older than this. Absent: about none. */
+  readonly checkedUpTo?: Time | undefined;
+  /** The chats of which the node lacks records, and has not taken them back yet. */
+  readonly unreturned?: readonly ChatId[] | undefined;
 }
 
 export interface KnownNode extends NodeAddress {
@@ -144,19 +153,21 @@ export interface NodeList {
   readonly switched?: Time | undefined;
 }
 
-export interface NetworkState {
+export interface StoredNetwork {
   readonly access?: Access | undefined;
   /** Of a private network, as the node described it last. */
-  readonly roster?: Roster | undefined;
+  readonly roster?: ListedRoster | undefined;
   /** The name that the network's first admin has typed, until it is set. */
   readonly newName?: { readonly network: ChatId; readonly name: string } | undefined;
   /** How many ops of links and nodes the user's ops have named since a time within the last day. */
   readonly named?: { readonly since: Time; readonly count: number } | undefined;
   /** The addresses of the personal links that were made on this device, until they are used or have ended. */
   readonly friendLinks?: readonly Address[] | undefined;
+  /** The codes of the links by which the user has joined on this device, by the id of the group or the roster. */
+  readonly joinedBy?: { readonly [id: ChatId]: string | undefined } | undefined;
 }
 
-export interface Roster extends Network {
+export interface ListedRoster extends Network {
   readonly id: ChatId;
   /** The address of the root key, which belongs to no person. */
   readonly root: Address;
@@ -196,15 +207,33 @@ export interface Chat {
   readonly hasLinks?: boolean | undefined;
   /** The hlc at which the user last joined a group. */
   readonly joined?: string | undefined;
+  /** The node has never heard of the membership that the ops on this device prove. */
+  readonly joinLost?: boolean | undefined;
+  /** In a group without history, when the user first joined. Earlier messages are not fetched. */
+  readonly readableFrom?: Time | undefined;
+  /** How many ops the group had when this document was derived from them, and how many of them counted. */
+  readonly derivedFrom?: OpCounts | undefined;
+  /** The signed time of the group's newest op. */
+  readonly lastOp?: Time | undefined;
   readonly last?: Preview | undefined;
+  /** The hlc of the oldest message that this device has stored. */
+  readonly oldest?: string | undefined;
   /** The user's newest text, from any device. The next one names it. */
   readonly lastText?: Previous | undefined;
   /** Whether both sides have written. */
   readonly answered?: boolean | undefined;
   /** The sort key of the conversation in the list. */
   readonly time: Time;
+  /** How many stored messages after the read position are unread. */
   readonly unread: number;
-  readonly unreadCapped: boolean;
+  /** The node's count of them. It is shown until this device has fetched them all. */
+  readonly listedUnread?: ListedUnread | undefined;
+  /** The hlcs between which this device has shown the chat as complete. A text that arrives there is late. */
+  readonly shown?: { readonly from: string; readonly upTo: string } | undefined;
+  /** The late texts before the read position that the user has not seen yet. */
+  readonly late?: readonly Pick<Message, 'id' | 'hlc'>[] | undefined;
+  /** The user's messages that the node has lost, and has not taken back yet. */
+  readonly undelivered?: readonly MessageId[] | undefined;
   /** The newest messages that mentioned the user while they were unread. */
   readonly mentions?: readonly Pick<Message, 'author' | 'hlc'>[] | undefined;
   /** The timer of a group, in seconds. */
@@ -213,17 +242,16 @@ export interface Chat {
   readonly history?: boolean | undefined;
   /** In a dialog, the message that has set the timer, and any that were signed for a later time. */
   readonly timers?: readonly Pick<Posted, 'id' | 'ts' | 'content'>[] | undefined;
-  /** Messages have disappeared here. The node still counts them as unread. */
-  readonly hasDisappeared?: boolean | undefined;
   /** The hlc up to which the user has read. */
   readonly position: string;
   /** Whether the read position still has to be sent to the node. */
   readonly untold?: boolean | undefined;
   /** How far others have read. */
   readonly reads: { readonly [address: Address]: Reading };
-  /** The local history is complete from this cursor on; valid only in this era. */
-  readonly complete?: { readonly era: string; readonly from: string | null } | undefined;
-  readonly backlog?: Backlog | undefined;
+  /** Counts the reasons to compare this chat with the node again, apart from a new epoch. */
+  readonly rechecks?: number | undefined;
+  /** This device has all that the node lists from a cursor on. That holds for one round: see `history-state.ts`. */
+  readonly synced?: { readonly round: string; readonly from: string } | undefined;
   /** True for always, or until when. */
   readonly muted: boolean | Time;
   /** When the user pinned it. */
@@ -276,21 +304,18 @@ export interface KeyRequests {
   readonly sent?: SentRequest | undefined;
 }
 
-/** What this device has yet to fetch of a chat. */
-export interface Backlog {
-  /** The newest first. */
-  readonly ranges: readonly Range[];
-  /** The era in which the node's list has last added to them, and the cursor above its newest message then. */
-  readonly era?: string | undefined;
-  readonly top?: string | undefined;
-  /** The membership for which they hold; see `Chat.joined`. */
-  readonly joined?: string | undefined;
+export interface OpCounts {
+  readonly all: number;
+  readonly counting: number;
 }
 
-/** The messages from an hlc on that are before a cursor. */
-export interface Range {
-  readonly from: string;
-  readonly before: string;
+export interface ListedUnread {
+  readonly count: number;
+  /** Whether the node has stopped counting. */
+  readonly isCapped: boolean;
+  /** The hlcs between which it has counted. The count is void once the read position has moved. */
+  readonly after: string;
+  readonly upTo: string;
 }
 
 export interface Coverage {
@@ -316,17 +341,7 @@ export interface Deleting {
   /** What an undo restores. */
   readonly before: Pick<
     Chat,
-    | 'deleted'
-    | 'unlisted'
-    | 'last'
-    | 'unread'
-    | 'unreadCapped'
-    | 'untold'
-    | 'draft'
-    | 'draftMentions'
-    | 'pinned'
-    | 'archived'
-    | 'archivedUpTo'
+    'deleted' | 'unlisted' | 'untold' | 'draft' | 'draftMentions' | 'pinned' | 'archived' | 'archivedUpTo'
   >;
   /** The ids of the chat's messages in the outbox. They are not sent meanwhile. */
   readonly outgoing: readonly string[];
@@ -340,24 +355,19 @@ export interface Reading {
 
 /** A message after its changes, shortened. */
 export interface Preview {
-  /** Absent if an earlier version has stored the preview. */
-  readonly id?: MessageId | undefined;
+  readonly id: MessageId;
   readonly local?: string | undefined;
   readonly author: Address;
   readonly hlc: string;
   readonly type: number;
   readonly text: string;
   readonly files?: readonly Attachment[] | undefined;
-  /** In place of `files`, if an earlier version has stored the preview. */
-  readonly file?: Omit<OldFile, 'hash'> | undefined;
   /** Whom each `MENTION_MARK` in the text stands for. */
   readonly mentioned?: readonly Address[] | undefined;
   /** What a message of the type `TIMER` sets. */
   readonly seconds?: number | undefined;
   readonly disappears?: Time | undefined;
   readonly deleted?: { readonly admin?: Address | undefined } | undefined;
-  /** Somebody has sent a delete for it, which counts or not depending on who is an admin. */
-  readonly hasDeletes?: boolean | undefined;
   readonly encrypted?: boolean | undefined;
   readonly shared?: boolean | undefined;
   readonly closed?: Closed | undefined;
@@ -383,8 +393,10 @@ export interface Message {
   readonly until?: Time | undefined;
   /** See `Posted.isErasure`. */
   readonly isErasure?: boolean | undefined;
-  /** Of a message of the type `SHARED`, which is never stored: whether it counts. */
-  readonly fromOwnDevice?: boolean | undefined;
+  /** When it arrived, if this device had shown its part of the chat as complete before. */
+  readonly late?: Time | undefined;
+  /** The ids of the other attempts to send this text. A change of any of them applies to it. */
+  readonly attempts?: readonly MessageId[] | undefined;
   /** The id that the message had on this device before it was sent. */
   readonly local?: string | undefined;
   /** Its reactions, edits and deletes, without those that later ones have replaced. */
@@ -424,10 +436,6 @@ export interface Person {
   readonly succession?: Succession | undefined;
   /** The new key that the user has accepted as this person's. It counts only while it is `succession.next`. */
   readonly continuedAs?: Address | undefined;
-  /** Whether the node has said that the person is not in its private network. */
-  readonly outside?: boolean | undefined;
-  /** Whether the person was in the user's private network when the node was asked; absent until then. */
-  readonly colleague?: boolean | undefined;
 }
 
 export interface StoredEntry extends Entry {
@@ -445,8 +453,8 @@ export interface ThisDevice {
   readonly added: Time;
   /** The ids of the later devices whose notice the user has dismissed. */
   readonly noticed: readonly string[];
-  /** When the user's own dialog was last searched for entries, in which era, and with the secret of which key. */
-  readonly read?: { readonly time: Time; readonly era: string; readonly key: string } | undefined;
+  /** In which epoch the user's own dialog was last read, and with the secret of which key. */
+  readonly read?: { readonly epoch: string; readonly key: string } | undefined;
 }
 
 /** The history on its way from this device to a new one, or to this one. */
@@ -503,11 +511,10 @@ export interface Succession {
 }
 
 export interface Group {
-  readonly ops: readonly Op[];
+  /** In the order of their arrival. Those from an archive have no signature until a node lists them. */
+  readonly ops: readonly (Op | WireOp)[];
   /** The cursor for fetching newer ops; empty to fetch all. */
   readonly cursor: string;
-  /** The era in which the ops were last fetched. */
-  readonly era?: string | undefined;
   /** Whether the node reports heads that don't follow from the ops that it delivered. */
   readonly withheld: boolean;
   /** The heads that the node reported last, as one text. */
@@ -541,6 +548,9 @@ export interface Outgoing {
   readonly time: Time;
   /** Signed once, and sent again as it is until the node has answered. */
   readonly signed?: Signed | undefined;
+  /** Of a text: its first attempt, and the ids of all attempts. A node may have stored any of them. */
+  readonly first?: Attempt | undefined;
+  readonly attempts?: readonly MessageId[] | undefined;
   readonly problem?: Problem | undefined;
 }
 
@@ -560,10 +570,8 @@ export interface SignedMessage {
 }
 
 /** A message of the outbox, ready to send. */
-export interface Signed extends SignedMessage, Pick<Message, 'shared' | 'until' | 'isErasure'> {
-  /** The `control` before encryption, in base64. */
-  readonly control: string;
-  /** The rest is absent from an erasure, which needs no key. */
+export interface Signed extends SignedMessage {
+  /** These are absent from an erasure, which needs no key. */
   readonly keyId?: string | undefined;
   readonly timer?: number | undefined;
   readonly conditions?: Conditions | undefined;

@@ -1,7 +1,8 @@
 /** Erases what the user has deleted of a chat. This module is loaded lazily. */
-import { isDeleted } from './chat-state';
 import { DELETE } from '../protocol/content';
+import { isDeleted } from './chat-state';
 import type { Chat } from './documents';
+import { eraseSigned, signedSince } from './signed';
 import type { Store } from './store';
 
 /** Each step can be repeated after a crash. */
@@ -18,12 +19,18 @@ export async function erase(store: Store, chat: Chat): Promise<void> {
       }
     });
   await db.withRows(number, async rows => {
-    for (const { target, changes } of await rows.allWaiting()) {
+    for (const { target, changes, storedAs } of await rows.allWaiting()) {
       const deletes = changes.filter(({ content }) => content.type === DELETE);
       if (deletes.length === changes.length) continue;
-      await rows.putWaiting({ target, changes: deletes });
+      await rows.putWaiting({ target, changes: deletes, storedAs });
       rows.shred(target);
     }
   });
+  for await (const page of signedSince(db, 0)) {
+    // Deletes and grants have no words.
+    const copies = page.map(({ wire }) => wire).filter(wire => wire.chat_id === chat.id && !wire.erases && !wire.to);
+    const ids = copies.filter(wire => isDeleted(chat, wire)).map(({ msg_id }) => msg_id);
+    if (ids.length > 0) await db.write(write => eraseSigned(write, ids));
+  }
   await tables.chat.change(chat.id, old => old && { ...old, deleting: undefined });
 }

@@ -3,19 +3,13 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import type { ChatId, MessageId, Time } from '../../model';
 import { hex } from '../base/bytes';
 import { filesOf, TEXT } from '../protocol/content';
+import { LAST, orderOf } from '../protocol/cursors';
 import { heldName } from '../protocol/files/item';
 import type { Change, Chat, DocumentType, Message, Outgoing } from './documents';
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
-import {
-  LAST,
-  orderOf,
-  type StoredChanges,
-  type StoredDocument,
-  type StoredMessage,
-  type Write,
-  type WriteTransaction,
-} from './schema';
+import type { StoredChanges, StoredDocument, StoredMessage, Write, WriteTransaction } from './schema';
+import { signedRow } from './signed';
 
 /** How far back to look for a message to show in the list. */
 const LOOK_BACK = 1_000;
@@ -24,6 +18,8 @@ const LOOK_BACK = 1_000;
 export interface Waiting {
   readonly target: MessageId;
   readonly changes: readonly Change[];
+  /** The id of another attempt to send the same text, which is stored in its place. */
+  readonly storedAs?: MessageId | undefined;
 }
 
 /** Messages that are never shown are sorted after `LAST`, so that no page of a chat has to skip them. */
@@ -82,6 +78,9 @@ export async function resealAll(tx: WriteTransaction, old: RowCipher, cipher: Ro
   const changes = await tx.objectStore('changes').getAll();
   await tx.objectStore('changes').clear();
   for (const row of changes) await tx.objectStore('changes').put(waitingRow(cipher, row.chat, old.open(row), row.due));
+  const signed = await tx.objectStore('signed').getAll();
+  await tx.objectStore('signed').clear();
+  for (const row of signed) await tx.objectStore('signed').put(signedRow(cipher, old.open(row)));
   for await (const cursor of tx.objectStore('files')) {
     const bytes = old.openBytes(cursor.value);
     await cursor.update({ ...cursor.value, ...fileRow(cipher, hex(sha256(bytes)), bytes) });
@@ -114,8 +113,8 @@ export class Rows {
   private readonly places = new Map<MessageId, string>();
 
   constructor(
-    private readonly write: Write,
-    private readonly number: number,
+    readonly write: Write,
+    readonly number: number,
   ) {}
 
   private get tx() {
@@ -163,6 +162,12 @@ export class Rows {
     return undefined;
   }
 
+  /** Up to `limit` messages after a sort position. */
+  async after(order: string, limit: number): Promise<Message[]> {
+    const rows = await this.messages.getAll(IDBKeyRange.bound([this.number, order], [this.number, LAST], true), limit);
+    return rows.map(row => this.cipher.open<Message>(row));
+  }
+
   /** Stores a message. If it has an earlier version, `get` must have read that. */
   async put(message: Message, due: Time | undefined): Promise<void> {
     const row = messageRow(this.cipher, this.number, message, due);
@@ -200,9 +205,9 @@ export class Rows {
     return (await this.tx.objectStore('changes').index('chat').getKey(this.number)) !== undefined;
   }
 
-  async waiting(target: MessageId): Promise<readonly Change[]> {
+  async waiting(target: MessageId): Promise<Waiting> {
     const stored = await this.tx.objectStore('changes').get(waitingTag(this.cipher, this.number, target));
-    return stored ? this.cipher.open<Waiting>(stored).changes : [];
+    return stored ? this.cipher.open<Waiting>(stored) : { target, changes: [] };
   }
 
   async allWaiting(): Promise<Waiting[]> {
@@ -212,7 +217,7 @@ export class Rows {
 
   async putWaiting(waiting: Waiting, due?: Time): Promise<void> {
     const store = this.tx.objectStore('changes');
-    await (waiting.changes.length === 0
+    await (waiting.changes.length === 0 && !waiting.storedAs
       ? store.delete(waitingTag(this.cipher, this.number, waiting.target))
       : store.put(waitingRow(this.cipher, this.number, waiting, due)));
   }

@@ -1,7 +1,7 @@
 /** The layout of the database. Only keys and indexes are readable without the vault; `data` is sealed. */
 import type { DBSchema, IDBPDatabase, IDBPTransaction } from 'idb';
 import type { Time } from '../../model';
-import type { DocumentType, Message } from './documents';
+import type { DocumentType } from './documents';
 import type { RowCipher, Sealed } from './row-cipher';
 import type { Lock } from './vault';
 
@@ -30,6 +30,19 @@ export interface StoredChanges extends Sealed {
   /** When the first of them expires. */
   readonly due?: Time;
   readonly tag: string;
+}
+
+/** See `inventory.ts`. */
+interface InventoryEntry {
+  readonly chat: number;
+  readonly order: string;
+  readonly invalid?: 1;
+}
+
+/** See `signed.ts`. */
+export interface StoredSigned extends Sealed {
+  readonly tag: string;
+  readonly ts: Time;
 }
 
 /** A whole file, as earlier versions stored it. */
@@ -72,6 +85,8 @@ export interface Schema extends DBSchema {
     indexes: { tag: string; closed: number; due: Time; file: string; slot: number };
   };
   changes: { key: string; value: StoredChanges; indexes: { chat: number; due: Time; slot: number } };
+  inventory: { key: [number, string]; value: InventoryEntry; indexes: { invalid: 1 } };
+  signed: { key: string; value: StoredSigned; indexes: { ts: Time; slot: number } };
   files: { key: number; value: StoredFile; indexes: { tag: string; slot: number } };
   held: { key: number; value: HeldFile; indexes: { name: string; unsent: string } };
   /** Encrypted as on the nodes, by the number of their file and their index. */
@@ -85,8 +100,17 @@ export interface Schema extends DBSchema {
 }
 
 export const CURRENT = 'current';
-export const SEALED_STORES = ['documents', 'messages', 'changes', 'files'] as const;
-export const STORES = [...SEALED_STORES, 'held', 'pieces', 'keyFile', 'keyState', 'lock', 'upgrades'] as const;
+export const SEALED_STORES = ['documents', 'messages', 'changes', 'signed', 'files'] as const;
+export const STORES = [
+  ...SEALED_STORES,
+  'inventory',
+  'held',
+  'pieces',
+  'keyFile',
+  'keyState',
+  'lock',
+  'upgrades',
+] as const;
 
 export type WriteTransaction = IDBPTransaction<Schema, typeof STORES, 'readwrite'>;
 
@@ -118,17 +142,17 @@ const STEPS: readonly Step[] = [
       unique: true,
     });
   },
-  (db, tx, from) => {
+  (db, tx) => {
     tx.objectStore('messages').createIndex('due', 'due');
     tx.objectStore('messages').createIndex('file', 'file');
     const changes = db.createObjectStore('changes', { keyPath: 'tag' });
     changes.createIndex('chat', 'chat');
     changes.createIndex('due', 'due');
-    const upgrades = db.createObjectStore('upgrades');
-    if (from > 0) void upgrades.put(true, 'messages');
+    db.createObjectStore('upgrades');
   },
   (db, tx) => {
-    for (const name of SEALED_STORES) tx.objectStore(name).createIndex('slot', 'slot');
+    for (const name of ['documents', 'messages', 'changes', 'files'] as const)
+      tx.objectStore(name).createIndex('slot', 'slot');
     db.createObjectStore('keyFile');
     db.createObjectStore('keyState');
   },
@@ -138,6 +162,13 @@ const STEPS: readonly Step[] = [
     held.createIndex('unsent', 'unsent');
     db.createObjectStore('pieces');
   },
+  (db, tx, from) => {
+    db.createObjectStore('inventory', { keyPath: ['chat', 'order'] }).createIndex('invalid', 'invalid');
+    const signed = db.createObjectStore('signed', { keyPath: 'tag' });
+    signed.createIndex('ts', 'ts');
+    signed.createIndex('slot', 'slot');
+    if (from > 0) void tx.objectStore('upgrades').put(true, 'messages');
+  },
 ];
 
 export const VERSION = STEPS.length;
@@ -145,10 +176,3 @@ export const VERSION = STEPS.length;
 export function upgrade(db: IDBPDatabase<Schema>, from: number, to: number | null, tx: UpgradeTransaction): void {
   for (const step of STEPS.slice(from, to ?? VERSION)) step(db, tx, from);
 }
-
-/** Sorts messages as the node does. */
-export const orderOf = ({ hlc, id }: Pick<Message, 'hlc' | 'id'>): string =>
-  `${hlc.padStart(19, '0')}-${id.slice(0, 8)}`;
-export const LAST = '~';
-/** The sort position after all messages with this hlc. */
-export const orderAfter = (hlc: string): string => hlc.padStart(19, '0') + LAST;

@@ -2,10 +2,10 @@
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ChatId, MessageId, Time } from '../../model';
 import type { Environment } from '../base/environment';
-import type { Status } from '../sync/status';
-import type { Tabs } from './tabs';
 import { Database, type Edit, type Found } from './database';
 import type { Documents, DocumentType, Message } from './documents';
+import type { Status } from './status';
+import type { Tabs } from './tabs';
 
 /** The types loaded at the start, besides the account. Groups contain all their ops, so they are loaded on demand. */
 const LOADED: readonly DocumentType[] = [
@@ -151,6 +151,9 @@ type Tables = { readonly [T in DocumentType]: Table<T> };
 
 export class Store {
   readonly tables: Tables;
+  /** Of the node's document, which changes with every event. */
+  readonly epoch = computed(() => this.tables.node.get('current')?.epoch);
+  readonly messageDays = computed(() => this.tables.node.get('current')?.messageDays);
   private readonly listeners = new Set<(written: Written) => void>();
 
   constructor(

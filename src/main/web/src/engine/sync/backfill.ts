@@ -1,129 +1,130 @@
-/** Fetches all messages of the accepted chats in the background, the newest first. Only the leader tab does it. */
-import { computed, effect, signal } from '@preact/signals';
-import { type ChatId, Refusal, type Time } from '../../model';
-import { isBefore, isUnplanned, rangesOf, withEarlier } from '../backfill/backlog';
+/** Compares and fetches all chats in the background: the open one first, then the newest. Only the leader tab does it. */
+import type { History } from './history';
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
+import type { ChatId, Time } from '../../model';
 import { reportIfUnexpected } from '../base/errors';
-import { DAY } from '../base/time';
+import { pacer } from '../base/pace';
+import { computedFor, computedList } from '../base/signals';
+import { DAY, MINUTE } from '../base/time';
 import { whileDue } from '../base/while-due';
+import { hlcOf } from '../protocol/cursors';
+import { timeOf } from '../protocol/records';
 import { addCovered } from '../store/coverage';
-import type { User } from '../user';
-import { ApiError } from './node/api';
+import type { Status } from '../store/status';
+import { MAX_COMPARED, type Wanted } from './history';
+import { floorOf, isComplete, syncedFrom } from './history-state';
+import { hasCode, isTemporary } from './node/problems';
+import type { Session } from './session';
 
-/** Each page is one transaction, for which the user's own writes may have to wait. */
+/** Each page is one transaction, for which the user's own writes may have to wait. A chat's first page is short. */
 const PAGE = 250;
-/** The list comes first. But if it takes longer, or keeps failing, the chats that it has brought are fetched. */
-const LIST_PATIENCE_MS = 10_000;
-/** How often a page that stays open notes that it has everything. */
-const NOTE_EVERY_MS = 10 * 60_000;
+const FIRST_PAGE = 20;
 
-/** Whether no later attempt can fetch a chat: the user has left it, or it is too large for the page. */
-const isOutOfReach = (e: unknown): boolean =>
-  (e instanceof ApiError && e.code === 'not_member') || (e instanceof Refusal && e.problem.code === 'group_too_large');
+/** How often a page that stays open notes that it has everything. */
+const NOTE_EVERY_MS = 10 * MINUTE;
 
 export class Backfill {
-  /** A node that is catching up would pass off a part of a chat as all of it. */
-  private readonly canFetch = computed(() => {
-    const { state, catchingUp } = this.user.status.value;
-    return state === 'live' && !catchingUp && !this.user.room.isFull.value;
+  /** From when on a chat is still to be compared; undefined if nothing is left to do. */
+  private readonly wantedFrom = computedFor((id): Time | undefined => {
+    const chat = this.session.store.tables.chat.get(id)!;
+    if ((!chat.peer && !chat.role) || chat.joinLost) return undefined;
+    const floor = floorOf(this.session, chat);
+    // Of a request, the device keeps up to date what it has. The rest waits until the user opens it.
+    const isWhole = chat.peer === this.session.self || this.isAccepted(id);
+    const since = isWhole || !chat.oldest ? floor : Math.max(floor, timeOf(chat.oldest));
+    const isDone = isWhole || chat.oldest ? isComplete(this.session, chat, since) : syncedFrom(this.session, chat);
+    return isDone ? undefined : since;
   });
-  private readonly hasWaitedForList = signal(false);
-  /** When the node last confirmed the connection. After a sleep, the status can be out of date for a while. */
-  private readonly connectedAt = signal<Time>(0);
-  private readonly unplanned = computed(() =>
-    this.user.progress.isListed.value ? this.chats.ids.value.filter(id => isUnplanned(this.chats.get(id)!)) : [],
-  );
-  private readonly hasEverything = computed(
-    () => this.canFetch.value && this.user.progress.isDone.value && this.unplanned.value.length === 0,
+
+  /** The chats that may lack messages. Every tab knows them. */
+  readonly unfinished = computedList(() =>
+    this.session.store.tables.chat.ids.value.filter(id => this.wantedFrom(id).value !== undefined),
   );
 
-  constructor(private readonly user: User) {}
+  /**
+   * @param isAccepted reads signals
+   * @param openChat the chat that this tab shows
+   */
+  constructor(
+    private readonly session: Session,
+    private readonly history: History,
+    private readonly isAccepted: (chat: ChatId) => boolean,
+    private readonly openChat: () => ChatId | undefined,
+  ) {}
 
-  private get chats() {
-    return this.user.session.store.tables.chat;
-  }
-
-  /** The chats that can be fetched now. What is fetched during a deletion would be missing after its undo. */
-  private get due(): ChatId[] {
-    return this.user.progress.unfinished.value.filter(id => !this.chats.get(id)!.deleting);
-  }
-
-  run(end: AbortSignal): void {
-    if (end.aborted) return;
-    const { session, progress } = this.user;
-    const isDue = computed(
-      () => this.canFetch.value && (progress.isListed.value || this.hasWaitedForList.value) && this.due.length > 0,
+  /** Returns how to stop. */
+  start(status: ReadonlySignal<Status>, isFull: ReadonlySignal<boolean>): () => void {
+    const canFetch = computed(() => status.value.state === 'live' && !isFull.value);
+    const hasEverything = computed(
+      () =>
+        canFetch.value &&
+        !status.value.catchingUp &&
+        this.session.store.tables.node.get('current')?.listed === true &&
+        this.unfinished.value.length === 0,
     );
-    const stops = [
-      this.watchConnection(),
-      whileDue(
-        session,
-        computed(() => this.canFetch.value && this.unplanned.value.length > 0),
-        () => this.plan(),
-      ),
-      whileDue(session, isDue, signal => this.fetchAll(signal)),
-      this.watchCoverage(),
-    ];
-    end.addEventListener('abort', () => stops.forEach(stop => stop()));
-  }
-
-  private watchConnection(): () => void {
-    return effect(() => {
-      this.hasWaitedForList.value = false;
-      if (!this.canFetch.value) return undefined;
-      this.connectedAt.value = this.user.session.env.now();
-      return this.user.session.env.after(LIST_PATIENCE_MS, () => (this.hasWaitedForList.value = true));
-    });
-  }
-
-  private async plan(): Promise<boolean> {
-    const now = this.user.session.env.now();
-    await this.chats.changeAll(new Map(this.unplanned.peek().map(id => [id, old => old && withEarlier(old, now)])));
-    return true;
+    const isDue = computed(() => canFetch.value && this.unfinished.value.length > 0);
+    const stops = [whileDue(this.session, isDue, signal => this.fetchAll(signal)), this.noteCoverage(hasEverything)];
+    return () => stops.forEach(stop => stop());
   }
 
   /** Goes on until only chats are left that have failed. Returns whether none has. */
   private async fetchAll(signal: AbortSignal): Promise<boolean> {
+    const { env, store } = this.session;
     const failed = new Set<ChatId>();
-    while (!signal.aborted) {
-      const next = this.due
-        .filter(id => !failed.has(id))
-        .map(id => ({ id, range: rangesOf(this.chats.at(id).peek()!)[0]! }))
-        .sort((a, b) => (isBefore(a.range.before, b.range.before) ? 1 : -1))[0];
-      if (!next) break;
-      const { id, range } = next;
+    for (let due; !signal.aborted && (due = this.inOrder().filter(({ id }) => !failed.has(id))).length > 0;) {
+      const { id } = due[0]!;
+      const compared = due.filter(one => this.history.needsComparing(one.id)).slice(0, MAX_COMPARED);
       try {
-        const { wires, isLast } = await this.user.history.fetchRange(id, range, PAGE);
-        // A hostile node could send empty pages for ever.
-        if (wires.length === 0 && !isLast) failed.add(id);
+        if (compared[0]?.id === id) await this.history.compare(compared);
+        else {
+          const limit = syncedFrom(this.session, store.tables.chat.at(id).peek()!) ? PAGE : FIRST_PAGE;
+          const page = await this.history.step(
+            due[0]!,
+            limit,
+            pacer(env, () => store.db.activity.settled()),
+          );
+          // A hostile node could send empty pages for ever.
+          if (page?.next && page.messages.length === 0) failed.add(id);
+        }
       } catch (e) {
         if (e instanceof DOMException) throw e; // The device's storage has failed.
-        reportIfUnexpected(this.user.session.env, e);
-        if (isOutOfReach(e)) await this.giveUp(id);
-        else failed.add(id);
-        if (e instanceof ApiError && e.code === 'rate_limited') break;
+        reportIfUnexpected(env, e);
+        failed.add(id);
+        if (hasCode(e, 'rate_limited') || (compared[0]?.id === id && isTemporary(e))) break;
       }
     }
     return failed.size === 0;
   }
 
-  private async giveUp(id: ChatId): Promise<void> {
-    await this.chats.change(id, old => (old?.backlog ? { ...old, backlog: { ...old.backlog, ranges: [] } } : old));
+  /** Strangers come last, so that they cannot delay the others. */
+  private inOrder(): Wanted[] {
+    const all = this.unfinished.peek().map(id => {
+      const chat = this.session.store.tables.chat.at(id).peek()!;
+      const from = syncedFrom(this.session, chat);
+      const rank = id === this.openChat() ? 0 : chat.peer === this.session.self || this.isAccepted(id) ? 1 : 2;
+      return {
+        id,
+        since: this.wantedFrom(id).peek()!,
+        rank,
+        isBegun: Number(from !== undefined),
+        time: from ? timeOf(hlcOf(from)) : chat.time,
+      };
+    });
+    return all.sort((a, b) => a.rank - b.rank || a.isBegun - b.isBegun || b.time - a.time);
   }
 
   /** While the device has all that the node keeps, it notes the period of that. */
-  private watchCoverage(): () => void {
-    const { session, status } = this.user;
+  private noteCoverage(hasEverything: ReadonlySignal<boolean>): () => void {
+    const { api, env, store, background } = this.session;
     const note = (): void => {
-      const [now, days] = [session.env.now(), status.peek().messageDays];
-      if (!session.api.isClockWrong)
-        session.background(addCovered(session.store, [{ from: days ? Math.max(0, now - days * DAY) : 0, to: now }]));
+      const [now, days] = [env.now(), store.messageDays.peek()];
+      if (!api.isClockWrong)
+        background(addCovered(store, [{ from: days ? Math.max(0, now - days * DAY) : 0, to: now }]));
     };
-    let noted = 0;
     return effect(() => {
-      if (!this.hasEverything.value) return undefined;
-      if (noted !== this.connectedAt.value) queueMicrotask(note);
-      noted = this.connectedAt.value;
-      return session.env.every(NOTE_EVERY_MS, note);
+      if (!hasEverything.value) return undefined;
+      queueMicrotask(note);
+      return env.every(NOTE_EVERY_MS, note);
     });
   }
 }

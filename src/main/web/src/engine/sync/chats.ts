@@ -1,19 +1,30 @@
 /** The list of conversations, with their details, newest messages and read positions. */
+import type { Edit } from '../store/database';
 import type { Address, ChatId, Time } from '../../model';
-import { accepts, backInList, isBeforeJoining, isDeleted, isShown, isUnread, unreadAfter } from '../store/chat-state';
-import { entryOf, type GroupState, memberSince, membersOf, removedAt, roleOf } from '../protocol/group';
-import type { Groups } from './groups';
-import type { Messages } from '../store/messages/messages';
+import { isFormerDialog } from '../features/succession/successors';
+import {
+  entryOf,
+  type GroupState,
+  membershipsOf,
+  memberSince,
+  membersOf,
+  type Op,
+  removedAt,
+  roleOf,
+} from '../protocol/group';
 import { clean } from '../protocol/names';
 import { pictureOfOp, pictureUrl } from '../protocol/profile-picture';
-import { compareHlc, dialogId, laterHlc, pathOf, readContent, timeOf } from '../protocol/records';
-import type { Session } from './session';
-import { orderAfter } from '../store/database';
-import type { Chat, Message } from '../store/documents';
-import { isFormerDialog } from '../features/succession/successors';
+import { compareHlc, dialogId, isLimited, laterHlc, pathOf, readContent, timeOf } from '../protocol/records';
+import { resolved } from '../protocol/rules/resolve';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from '../protocol/wire';
+import { accepts, backInList, IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
+import type { Chat, OpCounts } from '../store/documents';
+import type { Messages } from '../store/messages/messages';
+import type { Groups } from './groups';
+import { ApiError } from './node/api';
+import { isRetryable } from './node/problems';
+import type { Session } from './session';
 
-const MAX_UNREAD = 1_000;
 /** The maximum number of read positions kept for a group. */
 const MAX_READINGS = 256;
 
@@ -24,7 +35,6 @@ export const newChat = (id: ChatId, about: Pick<Chat, 'kind' | 'peer'>, now: Tim
   accepted: false,
   time: now,
   unread: 0,
-  unreadCapped: false,
   position: '0',
   reads: {},
   muted: false,
@@ -81,6 +91,43 @@ export function withMembership(chat: Chat, state: GroupState, self: Address, now
   };
 }
 
+/** The node says that the user is not in a group. */
+export const withoutRole = (chat: Chat): Chat => ({ ...chat, role: undefined, joinLost: undefined });
+
+/**
+ * Whether new ops may make the node list messages that it has hidden before. That is not so for the usual case: the first
+ * add of somebody else, which arrives on time.
+ */
+function revealsMessages(state: GroupState, ops: readonly Op[], known: OpCounts, self: Address, now: Time): boolean {
+  const news = ops.slice(known.all).filter(({ op_id }) => state.counting.has(op_id));
+  if (state.counting.size !== known.counting + news.length) return true;
+  const added = new Set(ops.slice(0, known.all).flatMap(({ op, target }) => (op === 'add' ? target : [])));
+  return news.some(({ op, role, target, hlc }) => {
+    if (op !== 'add' || isLimited(role)) return false;
+    return target === self || added.has(target) || now - timeOf(hlc) > IN_TRANSIT_MS;
+  });
+}
+
+/** What the ops of a group say about its document. */
+function withOps(chat: Chat, state: GroupState, ops: readonly Op[], self: Address, now: Time): Chat {
+  const joins = membershipsOf(state, self).map(({ from }) => timeOf(String(from)));
+  const { derivedFrom, joinLost, synced } = chat;
+  const isRecheckDue = joinLost || (derivedFrom ? revealsMessages(state, ops, derivedFrom, self, now) : synced);
+  const next = {
+    ...(isRecheckDue ? withRecheck(chat) : chat),
+    title: clean(state.title),
+    picture: pictureUrl(pictureOfOp(state.titled)),
+    hasLinks: state.hasLinks || undefined,
+    timer: state.timer || undefined,
+    history: state.history || undefined,
+    readableFrom: state.history || joins.length === 0 ? undefined : Math.min(...joins),
+    derivedFrom: { all: ops.length, counting: state.counting.size },
+    lastOp: ops.reduce((latest, { ts }) => Math.max(latest, ts), 0),
+    joinLost: undefined,
+  };
+  return withMembership(next, state, self, now);
+}
+
 export class Chats {
   constructor(
     private readonly session: Session,
@@ -96,32 +143,40 @@ export class Chats {
   async dialog(peer: Address): Promise<Chat> {
     require(isAddress(peer), 'address');
     const id = dialogId(this.session.self, peer);
-    return (await this.table.change(id, old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now())))!;
+    const create: Edit<'chat'> = old => old ?? newChat(id, { kind: 'dm', peer }, this.session.env.now());
+    return this.table.at(id).peek() ?? (await this.table.change(id, create))!;
   }
 
   /** Updates a group from its ops; undefined if the group is unknown and has no ops. */
   async group(id: ChatId): Promise<Chat | undefined> {
     require(isHash(id), 'ids');
-    const state = await this.groups.state(id);
-    if (!state) return this.table.at(id).peek() ?? this.tooLarge(id);
+    const { self, env, store } = this.session;
+    if (id === store.tables.network.at('current').peek()?.roster?.id) return undefined;
+    await this.groups.state(id);
+    const { ops = [] } = store.tables.group.at(id).peek() ?? {};
+    const state = resolved(ops);
+    if (!state) return this.tooLarge(id, ops);
     const { kind } = state.create;
     if (kind === 'network') return undefined;
-    const { self } = this.session;
-    const title = clean(state.title);
-    const picture = pictureUrl(pictureOfOp(state.titled));
-    const settings = {
-      hasLinks: state.hasLinks || undefined,
-      timer: state.timer || undefined,
-      history: state.history || undefined,
-    };
-    const changed = await this.table.change(id, old => {
-      const chat = old ?? newChat(id, { kind }, this.session.env.now());
-      const next = withMembership({ ...chat, title, picture, ...settings }, state, self, this.session.env.now());
-      return old && JSON.stringify(next) === JSON.stringify(chat) ? old : next;
+    const derive = (old: Chat): Chat => withOps(old, state, ops, self, env.now());
+    const known = this.table.at(id).peek();
+    if (!known) await this.table.change(id, old => derive(old ?? newChat(id, { kind }, env.now())));
+    // Another run may have derived it from more ops meanwhile.
+    else if (JSON.stringify(derive(known)) !== JSON.stringify(known))
+      await this.messages.rederive(id, old => (store.tables.group.at(id).peek()?.ops === ops ? derive(old) : old));
+    await this.storeMembers(this.table.at(id).peek()!, state);
+    return this.table.at(id).peek();
+  }
+
+  /**
+   * Takes the node's word that the user is no member of a group, unless ops have come since it was asked.
+   * @param isRemoved false if the node has never heard of the membership
+   */
+  async refused({ id, derivedFrom }: Chat, isRemoved: boolean): Promise<void> {
+    await this.table.change(id, old => {
+      if (!old?.role || old.derivedFrom?.all !== derivedFrom?.all) return old;
+      return isRemoved ? withoutRole(old) : { ...old, joinLost: true };
     });
-    await this.storeMembers(changed!, state);
-    if (changed!.last?.hasDeletes) await this.messages.changeChat(id);
-    return changed;
   }
 
   private async storeMembers(chat: Chat, state: GroupState): Promise<void> {
@@ -131,68 +186,19 @@ export class Chats {
   }
 
   /** Lists a group that is too large to resolve, so that the user can learn why it shows nothing, and can leave it. */
-  private async tooLarge(id: ChatId): Promise<Chat | undefined> {
-    const create = (await this.session.store.tables.group.read(id))?.ops.find(({ op }) => op === 'create');
-    if (!create || create.kind === 'network') return undefined;
+  private async tooLarge(id: ChatId, ops: readonly Op[]): Promise<Chat | undefined> {
+    const create = ops.find(({ op }) => op === 'create');
+    if (!create || create.kind === 'network') return this.table.at(id).peek();
     const chat = newChat(id, { kind: create.kind }, this.session.env.now());
-    return this.table.change(id, old => old ?? { ...chat, title: clean(create.title ?? ''), role: 'member' });
+    return this.table.change(id, old =>
+      old ? { ...old, derivedFrom: undefined } : { ...chat, title: clean(create.title ?? ''), role: 'member' },
+    );
   }
 
-  private isBlocked(address: Address): boolean {
-    return this.session.store.tables.person.at(address).peek()?.blocked === true;
-  }
-
-  /** Updates a conversation after new messages were stored; `live` ones count as unread. */
-  async received(id: ChatId, messages: readonly Message[], live: boolean): Promise<void> {
-    const { self } = this.session;
-    if (!messages.some(isShown)) return;
-    await this.messages.changeChat(id, old => {
-      const shown = messages.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(old, one));
-      if (shown.length === 0) return old;
-      const newest = shown.reduce((a, b) => (compareHlc(a.hlc, b.hlc) >= 0 ? a : b));
-      const order = compareHlc(newest.hlc, old.last?.hlc ?? '0');
-      // The message of the preview is already counted, also if the list brought it before its event.
-      const uncounted = live ? shown.filter(({ hlc }) => hlc !== old.last?.hlc) : [];
-      const unread = uncounted.filter(message => isUnread(old, message, self)).length;
-      const isNews = (order > 0 || uncounted.length > 0) && !isBeforeJoining(old, newest);
-      return {
-        // The user may have archived the chat while a message was in the outbox.
-        ...(isNews && !newest.local ? backInList(old, this.session.env.now(), live ? undefined : newest.hlc) : old),
-        ...(isNews && { unlisted: false }),
-        accepted: old.accepted || messages.some(({ author, hlc }) => author === self && accepts(old, hlc)),
-        answered: old.answered || (old.last !== undefined && (old.last.author === self) !== (newest.author === self)),
-        ...(order >= 0 && { last: this.messages.previewOf(id, newest), time: timeOf(newest.hlc) }),
-        unread: Math.min(MAX_UNREAD, old.unread + unread),
-        unreadCapped: old.unreadCapped || old.unread + unread > MAX_UNREAD,
-      };
-    });
-  }
-
-  /** Takes the messages of somebody who was just blocked out of the previews and the unread counts of groups. */
-  async hideMessagesOf(blocked: Address): Promise<void> {
-    const { store, self } = this.session;
-    for (const id of this.table.ids.peek()) {
-      const chat = this.table.at(id).peek()!;
-      const isLast = chat.last?.author === blocked;
-      if (chat.peer || (!isLast && chat.unread === 0)) continue;
-      const unread = await this.storedUnread(chat);
-      const theirs = unread.filter(({ author }) => author === blocked).length;
-      const hidden = Math.max(theirs, Number(isLast && isUnread(chat, chat.last!, self)));
-      const others = unread.filter(({ author }) => !this.isBlocked(author)).length;
-      const earlier = isLast
-        ? await store.db.messagesBefore(this.table.numberOf(id)!, orderAfter(chat.last!.hlc), MAX_UNREAD)
-        : [];
-      const shown = earlier.filter(one => isShown(one) && !this.isBlocked(one.author) && !isDeleted(chat, one)).at(-1);
-      await this.messages.changeChat(id, old => {
-        const counted = { ...old, unread: Math.max(old.unread - hidden, Math.min(old.unread, others)) };
-        if (old.last?.author !== blocked) return counted;
-        return {
-          ...counted,
-          last: shown && this.messages.previewOf(id, shown),
-          time: shown ? timeOf(shown.hlc) : old.time,
-        };
-      });
-    }
+  /** Updates the previews and the unread counts of groups, after somebody was blocked or unblocked. */
+  async blocksChanged(): Promise<void> {
+    for (const id of this.table.ids.peek())
+      if (this.table.at(id).peek()!.oldest && !this.table.at(id).peek()!.peer) await this.messages.rederive(id);
   }
 
   /** Applies a read position of another person, or of the user on another device. */
@@ -231,31 +237,9 @@ export class Chats {
   async moveTo(id: ChatId, position: string, untold: boolean): Promise<void> {
     const chat = this.table.at(id).peek();
     if (!chat || compareHlc(chat.position, position) >= 0) return;
-    const stored = await this.storedUnread({ ...chat, position });
-    const unread = stored.filter(({ author }) => !this.isBlocked(author)).length;
-    await this.table.change(id, old => {
-      if (!old || compareHlc(old.position, position) >= 0) return old;
-      return { ...old, position, unread, unreadCapped: unread >= MAX_UNREAD, untold: untold || old.untold };
-    });
-  }
-
-  /** Corrects the node's count, which includes messages that have disappeared. All unread ones must be stored. */
-  async recount(id: ChatId): Promise<void> {
-    const chat = this.table.at(id).peek()!;
-    const unread = (await this.storedUnread(chat)).filter(({ author }) => !this.isBlocked(author)).length;
-    if (unread < Math.min(chat.unread, MAX_UNREAD))
-      await this.table.change(id, old => (old?.unread === chat.unread ? { ...old, unread, unreadCapped: false } : old));
-  }
-
-  /** The unread messages on this device, also those of blocked people. */
-  private async storedUnread(chat: Chat): Promise<Message[]> {
-    const { store, self } = this.session;
-    const after = await store.db.messagesAfter(
-      this.table.numberOf(chat.id)!,
-      orderAfter(unreadAfter(chat)),
-      MAX_UNREAD,
+    await this.messages.rederive(id, old =>
+      compareHlc(old.position, position) < 0 ? { ...old, position, untold: untold || old.untold } : old,
     );
-    return after.filter(message => isUnread(chat, message, self));
   }
 
   /** Whether the user sends read receipts. */
@@ -268,15 +252,14 @@ export class Chats {
     for (const id of this.table.ids.peek()) {
       const chat = this.table.at(id).peek();
       if (!chat?.untold || !chat.accepted || isFormerDialog(chat, this.session)) continue;
+      if (!chat.peer && (!chat.role || chat.joinLost)) continue;
       const { position } = chat;
-      const write = await this.session.api.prepare(
-        'POST',
-        `${pathOf(chat)}/messages/read`,
-        { position },
-        'read',
-        readContent(id, position),
-      );
-      await this.session.api.write(write);
+      const path = `${pathOf(chat)}/messages/read`;
+      const write = await this.session.api.prepare('POST', path, { position }, 'read', readContent(id, position));
+      // A chat that the node refuses must not hold up the others.
+      await this.session.api
+        .write(write)
+        .catch(e => (e instanceof ApiError && !isRetryable(e) ? undefined : Promise.reject(e)));
       await this.table.change(id, old => old && { ...old, untold: old.position !== position });
     }
   }

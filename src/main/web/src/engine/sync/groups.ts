@@ -1,12 +1,12 @@
 /** The state of groups, computed from their signed ops. The node's member lists are not trusted. */
 import { type ChatId, Refusal } from '../../model';
-import { tolerate } from '../base/errors';
-import { type GroupState, MAX_HEADS, type Op } from '../protocol/group';
 import { keepValid } from '../base/pace';
-import { MAX_OPS, resolve, withoutFlood } from '../protocol/rules/resolve';
-import type { Session } from './session';
+import { type GroupState, MAX_HEADS, type Op } from '../protocol/group';
+import { isSigned } from '../protocol/rules/hand-back';
+import { MAX_OPS, resolved, withoutFlood } from '../protocol/rules/resolve';
+import { checkOp, signedOpOf, type WireOp } from '../protocol/wire';
 import type { Group } from '../store/documents';
-import { checkOp, opOf, type WireOp } from '../protocol/wire';
+import type { Session } from './session';
 
 interface OpsPage {
   readonly heads: readonly string[];
@@ -20,24 +20,24 @@ const MAX_PAGES = 50;
 /** A cursor in the ops has a position for so many nodes. */
 const MAX_LISTING_NODES = 15;
 
+const hasSameListing = (one: Group, other: Group): boolean =>
+  one.cursor === other.cursor && one.withheld === other.withheld && one.heads === other.heads;
+
 export class Groups {
-  private readonly resolved = new WeakMap<readonly Op[], { readonly state: GroupState | undefined }>();
   private readonly fetching = new Map<ChatId, Promise<Group>>();
 
-  constructor(private readonly session: Session) {}
+  /** @param stored is called after ops were stored, or the node has listed them */
+  constructor(
+    private readonly session: Session,
+    private readonly stored: (chat: ChatId) => Promise<unknown> = async () => undefined,
+  ) {}
 
   /**
-   * The state computed from the ops on this device; undefined if there are none, or the group is too large. It may be
-   * outdated, so it must not decide who gets a key: use `current` for that.
+   * The state computed from the ops on this device, which are fetched only if it has none. Undefined if there is no such
+   * group, or it is too large.
    */
   async state(chat: ChatId): Promise<GroupState | undefined> {
-    const known = await this.session.store.tables.group.read(chat);
-    if (!known) return this.resolve((await this.fetch(chat)).ops);
-    // Events may have been missed since an earlier era. Without an answer, the known ops are the best that this device
-    // has.
-    return this.resolve(
-      (known.era === this.era ? known : await this.fetch(chat).catch(tolerate(this.session.env, known))).ops,
-    );
+    return resolved(((await this.session.store.tables.group.read(chat)) ?? (await this.fetch(chat))).ops);
   }
 
   /** Asks the node for the present state. Fails if the node does not answer, or withholds ops that it names. */
@@ -48,29 +48,16 @@ export class Groups {
     return state;
   }
 
-  /** Like `resolve`, but fails with the reason if there is no state. */
+  /** Like `resolved`, but fails with the reason if there is no state. */
   require(chat: ChatId, ops: readonly Op[]): GroupState {
-    const state = this.resolve(ops);
+    const state = resolved(ops);
     if (!state)
       throw new Refusal(this.isTooLarge(ops) ? { code: 'group_too_large' } : { code: 'node_withholds', chat });
     return state;
   }
 
   isTooLarge(ops: readonly Op[]): boolean {
-    return !this.resolve(ops) && ops.some(({ op }) => op === 'create');
-  }
-
-  private get era(): string | undefined {
-    return this.session.store.tables.node.at('current').peek()?.era;
-  }
-
-  resolve(ops: readonly Op[]): GroupState | undefined {
-    let known = this.resolved.get(ops);
-    if (!known) {
-      known = { state: resolve(ops) };
-      this.resolved.set(ops, known);
-    }
-    return known.state;
+    return !resolved(ops) && ops.some(({ op }) => op === 'create');
   }
 
   /** Asks the node for ops that this device lacks. */
@@ -108,7 +95,6 @@ export class Groups {
   }
 
   private async fetchAfter(chat: ChatId, known: Group): Promise<Group> {
-    const { era } = this;
     let { cursor } = known;
     let heads: readonly string[] = [];
     // Behind a load balancer, each node lists all ops once.
@@ -124,26 +110,30 @@ export class Groups {
       if (!page.next) break;
     }
     return this.add(chat, [...ops.values()], old => {
-      const state = this.resolve(old.ops);
+      const state = resolved(old.ops);
       const withheld = state !== undefined && !heads.every(head => state.complete.has(head));
       // If ops were withheld, the cursor would skip them for ever.
-      return { ...old, cursor: withheld ? '' : cursor, era, withheld, heads: heads.slice(0, MAX_HEADS).join() };
+      return { ...old, cursor: withheld ? '' : cursor, withheld, heads: heads.slice(0, MAX_HEADS).join() };
     });
   }
 
-  /** Stores the ops with valid signatures, and drops the others. */
+  /** Stores the ops with valid signatures, and drops the others. A known op gets the node's stamp. */
   async add(chat: ChatId, ops: readonly WireOp[], edit: (group: Group) => Group = group => group): Promise<Group> {
-    const known = new Set((await this.session.store.tables.group.read(chat))?.ops.map(op => op.op_id));
-    // More ops cannot be resolved anyway.
-    const news = known.size > MAX_OPS ? [] : ops.filter(op => !known.has(op.op_id));
-    const proven = (await keepValid(this.session.env, news, op => checkOp(op, chat))).map(opOf);
-    const changed = await this.session.store.tables.group.change(chat, old => {
-      const group = old ?? NOTHING;
-      const ids = new Set(group.ops.map(op => op.op_id));
-      // A node may list an op twice.
-      const added = proven.filter(op => !ids.has(op.op_id) && ids.add(op.op_id));
-      return edit(added.length > 0 ? { ...group, ops: [...group.ops, ...added] } : group);
-    });
-    return changed!;
+    const table = this.session.store.tables.group;
+    let group = await table.read(chat);
+    const known = new Map(group?.ops.map(op => [op.op_id, op]));
+    const isNews = ({ op_id: id, hlc }: WireOp): boolean => {
+      const old = known.get(id);
+      // More ops cannot be resolved anyway.
+      return old ? !isSigned(old) || old.hlc !== hlc : known.size <= MAX_OPS;
+    };
+    const proven = (await keepValid(this.session.env, ops.filter(isNews), op => checkOp(op, chat))).map(signedOpOf);
+    if (!group || proven.length > 0 || !hasSameListing(edit(group), group))
+      group = await table.change(chat, (old = NOTHING) => {
+        const all = new Map([...old.ops, ...proven].map(op => [op.op_id, op]));
+        return edit({ ...old, ops: [...all.values()] });
+      });
+    await this.stored(chat);
+    return group!;
   }
 }

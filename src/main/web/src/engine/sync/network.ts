@@ -1,23 +1,16 @@
-/** What this device knows about its node's network. It is the node's word: only `node-list.ts` resolves the roster. */
+/** What this device knows about its node's network. It is the node's word: `roster.ts` has the signed ops. */
 import { signal } from '@preact/signals';
 import type { Address, ChatId, Role } from '../../model';
 import type { Network } from '../../network';
 import { clean } from '../protocol/names';
-import type { NodeInfo } from './node/api';
-import type { People } from './people';
-import type { Session } from './session';
-import type { Roster } from '../store/documents';
 import { isAddress, isHash, require } from '../protocol/wire';
-import { Departures } from '../features/network/departures';
+import type { ListedRoster } from '../store/documents';
+import type { NodeInfo } from './node/api';
+import type { Session } from './session';
 
-/** Changes of the settings come in no event. */
-const REFRESH_MS = 60_000;
 /** How long nodes keep messages unless their private network says otherwise. */
 const USUAL_DAYS = 30;
 export const FOR_EVER_DAYS = 36_500;
-/** The most senders of requests about whom the node is asked at once. */
-const MAX_ASKED = 50;
-
 export interface WireNode {
   readonly address: Address;
   readonly peer_id?: string | null;
@@ -68,12 +61,15 @@ export function expiryMs({ store }: Session): number {
 }
 
 /** The notice that messages are kept for a shorter time than the user knows. */
-function shortened(old: Roster | undefined, to: number): Pick<Network, 'shortened'> {
+function shortened(old: ListedRoster | undefined, to: number): Pick<Network, 'shortened'> {
   const from = old?.shortened?.from ?? old?.settings.messageDays ?? to;
   return (to || Infinity) < (from || Infinity) ? { shortened: { from, to } } : {};
 }
 
-function rosterOf({ id, name, root, people, role, stored, settings }: WireNetwork, old: Roster | undefined): Roster {
+function rosterOf(
+  { id, name, root, people, role, stored, settings }: WireNetwork,
+  old: ListedRoster | undefined,
+): ListedRoster {
   const { message_days: messageDays, file_days: fileDays, quota, largest_file: largestFile } = settings;
   require(isHash(id) && isAddress(root) && typeof name === 'string', 'fields');
   require([people, stored, messageDays, fileDays, quota, largestFile].every(Number.isInteger), 'numbers');
@@ -90,41 +86,38 @@ function rosterOf({ id, name, root, people, role, stored, settings }: WireNetwor
 }
 
 export class NetworkState {
-  readonly departures: Departures;
   /** The roster's nodes, as the node has listed them last. */
   readonly nodes = signal<readonly WireNode[] | undefined>(undefined);
-  private refreshed = 0;
 
-  constructor(
-    private readonly session: Session,
-    private readonly people: People,
-  ) {
-    this.departures = new Departures(session, people);
-  }
+  constructor(private readonly session: Session) {}
 
   private get table() {
     return this.session.store.tables.network;
   }
 
-  get roster(): Roster | undefined {
+  get roster(): ListedRoster | undefined {
     return this.table.at('current').peek()?.roster;
   }
 
-  /** Stores who may use the node. At a private node it also asks for the network, unless it has just done so. */
-  async update({ access }: NodeInfo, fresh: boolean): Promise<void> {
-    if (this.table.at('current').peek()?.access !== access) {
-      // Only the page's own node can lead it into another network.
-      if (this.session.api.isAway) return;
+  /** Stores who may use the node. Only the page's own node can lead it into another network. */
+  async noteAccess({ access }: NodeInfo): Promise<void> {
+    if (this.table.at('current').peek()?.access !== access && !this.session.api.isAway)
       await this.table.change('current', old => ({ ...old, access, roster: undefined }));
-    }
-    if (access === 'private' && (fresh || Math.abs(this.session.env.now() - this.refreshed) > REFRESH_MS))
-      await this.refresh();
+  }
+
+  async refreshIfPrivate(): Promise<void> {
+    if (this.table.at('current').peek()?.access === 'private') await this.refresh();
+  }
+
+  /** Asks the node who may use it, and for its network. */
+  async update(): Promise<void> {
+    await this.noteAccess(await this.session.api.node(true));
+    await this.refreshIfPrivate();
   }
 
   async refresh(): Promise<WireNetwork> {
     const wire = await this.session.api.get<WireNetwork>('/network');
     require(!this.session.api.isAway || wire.id === this.roster?.id, 'the same network');
-    this.refreshed = this.session.env.now();
     if (JSON.stringify(rosterOf(wire, this.roster)) !== JSON.stringify(this.roster)) {
       await this.table.change('current', old => ({ ...old, roster: rosterOf(wire, old?.roster) }));
     }
@@ -139,23 +132,40 @@ export class NetworkState {
       return { ...old, roster };
     });
   }
+}
 
-  /**
-   * Finds out which of these people are in the network, so that their chats are no requests. A sender need not be: a
-   * hostile node can bring messages of any key. One who was not is asked about again, since a join can arrive late.
-   */
-  async findColleagues(peers: readonly Address[]): Promise<void> {
-    const { roster, session } = this;
-    if (!roster) return;
-    const known = (peer: Address) => session.store.tables.person.at(peer).peek()?.colleague;
-    const open = [undefined, false].flatMap(answer => [...new Set(peers)].filter(peer => known(peer) === answer));
-    for (const peer of open.slice(0, MAX_ASKED)) {
-      // The list is in the order of the addresses.
-      const before = `0x${(BigInt(peer) - 1n).toString(16).padStart(40, '0')}`;
-      const path = `/groups/${roster.id}/members?limit=1&after=${before}`;
-      const [member] = (await session.api.get<{ members: WireColleague[] }>(path)).members;
-      const colleague = member?.address === peer;
-      if (colleague !== known(peer)) await this.people.change(peer, old => ({ ...old, colleague }));
-    }
+const MEMBERS_PAGE = 500;
+const MAX_MEMBERS_PAGES = 100;
+
+/** The people of a network by the node's word, in pages. */
+export async function* listedPeople({ api }: Session, roster: ChatId): AsyncGenerator<WireColleague[]> {
+  for (let pages = 0, after = ''; pages < MAX_MEMBERS_PAGES; pages++) {
+    const { members, next } = await api.get<{ members: WireColleague[]; next: unknown }>(
+      `/groups/${roster}/members?limit=${MEMBERS_PAGE}${after}`,
+    );
+    yield members.slice(0, MEMBERS_PAGE).filter(({ address }) => isAddress(address));
+    if (!isAddress(next)) return;
+    after = `&after=${next}`;
   }
+}
+
+/** The cursor before an address, in a list that is ordered by address. */
+export const addressBefore = (address: Address): Address =>
+  `0x${(BigInt(address) - 1n).toString(16).padStart(40, '0')}`;
+
+/** One person of a network, by the node's word. */
+export async function listedPerson(
+  { api }: Session,
+  roster: ChatId,
+  address: Address,
+): Promise<WireColleague | undefined> {
+  const path = `/groups/${roster}/members?limit=1&after=${addressBefore(address)}`;
+  return (await api.get<{ members: WireColleague[] }>(path)).members.find(one => one.address === address);
+}
+
+/** Forgets the link by which the user has joined a group or the network. */
+export async function forgetLink({ store }: Session, id: ChatId): Promise<void> {
+  await store.tables.network.change('current', old =>
+    old?.joinedBy?.[id] ? { ...old, joinedBy: { ...old.joinedBy, [id]: undefined } } : old,
+  );
 }

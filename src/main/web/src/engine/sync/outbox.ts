@@ -1,25 +1,42 @@
 /** The outbox: sends the user's messages, even much later, and never twice. */
+import { blake3 } from '@noble/hashes/blake3.js';
 import { type ChatId, type MessageId, type Problem, Refusal, type Time } from '../../model';
-import { base64, unbase64, utf8 } from '../base/bytes';
+import { hex, unbase64, utf8 } from '../base/bytes';
 import { Cache } from '../base/cache';
-import { tolerate } from '../base/errors';
-import { DELETE, encodeContent, filesOf, REACTION, TEXT, TIMER } from '../protocol/content';
+import { reportIfUnexpected, tolerate } from '../base/errors';
+import { computedList } from '../base/signals';
+import {
+  type Attempt,
+  type Content,
+  DELETE,
+  encodeContent,
+  filesOf,
+  type Previous,
+  REACTION,
+  TEXT,
+  TIMER,
+} from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
+import { MAX_NAMED } from '../protocol/records';
+import type { WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat, Message, Outgoing, Signed } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { contentToSend, filesToSend, needsUpload, timerOf } from '../store/messages/outgoing';
 import { viewOf } from '../store/messages/stored';
+import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
 import { isMovedOn, MAX_REFUSALS, type Snapshot } from './e2ee/audiences';
 import { announcedSecret } from './e2ee/own-key';
 import type { Sealer, Sharing } from './e2ee/sealer';
+import type { Ingest } from './ingest';
 import { ApiError, Unreachable } from './node/api';
-import { isRetryable, problemOf } from './node/problems';
-import { contentOfRecord, postMessage, signMessage } from './post';
+import { hasCode, isRemoval, isRetryable, problemOf } from './node/problems';
+import { contentOfRecord, fieldsOf, postMessage, signMessage } from './post';
 import type { Session } from './session';
+import type { StatusBoard } from './status';
 
 /** The type of records whose encrypted content does not count as unread. */
 export const NOT_FOR_READING = 3;
@@ -30,26 +47,30 @@ const CLOCK_CHECK_MS = 30_000;
 /** After this time the node is asked again whether it has a message's files. */
 const UPLOAD_VALID_MS = 3_600_000;
 
-/** The pause after a chat's members have changed faster than a message could follow. */
-const MOVED_ON_PAUSE_MS = 2_000;
+/** The pause without an answer, or after a chat's members have changed faster than a message could follow. */
+const PAUSE_MS = 2_000;
 
-export type Outcome =
-  /** Only failed messages are left. */
-  | 'done'
-  /** The node does not answer. */
-  | 'unreachable'
-  /** The node accepts nothing now, or the device's clock is wrong: try again later. */
-  | { readonly problem: Problem; readonly retryMs: number };
+/** The type and the two lengths in an encrypted content. */
+const FRAME_BYTES = 9;
+
+/** How many attempts of a text are remembered. */
+const MAX_ATTEMPTS = 8;
 
 export class Outbox {
   /** The ids of the latest messages, by those that they had in the outbox. Another tab may still name these. */
   private readonly sentAs = new Cache<string, MessageId>(1_000);
 
+  /** Until when the node accepts nothing. */
+  private pausedUntil = 0;
+
   constructor(
     private readonly session: Session,
+    private readonly board: StatusBoard,
     private readonly sealer: Sealer,
     private readonly chats: Chats,
     private readonly messages: Messages,
+    private readonly ingest: Ingest,
+    private readonly listener: { sent(): void; unreachable(): void },
   ) {}
 
   private get table() {
@@ -57,50 +78,71 @@ export class Outbox {
   }
 
   /** The ids of the messages that can be sent now. It is reactive. */
-  get ready(): string[] {
+  private get ready(): string[] {
     const { chat } = this.session.store.tables;
     if (!announcedSecret(this.session)) return [];
     // A message waits for its files, and its replies and changes wait for it. All others pass it.
     const waiting = new Set<string | undefined>();
     return this.table.ids.value.filter(id => {
       const one = this.table.get(id)!;
-      if (one.problem || isHeld(chat.get(one.chat), one)) return false;
+      if (one.problem || isHeld(chat.get(one.chat), one) || chat.get(one.chat)?.joinLost) return false;
       if (needsUpload(one) || waiting.has(one.replyTo) || one.targets?.some(target => waiting.has(target)))
         waiting.add(id);
       return !waiting.has(id);
     });
   }
 
-  /** Sends all messages that are ready, in the order in which they were written. */
-  async send(): Promise<Outcome> {
-    const tried = new Set<string>();
-    const paused = new Set<ChatId>();
-    const isNext = (id: string): boolean => !tried.has(id) && !paused.has(this.table.at(id).peek()!.chat);
-    for (let id; (id = this.ready.find(isNext));) {
-      tried.add(id);
-      const outgoing = this.table.at(id).peek()!;
+  /** Sends what is ready while there is a connection, until `end`. No chat waits for another. */
+  start(end: AbortSignal): void {
+    const jobs = new ChatJobs(this.session, end, chat => this.sendAll(chat));
+    const due = computedList(() => (this.board.isLive.value ? this.ready : []));
+    let known: readonly string[] = [];
+    const stop = due.subscribe(ids => {
+      for (const id of ids.filter(one => !known.includes(one))) jobs.run(this.table.at(id).peek()!.chat);
+      known = ids;
+    });
+    end.addEventListener('abort', stop);
+  }
+
+  /** Sends the messages of a chat in the order in which they were written. Returns when to try again. */
+  private async sendAll(chat: ChatId): Promise<number | undefined> {
+    const { env } = this.session;
+    const next = () => this.ready.map(id => this.table.at(id).peek()!).find(one => one.chat === chat);
+    for (let outgoing; this.board.isLive.peek() && (outgoing = next());) {
+      if (this.pausedUntil > env.monotonic()) return this.pausedUntil - env.monotonic();
+      const asked = this.session.store.tables.chat.at(chat).peek();
       try {
         await this.sendWhileRefused(outgoing);
+        this.board.report('outbox', undefined);
       } catch (e) {
-        if (e instanceof Unreachable) return 'unreachable';
-        // The user's key was replaced. The message waits until this device has the new secret.
-        if (!announcedSecret(this.session)) return 'done';
-        if (isMovedOn(e)) {
-          paused.add(outgoing.chat);
-          continue;
-        }
-        const problem = problemOf(
-          this.session.env,
-          e,
-          this.session.store.tables.network.at('current').peek()?.roster?.settings.quota,
-        );
-        if (problem.code === 'clock' || problem.code === 'storage_full') return { problem, retryMs: CLOCK_CHECK_MS };
-        if (e instanceof ApiError && isRetryable(e)) return { problem, retryMs: e.retryAfterMs };
-        await this.fail(outgoing, problem);
+        if (asked?.role && hasCode(e, 'not_member')) await this.chats.refused(asked, isRemoval(e));
+        const pause = await this.pauseAfter(e, outgoing);
+        if (pause !== undefined) return pause;
       }
     }
-    if (paused.size === 0) return 'done';
-    return { problem: { code: 'busy', until: this.session.env.now() + MOVED_ON_PAUSE_MS }, retryMs: MOVED_ON_PAUSE_MS };
+    return undefined;
+  }
+
+  /** For how long a chat pauses after an error; undefined if its next message can be sent. */
+  private async pauseAfter(e: unknown, outgoing: Outgoing): Promise<number | undefined> {
+    const { env, store } = this.session;
+    if (e instanceof Unreachable || (hasCode(e, 'not_invited') && !isRemoval(e))) {
+      this.listener.unreachable();
+      return PAUSE_MS;
+    }
+    // The message waits until this device has the user's new secret, or the node has the user's join again.
+    if (!this.ready.includes(outgoing.id)) return reportIfUnexpected(env, e);
+    if (isMovedOn(e)) {
+      this.board.report('outbox', { code: 'busy', until: env.now() + PAUSE_MS });
+      return PAUSE_MS;
+    }
+    const problem = problemOf(env, e, store.tables.network.at('current').peek()?.roster?.settings.quota);
+    const isOfDevice = problem.code === 'clock' || problem.code === 'storage_full';
+    const pause = isOfDevice ? CLOCK_CHECK_MS : e instanceof ApiError && isRetryable(e) ? e.retryAfterMs : undefined;
+    this.board.report('outbox', pause === undefined ? undefined : problem);
+    if (pause === undefined) await this.fail(outgoing, problem);
+    else this.pausedUntil = env.monotonic() + pause;
+    return pause;
   }
 
   /** Sends a message. If the node knows more about its readers, it learns that and tries again. */
@@ -158,9 +200,9 @@ export class Outbox {
     const { switched = 0 } = this.session.store.tables.nodes.at('current').peek() ?? {};
     if (outgoing.uploaded && outgoing.uploaded < switched && switched <= this.session.env.now())
       return void (await this.table.change(outgoing.id, old => old && { ...old, uploaded: undefined }));
-    let { signed } = outgoing;
-    let hlc = signed && (await this.sendAgain(chat, signed));
-    if (!hlc) {
+    if (await this.isStored(outgoing)) return this.finish(outgoing);
+    let wire = outgoing.signed && (await this.sendAgain(chat, outgoing.signed));
+    if (!wire) {
       if (filesToSend(outgoing) && this.session.env.now() - (outgoing.uploaded ?? 0) > UPLOAD_VALID_MS)
         return void (await this.table.change(
           outgoing.id,
@@ -169,38 +211,34 @@ export class Outbox {
       const withdraws = await this.filesDeletedBy(this.withSentIds(outgoing));
       const fresh = await this.sign(chat, outgoing);
       // If another tab has signed the message first, its version is sent.
-      const stored = await this.table.change(
-        outgoing.id,
-        old => old && (old.signed?.id === outgoing.signed?.id ? { ...old, signed: fresh, withdraws } : old),
+      const stored = await this.table.change(outgoing.id, old =>
+        old && old.signed?.id === outgoing.signed?.id ? withAttempt({ ...old, withdraws }, chat, fresh) : old,
       );
-      if (!stored) return;
-      signed = stored.signed!;
-      hlc = await postMessage(this.session, signed, signed.conditions);
+      if (!stored?.signed) return;
+      wire = await postMessage(this.session, chat, stored.signed, stored.signed.conditions);
     }
-    await this.keep(outgoing, signed!, hlc);
+    this.listener.sent();
+    await this.ingest.take(chat.id, [wire]);
+    await this.finish(outgoing, wire.msg_id);
+  }
+
+  /** Whether an event has brought one of the attempts of a text. */
+  private async isStored({ chat, attempts = [] }: Outgoing): Promise<boolean> {
+    const { db, tables } = this.session.store;
+    return attempts.length > 0 && (await db.message(tables.chat.numberOf(chat)!, attempts[0]!)) !== undefined;
   }
 
   /**
-   * Resends a signed message with its first time and bytes, so that it has the same id at every node. Returns its hlc if
-   * a node has it, undefined if it is too old and must be signed anew.
+   * Sends a signed message again with its first time and bytes, so that it has the same id at every node. Undefined if it
+   * is too old for that, and must be signed anew.
    */
-  private async sendAgain(chat: Chat, { write, id, conditions }: Signed): Promise<string | undefined> {
+  private async sendAgain(chat: Chat, signed: Signed): Promise<WireMessage | undefined> {
     const { api } = this.session;
-    const fields = JSON.parse(write.body);
-    const content = contentOfRecord(chat, { ...fields, control: unbase64(fields.control ?? '') });
     await api.node(true);
-    try {
-      return await postMessage(this.session, { id, write: await api.signAgain(write, 'message', content) }, conditions);
-    } catch (e) {
-      if (!(e instanceof ApiError && e.code === 'stale_timestamp')) throw e;
-    }
-    try {
-      // Another node may have received and forwarded it.
-      return (await this.session.api.get<{ hlc: string }>(`/records/${id}`)).hlc;
-    } catch (e) {
-      if (e instanceof ApiError && e.code === 'not_found') return undefined;
-      throw e;
-    }
+    const write = await api.signAgain(signed.write, 'message', contentOfRecord(chat, fieldsOf(signed)));
+    return postMessage(this.session, chat, { ...signed, write }, signed.conditions).catch(e =>
+      hasCode(e, 'stale_timestamp') ? undefined : Promise.reject(e),
+    );
   }
 
   private async sign(chat: Chat, unsent: Outgoing): Promise<Signed> {
@@ -210,7 +248,8 @@ export class Outbox {
     const outgoing = this.withSentIds(unsent);
     const { type, text } = outgoing;
     const targets = await this.targetsOf(outgoing);
-    if (type === DELETE && targets.every(({ author }) => author === self)) return this.signErasure(chat, outgoing);
+    if (type === DELETE && targets.every(({ author }) => author === self))
+      return this.signErasure(chat, outgoing, targets);
 
     // The node takes any message of a channel's reader, but the others would show none except a reaction.
     if (chat.kind === 'channel' && chat.role === 'member' && type !== REACTION)
@@ -218,10 +257,8 @@ export class Outbox {
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
     const timer = this.timerFor(chat, outgoing, choice.audience);
     const content = contentToSend({ ...outgoing, timer: type === TIMER ? outgoing.timer : timer });
-    const control = content
-      ? encodeContent(content.type === TEXT ? { ...content, previous: chat.lastText } : content).control
-      : unbase64(outgoing.control);
-    const bytes = utf8(text).length + control.length + 9;
+    const control = content ? controlOf(content, chat.lastText, outgoing.first) : unbase64(outgoing.control);
+    const bytes = utf8(text).length + control.length + FRAME_BYTES;
     if (bytes > MAX_CONTENT) throw new Refusal({ code: 'too_long', bytes, limit: MAX_CONTENT });
     const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
     const { key, conditions } = choice;
@@ -229,23 +266,14 @@ export class Outbox {
     const fields = { msg_type: type === TEXT ? TEXT : NOT_FOR_READING, text: '', control: sealed, until };
     await this.sealer.use(chat, choice);
     const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, type, targets[0]));
-    return {
-      ...signed,
-      control: base64(control),
-      shared: key.shared || undefined,
-      until,
-      keyId: key.id,
-      timer,
-      conditions,
-    };
+    return { ...signed, keyId: key.id, timer, conditions };
   }
 
   /** The user's delete of their own messages. The nodes see what it names, so it is not encrypted. */
-  private async signErasure(chat: Chat, { targets = [] }: Outgoing): Promise<Signed> {
-    const erases = [...new Set(targets)].sort();
-    const fields = { msg_type: DELETE, text: '', control: new Uint8Array(), erases };
-    const { control } = encodeContent({ type: DELETE, targets: erases });
-    return { ...(await signMessage(this.session, chat, fields)), control: base64(control), isErasure: true };
+  private signErasure(chat: Chat, { targets = [] }: Outgoing, stored: readonly Message[]): Promise<Signed> {
+    const all = new Set([...targets, ...stored.flatMap(({ attempts = [] }) => attempts)]);
+    const erases = [...all].slice(0, MAX_NAMED).sort();
+    return signMessage(this.session, chat, { msg_type: DELETE, text: '', control: new Uint8Array(), erases });
   }
 
   /** Those of the messages that a change targets which are stored. */
@@ -302,18 +330,10 @@ export class Outbox {
     return files.flatMap(({ id, isOld }) => (isOld ? [] : id));
   }
 
-  /** Moves a sent message from the outbox to the chat's history. */
-  private async keep({ id: local, chat, type, text }: Outgoing, signed: Signed, hlc: string): Promise<void> {
-    const { id, write, control, shared, until, isErasure } = signed;
-    const message: Message = {
-      ...{ id, author: this.session.self, ts: write.ts, hlc, type, text, control, encrypted: !isErasure, local },
-      ...(shared && { shared }),
-      ...(until && { until }),
-      ...(isErasure && { isErasure }),
-    };
-    this.sentAs.set(local, id);
-    await this.messages.add(chat, [message]);
-    await this.chats.received(chat, [message], false);
+  /** Takes a sent message out of the outbox. What follows it there names it by the id of its row from now on. */
+  private async finish({ id: local, chat, attempts }: Outgoing, sent = attempts![0]!): Promise<void> {
+    const { db, tables } = this.session.store;
+    this.sentAs.set(local, (await db.message(tables.chat.numberOf(chat)!, sent))?.id ?? sent);
     for (const later of this.table.ids.peek()) {
       const { replyTo, targets } = this.table.at(later).peek() ?? {};
       if (replyTo === local || targets?.includes(local))
@@ -321,6 +341,24 @@ export class Outbox {
     }
     await this.table.change(local, () => undefined);
   }
+}
+
+/** Notes a new signature. Of a text it keeps what the next attempt must name. */
+function withAttempt(outgoing: Outgoing, chat: Chat, signed: Signed): Outgoing {
+  if (outgoing.type !== TEXT) return { ...outgoing, signed };
+  const {
+    first = { digest: hex(blake3(contentOfRecord(chat, fieldsOf(signed)))), ts: signed.write.ts },
+    attempts = [],
+  } = outgoing;
+  return { ...outgoing, signed, first, attempts: [...attempts.slice(0, MAX_ATTEMPTS - 1), signed.id] };
+}
+
+/** A text has room for only one of `previous` and `repeats` if it is as long as it may be. */
+function controlOf(content: Content, previous: Previous | undefined, repeats: Attempt | undefined): Uint8Array {
+  if (content.type !== TEXT) return encodeContent(content).control;
+  const { control } = encodeContent({ ...content, previous, repeats });
+  const fits = utf8(content.text).length + control.length + FRAME_BYTES <= MAX_CONTENT;
+  return fits || !repeats ? control : encodeContent({ ...content, repeats }).control;
 }
 
 /** The ids of the changes in the outbox that target a message. */
@@ -344,4 +382,3 @@ export async function discard(session: Session, id: string, mayGo: (outgoing: Ou
   );
   return goes;
 }
-

@@ -59,6 +59,7 @@ export class OwnIdentity {
     const { known } = this;
     const identity = identityOf(known);
     const key = keyOf(identity);
+    await this.adoptNextSecret();
     if (!known || !key) return this.begin(identity);
     if (!isSecretOf(this.account.secret, key)) return { code: 'keys_replaced', time: known.ts };
     if (this.account.identityTs !== known.ts) await this.change(old => ({ ...old, identityTs: known.ts }));
@@ -84,9 +85,16 @@ export class OwnIdentity {
     return undefined;
   }
 
-  /** Announces the key of this device's secret, and the name and picture that the user has chosen. */
-  async publish({ items }: Identity): Promise<void> {
-    const { name, picture, secret } = this.account;
+  /** A new secret replaces the present one only when it is announced. So a failed attempt loses nothing. */
+  private async adoptNextSecret(): Promise<void> {
+    const { next } = this.account;
+    if (next && isSecretOf(next.secret, keyOf(identityOf(this.known))))
+      await this.change(old => ({ ...old, ...next, next: undefined }));
+  }
+
+  /** Announces the key of a secret, and the name and picture that the user has chosen. */
+  async publish({ items }: Identity, secret = this.account.secret): Promise<void> {
+    const { name, picture } = this.account;
     const next = { items, key: publicKeyOfSecret(secret!) };
     const named = name === undefined ? next : withName(next, name);
     const blob = encodeIdentity(picture === undefined ? named : withPicture(named, unbase64(picture)));
@@ -110,6 +118,7 @@ export class OwnIdentity {
       sig,
       sig_version,
     });
+    await this.adoptNextSecret();
     await this.change(old => ({
       ...old,
       identityTs: write.ts,

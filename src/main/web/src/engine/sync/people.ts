@@ -10,12 +10,12 @@ import { type Identity, keyOf, nameOf, parseIdentity, pictureOf } from '../proto
 import { distinctTags, isMisleading, skeleton } from '../protocol/names';
 import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
-import { checkIdentity, type WireIdentity } from '../protocol/wire';
+import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
 import { ApiError } from './node/api';
 import type { Session } from './session';
 
-/** Nodes don't announce a new name or picture, so people whom the user looks at are fetched again after this time. */
+/** No event brings the new name of a stranger, so it is fetched again after this time. */
 export const FRESH_MS = 60_000;
 const WITHOUT_KEY_MS = 10_000;
 /** The most identities that a node returns for one request. */
@@ -102,10 +102,20 @@ export class People {
   /** Strangers and blocked people have none: a picture can offend, and no decoder should run for them. */
   private readonly shownPicture = computedFor(address => {
     if (!pictureOf(this.identity(address).value)) return undefined;
-    const { blocked, colleague } = this.session.store.tables.person.get(address)!;
-    const isShown = !blocked && (colleague || address === this.session.self || this.isContact(address));
+    const { blocked } = this.session.store.tables.person.get(address)!;
+    const isShown = !blocked && (this.isColleague(address) || address === this.session.self || this.isContact(address));
     return isShown ? this.chosenPicture(address).value : undefined;
   });
+
+  private readonly rosterId = computed(() => this.session.store.tables.network.get('current')?.roster?.id);
+
+  private readonly roster = computed(() => {
+    const members = this.rosterId.value && this.session.store.tables.members.get(this.rosterId.value);
+    return members ? new Set(members) : undefined;
+  });
+
+  /** Undefined outside a private network, and until this device knows who is in it. */
+  private readonly isInRoster = computedFor(address => this.roster.value?.has(address));
 
   /** @param isContact reads signals */
   constructor(
@@ -130,13 +140,18 @@ export class People {
       ...(known?.succession && { replaced: true }),
       ...(known?.blocked && { blocked: true }),
       ...(address === this.session.self && { isMe: true }),
-      ...((known?.outside || known?.out) && { outside: true }),
+      ...((this.isInRoster(address).value === false || known?.out) && { outside: true }),
     };
   }
 
   private profileName(address: Address): string {
     const name = nameOf(this.identity(address).value);
     return isMisleading(name) ? '' : name;
+  }
+
+  /** Whether somebody is in the user's private network. It is reactive. */
+  isColleague(address: Address): boolean {
+    return this.isInRoster(address).value === true;
   }
 
   isBlocked(address: Address): boolean {
@@ -149,15 +164,21 @@ export class People {
     await this.change(identity.address, old => withIdentity(old, identity, this.session.env.now()));
   }
 
-  /** Like `learn`, for many. It skips invalid identities, and does not verify those that are known. */
-  async learnAll(identities: readonly WireIdentity[]): Promise<void> {
+  /**
+   * Like `learn`, for many. It skips invalid identities, and does not verify those that are known.
+   * @param areFresh false if they may have been fetched minutes ago
+   */
+  async learnAll(identities: readonly WireIdentity[], areFresh = false): Promise<void> {
     const { person } = this.session.store.tables;
-    const news = identities.filter(one => isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN));
+    const news = identities.filter(
+      one => isBase64(one.blob) && isNewerIdentity(one, person.at(one.address).peek() ?? UNKNOWN),
+    );
     const valid = await keepValid(this.session.env, news, one => checkIdentity(one, this.session.env.now()));
-    // They may have been fetched minutes ago, so they don't count as fresh.
+    // Of several versions, the last one is stored.
+    valid.sort((a, b) => a.ts - b.ts);
     const edit = (one: WireIdentity) => (old: Known | undefined) => ({
       ...withIdentity(old ?? { ...UNKNOWN, address: one.address }, one, this.session.env.now()),
-      asked: old?.asked ?? 0,
+      ...(!areFresh && { asked: old?.asked ?? 0 }),
     });
     if (valid.length > 0) await person.changeAll(new Map(valid.map(one => [one.address, edit(one)])));
   }
@@ -186,6 +207,15 @@ export class People {
     for (let from = 0; from < old.length; from += BATCH)
       valid = (await this.fetchBatch(old.slice(from, from + BATCH))) && valid;
     if (!valid) throw new Malformed('an invalid identity');
+  }
+
+  /** Fetches the authors of new messages, unless events keep them up to date. */
+  async meet(authors: readonly Address[]): Promise<void> {
+    const isFellow = (one: Address): boolean => this.isColleague(one) || this.isContact(one);
+    await this.askAll(
+      authors.filter(one => !this.isFresh(one, isFellow(one) ? DAY : FRESH_MS)),
+      0,
+    );
   }
 
   /** Returns whether all identities were valid. */

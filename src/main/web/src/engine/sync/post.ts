@@ -1,9 +1,11 @@
 /** Signs the record of a message, and posts it. */
 import type { Time } from '../../model';
-import { base64 } from '../base/bytes';
-import { type MessageFields, messageContent, messageId, pathOf } from '../protocol/records';
-import type { Session } from './session';
+import { base64, unbase64 } from '../base/bytes';
+import { messageContent, type MessageFields, messageId, pathOf } from '../protocol/records';
+import { isHlc, require, type WireMessage } from '../protocol/wire';
 import type { ChatAddress, Conditions, SignedMessage } from '../store/documents';
+import { putSigned } from '../store/signed';
+import type { Session } from './session';
 
 export type Fields = Omit<MessageFields, 'chat_id' | 'kind' | 'peer'>;
 
@@ -23,12 +25,34 @@ export async function signMessage(
   return { write, id: messageId(self, write.ts, content) };
 }
 
-/** Returns the message's hlc. The conditions are not signed, so the same message can be sent with newer ones. */
+/** The fields of a signed message. */
+export function fieldsOf({ write }: SignedMessage): Fields {
+  const body = JSON.parse(write.body);
+  return { ...body, control: unbase64(body.control ?? '') };
+}
+
+/** Returns the record. The conditions are not signed, so the same message can be sent with newer ones. */
 export async function postMessage(
-  { api }: Session,
-  { write }: SignedMessage,
+  { api, self }: Session,
+  { id: chat_id, kind, peer }: ChatAddress,
+  { id, write }: SignedMessage,
   conditions?: Conditions,
-): Promise<string> {
-  const body = JSON.stringify({ ...JSON.parse(write.body), if: conditions });
-  return (await api.write<{ hlc: string }>({ ...write, body })).hlc;
+): Promise<WireMessage> {
+  const fields = JSON.parse(write.body);
+  const { hlc } = await api.write<{ hlc: string }>({ ...write, body: JSON.stringify({ ...fields, if: conditions }) });
+  require(isHlc(hlc), 'a stamp');
+  const { ts, node: origin, sig, sig_version } = write;
+  return { ...fields, msg_id: id, chat_id, kind, author: self, peer, ts, hlc, origin, sig, sig_version };
+}
+
+/** Signs and posts a message that is never shown, such as a grant, and keeps its signed form. */
+export async function postUnshown(
+  session: Session,
+  chat: ChatAddress,
+  fields: Fields,
+  { conditions, replacedTs }: { readonly conditions?: Conditions; readonly replacedTs?: Time },
+): Promise<WireMessage> {
+  const wire = await postMessage(session, chat, await signMessage(session, chat, fields, replacedTs), conditions);
+  await session.store.db.write(write => putSigned(write, { wire }));
+  return wire;
 }

@@ -1,83 +1,219 @@
-/** Fetches and verifies the roster's ops. */
-import { type Address, type ChatId, Refusal } from '../../model';
-import type { GroupState, Op } from '../protocol/group';
+/** Follows the signed ops of a private network's roster: who is in it, who is out, and who has a new key. */
+import type { NetworkState } from './network';
 import type { Edit } from '../store/database';
-import type { Person } from '../store/documents';
-import type { User } from '../user';
-import { isAddress, type WireOp } from '../protocol/wire';
+import { type Address, type ChatId, Refusal } from '../../model';
+import type { Op } from '../protocol/group';
 import { KeyChanges, successorIn } from '../protocol/rules/key-changes';
+import { resolved } from '../protocol/rules/resolve';
+import { isAddress, type WireOp } from '../protocol/wire';
+import type { Person } from '../store/documents';
+import type { Chats } from './chats';
+import type { Groups } from './groups';
+import { addressBefore, listedPeople } from './network';
+import type { People } from './people';
+import type { Session } from './session';
 
 const PAGE = 100;
 const MAX_PAGES = 100;
 
-const resolved = new WeakMap<readonly Op[], KeyChanges>();
+const changes = new WeakMap<readonly Op[], KeyChanges>();
 
-export function changesOf(id: ChatId, state: GroupState, ops: readonly Op[]): KeyChanges {
-  if (!resolved.has(ops)) resolved.set(ops, new KeyChanges(id, state, ops));
-  return resolved.get(ops)!;
+/** Undefined if the ops cannot be resolved. */
+function changesOf(id: ChatId, ops: readonly Op[]): KeyChanges | undefined {
+  const state = resolved(ops);
+  if (state && !changes.has(ops)) changes.set(ops, new KeyChanges(id, state, ops));
+  return changes.get(ops);
 }
 
-/** Fetches what is new in the roster, and stores what follows from it for the people whom the user knows. */
-export async function verifyRoster(user: User): Promise<KeyChanges> {
-  const { groups, network, session } = user;
-  const { id } = network.roster ?? {};
-  if (!id) throw new Refusal({ code: 'not_invited' });
-  const leaves: WireOp[] = [];
-  for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
-    const page = await session.api.get<{ ops: WireOp[]; next: unknown }>(`/network/successors?limit=${PAGE}${after}`);
-    leaves.push(...page.ops.slice(0, 2 * PAGE));
-    if (!isAddress(page.next)) break;
-    after = `&after=${page.next}`;
-  }
-  await groups.fetchRoster(id);
-  const { ops } = await groups.add(id, leaves);
-  const changes = changesOf(id, groups.require(id, ops), ops);
-  await store(user, changes);
-  return changes;
-}
+export class Roster {
+  private running: Promise<unknown> = Promise.resolve();
+  private queued: Promise<KeyChanges> | undefined;
 
-async function store({ session, people, chats }: User, changes: KeyChanges): Promise<void> {
-  const { person } = session.store.tables;
-  const claims = changes.claimed.flatMap(old => {
-    const succession = changes.successionOf(old);
-    return succession ? { old, ...succession } : [];
-  });
-  const isKnown = (one: Address | undefined): boolean => one !== undefined && person.at(one).peek() !== undefined;
-  // Each round goes one step further along the keys of a person.
-  for (let left = claims, near; (near = left.filter(({ old, next }) => isKnown(old) || isKnown(next))).length > 0;) {
-    const named = near.flatMap(({ old, next, confirmedBy }) => [old, next ?? old, confirmedBy ?? old]);
-    for (const address of new Set(named)) if (!isKnown(address)) await people.change(address, old => old);
-    session.background(people.askAll(named));
-    const done = new Set(near);
-    left = left.filter(claim => !done.has(claim));
-  }
-  const edits = new Map<Address, Edit<'person'>>();
-  const blocked = new Set<Address>();
-  for (const address of person.ids.peek()) {
-    const known = person.at(address).peek()!;
-    const out = changes.isOut(address) || (known.out && !changes.isMember(address)) || undefined;
-    const succession = changes.successionOf(address);
-    if (out === known.out && JSON.stringify(succession) === JSON.stringify(known.succession)) continue;
-    edits.set(address, (old): Person => ({ ...old!, out, succession }));
-    if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
-  }
-  // A new key is no way around a block. The loop also visits what it adds.
-  for (const address of blocked) {
-    const { next } = changes.nextOf(address);
-    if (!next || next === session.self) continue;
-    blocked.add(next);
-    await people.change(next, old => ({ ...old, blocked: true }));
-    await chats.hideMessagesOf(next);
-  }
-  if (edits.size > 0) await person.changeAll(edits);
-}
+  constructor(
+    private readonly session: Session,
+    private readonly network: NetworkState,
+    private readonly people: People,
+    private readonly groups: Groups,
+    private readonly chats: Chats,
+  ) {}
 
-/** The cursor before an address, in a list that is ordered by address. */
-export const addressBefore = (address: Address): Address =>
-  `0x${(BigInt(address) - 1n).toString(16).padStart(40, '0')}`;
+  get id(): ChatId | undefined {
+    return this.network.roster?.id;
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  /** Runs work after that which has begun. */
+  private inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.running.then(work);
+    this.running = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Resolves when the work that has begun is done. */
+  async settled(): Promise<void> {
+    await this.running;
+  }
+
+  /** Fetches what is new, with a request that starts after this call. Fails if the roster cannot be resolved. */
+  verify(): Promise<KeyChanges> {
+    return (this.queued ??= this.inTurn(() => {
+      this.queued = undefined;
+      return this.fetch();
+    }));
+  }
+
+  /** Like `verify`. A roster that cannot be resolved is no failure: then the node's word says who is in it. */
+  async refresh(): Promise<void> {
+    if (this.id) await this.verify().catch(e => (e instanceof Refusal ? undefined : Promise.reject(e)));
+  }
+
+  /** Takes ops from the event stream. */
+  async take(events: readonly WireOp[]): Promise<void> {
+    const { id } = this;
+    const isWhole =
+      id &&
+      (await this.inTurn(async () => {
+        // Only a request brings the further leaves of a key that has named a successor.
+        if (events.some(successorIn) || !(await this.tables.group.read(id))) return false;
+        const { ops } = await this.groups.add(id, events);
+        const state = resolved(ops);
+        const ends = new Set(state?.grants.map(({ endedBy }) => endedBy?.op_id));
+        await this.derive(id);
+        return events.every(({ op_id }) => state?.counting.has(op_id) || ends.has(op_id));
+      }));
+    if (!events.every(({ role }) => role === 'invitation')) await this.network.refreshIfPrivate();
+    if (!isWhole) await this.refresh();
+    // An identity that has reached the node before its user's join comes in no event.
+    const added = events.filter(({ op, target }) => op === 'add' && this.tables.person.at(target).peek());
+    await this.people.askAll(
+      added.map(({ target }) => target),
+      0,
+    );
+  }
+
+  /** The identity of a node has its URL. */
+  async identitiesChanged(addresses: readonly Address[]): Promise<void> {
+    if (this.network.nodes.peek()?.some(({ address }) => addresses.includes(address))) await this.network.refresh();
+  }
+
+  /** Looks at the people whom this device meets from now on. Returns how to stop. */
+  watchPeople(): () => void {
+    let isQueued = false;
+    return this.tables.person.ids.subscribe(() => {
+      if (isQueued || !this.id) return;
+      isQueued = true;
+      const work = this.inTurn(async () => {
+        isQueued = false;
+        if (this.id) await this.derive(this.id);
+      });
+      this.session.background(work);
+    });
+  }
+
+  /**
+   * What the roster's ops on this device say, and the cursor after them. They are fetched if the device has none. There
+   * is no cursor without a roster, or if the device cannot follow it: then `goneAmong` must make up for that.
+   */
+  async stored(): Promise<{ readonly changes?: KeyChanges; readonly cursor?: string }> {
+    const { id } = this;
+    if (!id) return {};
+    if (!(await this.tables.group.read(id))?.cursor) await this.refresh();
+    const { ops = [], cursor } = (await this.tables.group.read(id)) ?? {};
+    const changes = changesOf(id, ops);
+    return changes ? { changes, cursor: cursor || undefined } : {};
+  }
+
+  /** Those of these people whom the node calls gone, or whom earlier ops have shown to be out. */
+  goneAmong(people: readonly Address[]): Address[] {
+    return this.id ? people.filter(one => this.people.at(one).peek().outside) : [];
+  }
+
+  private async fetch(): Promise<KeyChanges> {
+    const { id } = this;
+    if (!id) throw new Refusal({ code: 'not_invited' });
+    const leaves: WireOp[] = [];
+    for (let pages = 0, after = ''; pages < MAX_PAGES; pages++) {
+      const page = await this.session.api.get<{ ops: WireOp[]; next: unknown }>(
+        `/network/successors?limit=${PAGE}${after}`,
+      );
+      leaves.push(...page.ops.slice(0, 2 * PAGE));
+      if (!isAddress(page.next)) break;
+      after = `&after=${page.next}`;
+    }
+    await this.groups.fetchRoster(id);
+    const { ops } = await this.groups.add(id, leaves);
+    await (resolved(ops) ? this.derive(id) : this.believeNode(id));
+    this.groups.require(id, ops);
+    return changesOf(id, ops)!;
+  }
+
+  private async believeNode(id: ChatId): Promise<void> {
+    const listed: Address[] = [];
+    for await (const page of listedPeople(this.session, id)) listed.push(...page.map(({ address }) => address));
+    await this.storeMembers(id, listed);
+  }
+
+  private async storeMembers(id: ChatId, members: readonly Address[]): Promise<void> {
+    if (this.tables.members.at(id).peek()?.join() !== members.join())
+      await this.tables.members.change(id, () => members);
+  }
+
+  /** Stores what follows from the ops on this device. */
+  private async derive(id: ChatId): Promise<void> {
+    const { ops = [] } = (await this.tables.group.read(id)) ?? {};
+    const changes = changesOf(id, ops);
+    if (!changes) return;
+    await this.storeMembers(
+      id,
+      [...resolved(ops)!.byUser.keys()].filter(one => changes.isMember(one)),
+    );
+    await this.updatePeople(changes);
+  }
+
+  /** Notes who is out and who has a new key, among the people whom the user knows. */
+  private async updatePeople(changes: KeyChanges): Promise<void> {
+    const { session, people, chats } = this;
+    const { person } = session.store.tables;
+    const claims = changes.claimed.flatMap(old => {
+      const succession = changes.successionOf(old);
+      return succession ? { old, ...succession } : [];
+    });
+    const isKnown = (one: Address | undefined): boolean => one !== undefined && person.at(one).peek() !== undefined;
+    // Each round goes one step further along the keys of a person.
+    for (let left = claims, near; (near = left.filter(({ old, next }) => isKnown(old) || isKnown(next))).length > 0;) {
+      const named = near.flatMap(({ old, next, confirmedBy }) => [old, next ?? old, confirmedBy ?? old]);
+      for (const address of new Set(named)) if (!isKnown(address)) await people.change(address, old => old);
+      session.background(people.askAll(named));
+      const done = new Set(near);
+      left = left.filter(claim => !done.has(claim));
+    }
+    const edits = new Map<Address, Edit<'person'>>();
+    const blocked = new Set<Address>();
+    for (const address of person.ids.peek()) {
+      const known = person.at(address).peek()!;
+      const out = changes.isOut(address) || (known.out && !changes.isMember(address)) || undefined;
+      const succession = changes.successionOf(address);
+      if (out === known.out && JSON.stringify(succession) === JSON.stringify(known.succession)) continue;
+      edits.set(address, (old): Person => ({ ...old!, out, succession }));
+      if (known.blocked && succession?.next !== known.succession?.next) blocked.add(address);
+    }
+    // A new key is no way around a block. The loop also visits what it adds.
+    for (const address of blocked) {
+      const { next } = changes.nextOf(address);
+      if (!next || next === session.self) continue;
+      blocked.add(next);
+      await people.change(next, old => ({ ...old, blocked: true }));
+    }
+    if (blocked.size > 0) await chats.blocksChanged();
+    if (edits.size > 0) await person.changeAll(edits);
+  }
+}
 
 /** The successors that a key has named, by the node's word. */
-export async function namedBy({ session }: User, old: Address): Promise<Address[]> {
-  const { ops } = await session.api.get<{ ops: WireOp[] }>(`/network/successors?limit=1&after=${addressBefore(old)}`);
+export async function namedBy({ api }: Session, old: Address): Promise<Address[]> {
+  const { ops } = await api.get<{ ops: WireOp[] }>(`/network/successors?limit=1&after=${addressBefore(old)}`);
   return ops.filter(({ author }) => author === old).flatMap(op => successorIn(op) ?? []);
 }

@@ -1,30 +1,56 @@
-/** The connection status, which the leader tab shares with all tabs. */
+/** Keeps the connection status. */
+import { computed, signal, type Signal } from '@preact/signals';
 import type { Problem, Time } from '../../model';
-import type { NodeInfo } from './node/api';
+import type { Room } from '../store/room';
+import { CONNECTING, type Status } from '../store/status';
+import type { WriteNotice } from '../store/store';
+import type { Tabs } from '../store/tabs';
 
-export interface Status {
-  readonly state: 'connecting' | 'live' | 'offline';
-  readonly catchingUp: boolean;
-  /** The numbers of the node's version. */
+/** The data of the event `node`. */
+export interface WireStatus {
   readonly version?: string;
-  readonly messageDays?: number;
-  readonly fileDays?: number;
-  /** In bytes; 0 for no limit. */
-  readonly largestFile?: number;
-  /** For each other node, the time up to which it is known to have the same messages. */
-  readonly equal: readonly Time[];
-  readonly problems: readonly Problem[];
+  readonly catching_up?: boolean;
+  readonly message_days?: number;
+  readonly file_days?: number;
+  readonly largest_file?: number;
+  readonly replicated?: readonly Time[];
 }
 
-export const CONNECTING: Status = { state: 'connecting', catchingUp: false, equal: [], problems: [] };
+const integer = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? (value as number) : undefined);
 
-/** A comparison leaves out the newest records, which may still be on their way. */
-const NOT_COMPARED_MS = 10_000;
+export const statusOf = (wire: WireStatus): Partial<Status> => ({
+  version: /^\d+\.\d+\.\d+/.exec(String(wire.version))?.[0],
+  catchingUp: wire.catching_up === true,
+  messageDays: integer(wire.message_days),
+  fileDays: integer(wire.file_days),
+  largestFile: integer(wire.largest_file),
+  equal: Array.isArray(wire.replicated) ? wire.replicated.filter(Number.isSafeInteger) : [],
+});
 
-/** When each peer of the node was known to hold the same messages. */
-export function equalSince({ network }: NodeInfo, now: Time): Time[] {
-  return (network.peers ?? []).flatMap(({ sync }) => {
-    const ago = sync.find(({ domain }) => domain === 'message')?.equal_ms_ago;
-    return typeof ago === 'number' ? [now - ago - NOT_COMPARED_MS] : [];
-  });
+/** Collects the status from the parts of the leader tab. Each part has at most one problem at a time. */
+export class StatusBoard {
+  readonly status: Signal<Status> = signal(CONNECTING);
+  readonly isLive = computed(() => this.status.value.state === 'live');
+  private readonly problems = new Map<string, Problem>();
+
+  constructor(
+    private readonly tabs: Tabs<WriteNotice>,
+    private readonly room: Pick<Room, 'ranOut'>,
+  ) {}
+
+  change(status: Partial<Status>): void {
+    const problems = new Map([...this.problems.values()].map(problem => [problem.code, problem]));
+    const next = { ...this.status.peek(), ...status, problems: [...problems.values()] };
+    if (JSON.stringify(next) === JSON.stringify(this.status.peek())) return;
+    this.status.value = next;
+    this.tabs.broadcast({ status: next });
+  }
+
+  /** Replaces the problem of a part. Being offline is no problem, but the state. */
+  report(part: 'stream' | 'list' | 'keys' | 'outbox' | 'start', problem: Problem | undefined): void {
+    if (problem?.code === 'storage_full') this.room.ranOut();
+    if (!problem || problem.code === 'storage_full' || problem.code === 'offline') this.problems.delete(part);
+    else this.problems.set(part, problem);
+    this.change({});
+  }
 }

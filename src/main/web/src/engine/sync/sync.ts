@@ -1,85 +1,47 @@
-/** Keeps this device up to date with the node in use. Only one tab does it. */
-import type { ChatId, Problem } from '../../model';
-import { fromJson, hex } from '../base/bytes';
-import { type Cancel, type Environment, sleep, withJitter } from '../base/environment';
-import { isStorageFull, reportIfUnexpected, tolerate } from '../base/errors';
-import type { Newcomers } from '../features/network/newcomers';
-import type { Typing } from '../features/typing';
-import { TEXT, TIMER } from '../protocol/content';
-import { membershipsOf } from '../protocol/group';
-import { laterHlc } from '../protocol/records';
-import { isAddress, isHash, require, type WireIdentity, type WireMember, type WireMessage } from '../protocol/wire';
-import { isBeforeJoining, isShown } from '../store/chat-state';
-import type { Message } from '../store/documents';
-import type { ChatList } from './chat-list';
-import type { Chats } from './chats';
-import type { Groups } from './groups';
-import type { History } from './history';
+/** Holds the event stream of the node in use, and decides when events were missed. Only the leader tab does it. */
 import type { NetworkState } from './network';
-import { ApiError, type NodeInfo, Unreachable } from './node/api';
+import { fromJson, hex, Malformed } from '../base/bytes';
+import type { Cancel } from '../base/environment';
+import { reportIfUnexpected } from '../base/errors';
+import { MINUTE } from '../base/time';
+import { isAddress, isHash, type WireSignal } from '../protocol/wire';
+import { forgetInvalid } from '../store/inventory';
+import { type EventHandler, PEOPLE } from './event-handler';
+import type { HandBack } from './hand-back';
+import type { IdentityWatch } from './identity-watch';
+import { Inbox } from './inbox';
 import { Connection } from './node/connection';
-import { readEvents, type ServerEvent } from './node/events';
+import { readEvents } from './node/events';
 import type { Failover } from './node/failover';
-import { isRetryable, isTemporary, problemOf } from './node/problems';
-import type { Outbox } from './outbox';
-import type { OwnIdentity } from './own-identity';
-import { FRESH_MS, type People } from './people';
+import { isTemporary, problemOf } from './node/problems';
 import type { Session } from './session';
-import { CONNECTING, equalSince, type Status } from './status';
+import { type StatusBoard, statusOf, type WireStatus } from './status';
 
-const CHECK_AGAIN_MS = 5_000;
-/** How often to ask for the state of the node's network, about which there are no events. */
-const CHECK_NODE_MS = 15_000;
-const FIRST_LIST_PAUSE_MS = 1_000;
-const LONGEST_LIST_PAUSE_MS = 120_000;
+/** By then the nodes behind a load balancer have what any of them had. */
+const SIBLINGS_AGREE_MS = MINUTE;
 
 export interface Parts {
   readonly session: Session;
-  readonly people: People;
-  readonly groups: Groups;
-  readonly chats: Chats;
-  readonly history: History;
-  /** Loaded lazily, since most page loads only resume the event stream. */
-  readonly list: () => Promise<ChatList>;
-  readonly outbox: Outbox;
+  readonly board: StatusBoard;
+  readonly events: EventHandler;
   readonly network: NetworkState;
   readonly failover: Failover;
-  readonly newcomers: Newcomers;
-  readonly identity: OwnIdentity;
-  readonly typing: Typing;
-  ranOutOfRoom(): void;
+  readonly identity: IdentityWatch;
+  readonly handBack: HandBack;
+  /** Takes a signal that somebody is typing. */
+  readonly signalled: (signal: WireSignal) => void;
 }
 
 export class Sync {
-  private status = CONNECTING;
-  private readonly problems = new Map<Problem['code'], Problem>();
   private readonly connection: Connection;
-  private readonly env: Environment;
-  private subscribed = false;
-  private sending = false;
-  private sendAgain = false;
-  private cancelKeyCheck: Cancel | undefined;
-  /** The problems that were reported because the node refused a check of the user's key. */
-  private readonly keyRefusals = new Set<Problem['code']>();
-  private listing = false;
-  private cancelListing: Cancel | undefined;
-  private listPauseMs = FIRST_LIST_PAUSE_MS;
-  /** The problem that was reported because the list could not be read. */
-  private listProblem: Problem['code'][] = [];
-  /** The chats whose latest event has failed temporarily. */
-  private readonly failing = new Set<ChatId | undefined>();
-  private end: AbortSignal | undefined;
+  private inbox: Inbox | undefined;
+  private cancelSecondLook: Cancel | undefined;
   /** The peer id of the node that has answered last. */
   private peer: string | undefined;
 
-  constructor(
-    private readonly parts: Parts,
-    private readonly tell: (status: Status) => void,
-    private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
-  ) {
-    this.env = parts.session.env;
+  constructor(private readonly parts: Parts) {
     this.connection = new Connection(
-      this.env,
+      parts.session.env,
       (signal, heard) => {
         const caughtUp = parts.session.activity.begin();
         return this.listen(signal, heard, caughtUp).finally(caughtUp);
@@ -94,17 +56,11 @@ export class Sync {
 
   /** Stays connected until `end`. */
   async run(end: AbortSignal): Promise<void> {
-    this.end = end;
-    const stopChecking = this.env.every(CHECK_NODE_MS, () => {
-      // The event stream decides whether the node is reachable.
-      if (this.status.state === 'live') this.parts.session.background(this.checkNode());
-    });
     const stopWatching = this.parts.failover.start(() => this.switched());
     end.addEventListener('abort', () => {
       stopWatching();
-      stopChecking();
-      this.cancelKeyCheck?.();
-      this.cancelListing?.();
+      this.cancelSecondLook?.();
+      this.inbox?.close();
     });
     await this.connection.run(end);
   }
@@ -114,310 +70,150 @@ export class Sync {
     this.connection.retry();
   }
 
-  /** Leaves the connection to the node that was in use. */
-  private switched(): void {
-    this.setProblem(undefined, 'node_removed', 'node_unavailable', 'node_full', 'busy');
-    this.change({ state: 'connecting', catchingUp: false });
+  /** Closes a connection that a failed request has shown to be dead, and reconnects. */
+  renew(): void {
     this.connection.renew();
-    this.connection.retry();
   }
 
   /** Called when the user has joined by a link. */
   admitted(): void {
-    this.setProblem(undefined, 'not_invited');
-    this.change({});
+    this.parts.board.report('stream', undefined);
     this.connection.retry();
   }
 
+  /** Leaves the connection to the node that was in use. */
+  private switched(): void {
+    const { board, session } = this.parts;
+    session.api.siblings.forgetAnswers();
+    for (const part of ['stream', 'list', 'outbox'] as const) board.report(part, undefined);
+    board.change({ state: 'connecting', catchingUp: false });
+    this.connection.renew();
+    this.connection.retry();
+  }
+
+  /** Returns whether the node has refused the user for good. */
   private lost(e: unknown): boolean {
-    this.parts.failover.failed(e);
-    if (!(e instanceof Unreachable)) this.setProblem(problemOf(this.env, e));
-    this.change({ state: 'offline', catchingUp: false });
-    return e instanceof ApiError && e.code === 'not_invited';
-  }
-
-  private change(status: Partial<Status>): void {
-    this.status = { ...this.status, ...status, problems: [...this.problems.values()] };
-    this.tell(this.status);
-  }
-
-  /** Adds a problem, after removing the `solved` ones. */
-  private setProblem(problem: Problem | undefined, ...solved: Problem['code'][]): void {
-    solved.forEach(code => this.problems.delete(code));
-    if (problem?.code === 'storage_full') return this.parts.ranOutOfRoom();
-    if (problem?.code === 'not_invited') problem = { ...problem, removed: this.wasMember };
-    if (problem) this.problems.set(problem.code, problem);
-  }
-
-  /** Another node at the same URL may belong to another network. */
-  private get wasMember(): boolean {
-    return this.parts.network.roster !== undefined && this.node.at('current').peek()?.peer === this.peer;
+    const { board, failover, network, session } = this.parts;
+    failover.failed(e);
+    let problem = problemOf(session.env, e);
+    // Another node at the same URL may belong to another network.
+    const wasMember = network.roster !== undefined && this.node.at('current').peek()?.peer === this.peer;
+    if (problem.code === 'not_invited' && !problem.removed && wasMember) problem = { ...problem, lost: true };
+    if (problem.code !== 'offline') board.report('stream', problem);
+    board.change({ state: 'offline', catchingUp: false });
+    return problem.code === 'not_invited' && !problem.lost;
   }
 
   private async listen(signal: AbortSignal, heard: () => void, caughtUp: () => void): Promise<void> {
-    const { peer_id: peer } = await this.checkNode(true);
+    const { session, board, failover, network } = this.parts;
+    const info = await session.api.node(true);
+    await failover.answered(info);
+    await network.noteAccess(info);
+    const peer = (this.peer = info.peer_id);
     const known = this.node.at('current').peek();
     const cursor = known?.peer === peer ? known.cursor : undefined;
-    if (!cursor) await this.beginEra(peer);
-    const path = cursor ? `/events?after=${cursor}` : '/events';
-    const response = await this.parts.session.api.request('GET', path, '', {
+    const response = await session.api.request('GET', cursor ? `/events?after=${cursor}` : '/events', '', {
       signal,
       headers: { Accept: 'text/event-stream' },
     });
-    this.setProblem(undefined, 'not_invited', 'node_removed', 'refused', 'unexpected');
-    for await (const event of readEvents(response.body!, heard)) {
-      if (event.type === 'end') return;
-      await this.parts.session.activity.track(this.take(event, peer));
-      if (event.type === 'ready') caughtUp();
-      if (event.id && event.type !== 'signal')
-        await this.node.change('current', old => old && { ...old, cursor: event.id });
-    }
-  }
-
-  /** Starts a new era: everything that was compared with the node must be compared again. */
-  private async beginEra(peer: string): Promise<void> {
-    this.subscribed = false;
-    const { chat } = this.parts.session.store.tables;
-    const newest = chat.ids.peek().reduce((hlc, id) => laterHlc(hlc, chat.at(id).peek()!.last?.hlc ?? '0'), '0');
-    await this.node.change('current', old => ({
-      peer,
-      era: hex(this.env.random(8)),
-      missedAfter: old?.missedAfter ?? (newest === '0' ? undefined : newest),
-    }));
-  }
-
-  private async take({ type, data }: ServerEvent, peer: string): Promise<void> {
-    if (!data) return;
-    if (type === 'ready') return this.parts.session.background(this.ready());
-    if (type === 'resync') return this.beginEra(peer);
-    let chat: ChatId | undefined;
-    try {
-      const record = fromJson(data);
-      require(type === 'identity' ? isAddress(record?.address) : isHash(record?.chat_id), 'a record');
-      if (type === 'signal') return this.parts.typing.take(record);
-      chat = record.chat_id;
-      if (type === 'message') await this.takeMessage(record);
-      if (type === 'member') await this.takeMember(record);
-      if (type === 'read') await this.parts.chats.read(record);
-      if (type === 'identity') await this.takeIdentity(record);
-      this.failing.delete(chat);
-    } catch (e) {
-      // The cursor stays before the event, so it comes again when there is room.
-      if (isStorageFull(e)) throw e;
-      reportIfUnexpected(this.env, e);
-      // Invalid events of a hostile node must not end the stream.
-      if (!isTemporary(e)) return;
-      // A temporary failure ends it, so that the next stream repeats the event.
-      if (!this.failing.has(chat)) {
-        this.failing.add(chat);
-        throw e;
+    board.report('stream', undefined);
+    let [inbox, hasMissed] = [this.newInbox(), !cursor];
+    for await (const { id, type, data } of readEvents(response.body!, heard)) {
+      const record = recordIn(data);
+      if (type === 'end') return;
+      if (type === 'resync') [inbox, hasMissed] = [this.newInbox(), true];
+      else if (type === 'node') await this.takeStatus(record ?? {});
+      else if (type === 'signal') this.takeSignal(record);
+      else if (type === 'ready') {
+        await session.activity.track(this.begin(peer, String(record?.node), id, hasMissed));
+        hasMissed = false;
+        inbox.pass(id);
+        session.background(this.goLive(inbox, signal));
+        caughtUp();
+      } else {
+        const queue =
+          type === 'identity' ? isAddress(record?.address) && PEOPLE : isHash(record?.chat_id) && record.chat_id;
+        // Until the new epoch is stored, no cursor may say that nothing was missed.
+        const reached = hasMissed ? '' : id;
+        if (queue) await inbox.add(queue, { type, record }, reached, data.length);
+        else if (reached) inbox.pass(reached);
       }
-      // A chat that keeps failing must not hold up the others. The event is skipped, and the list brings it later.
-      await this.beginEra(peer);
-      this.readListLater();
     }
   }
 
-  private async takeMessage(wire: WireMessage): Promise<void> {
-    const { session, people, chats, history } = this.parts;
-    const { chat_id: id, kind, author, peer } = wire;
-    if (author !== session.self && !wire.to) await people.ask(author, FRESH_MS).catch(tolerate(this.env));
-    const chat = kind === 'dm' ? await chats.dialog(author === session.self ? peer! : author) : await chats.group(id);
-    if (chat?.id !== id) return;
-    if (wire.to) return history.takeGrant(chat, wire);
-    if (chat.peer === author && !chat.accepted)
-      await this.parts.network.findColleagues([author]).catch(tolerate(this.env));
-    const taken = await history.take(id, [wire]);
-    if (wire.msg_type !== TEXT && taken.length === 0) await history.fetchPreviewed(id);
-    const added = taken.length > 0 ? taken : await history.notInPreview(id, wire.msg_id);
-    await chats.received(id, added, true);
-    const news = added.filter(
-      message =>
-        message.author !== session.self &&
-        isShown(message) &&
-        message.type !== TIMER &&
-        !isBeforeJoining(chat, message),
+  private newInbox(): Inbox {
+    this.inbox?.close();
+    const inbox = new Inbox(this.parts.session, this.parts.events.take, () => inbox === this.inbox && this.renew());
+    return (this.inbox = inbox);
+  }
+
+  private async takeStatus(wire: WireStatus): Promise<void> {
+    const { board, session } = this.parts;
+    const status = statusOf(wire);
+    const { messageDays } = status;
+    const hasChanged = board.isLive.peek() && messageDays !== board.status.peek().messageDays;
+    board.change(status);
+    if (!hasChanged) return;
+    await this.node.change('current', old => old && { ...old, messageDays });
+    session.background(session.api.node(true));
+  }
+
+  private takeSignal(signal: WireSignal | undefined): void {
+    try {
+      if (isHash(signal?.chat_id)) this.parts.signalled(signal);
+    } catch (e) {
+      reportIfUnexpected(this.parts.session.env, e);
+    }
+  }
+
+  /**
+   * Called when the stream has delivered what it can. If events were missed, a new epoch begins only now: the stream
+   * brings all that reaches the node after this, so a comparison that starts later leaves no gap.
+   */
+  private async begin(peer: string, servedBy: string, cursor: string, hasMissed: boolean): Promise<void> {
+    const { api, env, store } = this.parts.session;
+    const { messageDays } = this.parts.board.status.peek();
+    const known = this.node.at('current').peek();
+    api.siblings.answered(servedBy);
+    if (known && known.servedBy !== servedBy) await forgetInvalid(store.db);
+    await this.node.change('current', old => {
+      if (!old || hasMissed) return { peer, servedBy, cursor, epoch: hex(env.random(8)), messageDays };
+      // A sibling continues the stream, but may lack what only the other node had.
+      if (old.servedBy !== servedBy) return { ...old, servedBy, messageDays, checkedUpTo: undefined };
+      return old.messageDays === messageDays ? old : { ...old, messageDays };
+    });
+    if (hasMissed) this.lookAgainIfBalanced();
+  }
+
+  /** Behind a load balancer, the node that compares may lack what the stream's node had when the stream began. */
+  private lookAgainIfBalanced(): void {
+    const { api, env, background } = this.parts.session;
+    this.cancelSecondLook?.();
+    this.cancelSecondLook = env.after(SIBLINGS_AGREE_MS, () => {
+      if (api.siblings.isBalanced)
+        background(this.node.change('current', old => old && { ...old, epoch: hex(env.random(8)), listed: false }));
+    });
+  }
+
+  /** Messages are sent only after this: they may need ops that the node has lost, and replies need the user's key. */
+  private async goLive(inbox: Inbox, signal: AbortSignal): Promise<void> {
+    const { board, handBack, identity, network, session } = this.parts;
+    await handBack.opsReturned();
+    const refreshed = network.refreshIfPrivate().then(
+      () => board.report('start', undefined),
+      e => (isTemporary(e) ? this.renew() : board.report('start', problemOf(session.env, e))),
     );
-    if (news.length > 0) this.arrived(id, news);
+    await Promise.all([refreshed, identity.checked()]);
+    if (inbox === this.inbox && !signal.aborted) board.change({ state: 'live' });
   }
+}
 
-  private async takeMember({ chat_id: id, standing, ...op }: WireMember): Promise<void> {
-    const { groups, chats, people, session, network, newcomers } = this.parts;
-    session.api.siblings.saw(op.op_id);
-    // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
-    if (id === network.roster?.id || (op.kind === 'network' && !session.store.tables.chat.at(id).peek())) {
-      await network.refresh();
-      return;
-    }
-    const { ops } = await groups.add(id, [op]);
-    if (!groups.resolve(ops)?.counting.has(op.op_id) && standing !== null) await groups.fetch(id);
-    const chat = await chats.group(id);
-    if (standing !== null && op.author === session.self && ops.some(({ op_id }) => op_id === op.op_id))
-      await chats.accept(id, op.hlc);
-    const state = groups.resolve((await session.store.tables.group.read(id))?.ops ?? ops);
-    const isJoin = state && membershipsOf(state, op.target).some(({ add, byLink }) => byLink && add === op.op_id);
-    if (isJoin && op.target !== session.self && chat?.kind === 'group') newcomers.expect(op.target);
-    // The list says who has added the user.
-    if (op.target === session.self && chat?.addedBy) session.background(people.askAll([chat.addedBy]));
-    if (op.target === session.self && chat?.addedBy && !chat.accepted)
-      await network.findColleagues([chat.addedBy]).catch(tolerate(this.env));
-    // A new member may be able to read the earlier messages.
-    if (
-      standing !== null &&
-      op.target === session.self &&
-      op.op === 'add' &&
-      (chat?.history || chat?.kind === 'channel')
-    )
-      await (await this.parts.list()).fetchLast(chat);
-    if (standing === null && op.target === session.self)
-      await session.store.tables.chat.change(id, old => old && { ...old, role: undefined });
-  }
-
-  private async takeIdentity(identity: WireIdentity): Promise<void> {
-    await this.parts.people.learn(identity);
-    if (identity.address === this.parts.session.self) await this.checkKeys();
-  }
-
-  /** Called when the stream has delivered all missed events. */
-  private async ready(): Promise<void> {
-    // Publishes the user's key before anything is sent, so that recipients can encrypt their replies.
-    await this.attempt(() => this.checkKeys());
-    this.change({ state: 'live' });
-    this.parts.session.background(this.renewPush());
-    await this.readList();
-    await this.attempt(() => this.parts.chats.sendReadReceipts());
-    this.change({});
-  }
-
-  /** Renews the push subscription once in an era. After a failure the next connection tries again. */
-  private async renewPush(): Promise<void> {
-    const { session } = this.parts;
-    if (this.subscribed) return;
-    this.subscribed = true;
-    if (!session.store.tables.account.at('me').peek()?.push) return;
-    if (!(await (await import('../features/push/subscription')).renew(session))) this.subscribed = false;
-  }
-
-  /** Runs work that can be retried on the next connection; returns whether it succeeded. */
-  private async attempt(work: () => Promise<void>): Promise<boolean> {
-    try {
-      await work();
-      return true;
-    } catch (e) {
-      if (!(e instanceof Unreachable)) this.setProblem(problemOf(this.env, e));
-      return false;
-    }
-  }
-
-  /** Reads the list of conversations, once in an era. Retries with backoff until all of it is here. */
-  private async readList(): Promise<void> {
-    const { era, listed } = this.node.at('current').peek()!;
-    if (listed || this.listing) return;
-    this.listing = true;
-    try {
-      await (await this.parts.list()).read();
-      const { chat } = this.parts.session.store.tables;
-      const senders = chat.ids
-        .peek()
-        .map(id => chat.at(id).peek()!)
-        .flatMap(({ accepted, peer, addedBy }) => (accepted ? [] : (peer ?? addedBy ?? [])));
-      await this.parts.network.findColleagues(senders);
-      await this.node.change('current', old =>
-        old?.era === era ? { ...old, listed: true, missedAfter: undefined } : old,
-      );
-      this.setProblem(undefined, ...this.listProblem.splice(0));
-      this.listPauseMs = FIRST_LIST_PAUSE_MS;
-    } catch (e) {
-      const problem = e instanceof Unreachable ? undefined : problemOf(this.env, e);
-      this.setProblem(problem, ...this.listProblem);
-      this.listProblem = problem ? [problem.code] : [];
-      this.listPauseMs = Math.min(
-        LONGEST_LIST_PAUSE_MS,
-        Math.max(2 * this.listPauseMs, e instanceof ApiError ? e.retryAfterMs : 0),
-      );
-    }
-    this.listing = false;
-    this.change({});
-    // A new era may also have begun meanwhile.
-    if (!this.node.at('current').peek()?.listed) this.readListLater();
-  }
-
-  private readListLater(): void {
-    if (this.end?.aborted) return;
-    this.cancelListing ??= this.env.after(withJitter(this.listPauseMs, this.env.random), () => {
-      this.cancelListing = undefined;
-      // Otherwise the next connection reads it.
-      if (this.status.state === 'live') this.parts.session.background(this.readList());
-    });
-  }
-
-  async checkKeys(): Promise<void> {
-    this.cancelKeyCheck?.();
-    try {
-      this.setProblem(await this.parts.identity.check(), 'keys_replaced', 'keys_unknown', ...this.keyRefusals);
-      this.keyRefusals.clear();
-      if (this.parts.identity.isPostponed) this.checkKeysIn(CHECK_AGAIN_MS);
-    } catch (e) {
-      // Tries again after any failure: while the key is not published, nobody can write to the user.
-      this.checkKeysIn(e instanceof ApiError && isRetryable(e) ? e.retryAfterMs : CHECK_AGAIN_MS);
-      if (!(e instanceof ApiError)) throw e;
-      const problem = problemOf(this.env, e);
-      this.setProblem(problem);
-      this.keyRefusals.add(problem.code);
-    }
-    this.change({});
-  }
-
-  private checkKeysIn(ms: number): void {
-    this.cancelKeyCheck?.();
-    if (this.end?.aborted) return;
-    this.cancelKeyCheck = this.env.after(ms, () => this.parts.session.background(this.attempt(() => this.checkKeys())));
-  }
-
-  private async checkNode(connecting = false) {
-    const { api } = this.parts.session;
-    const unsigned = await api.node(true);
-    await this.parts.failover.answered(unsigned);
-    this.peer = unsigned.peer_id;
-    // A private node tells only its members about its peers.
-    const info =
-      unsigned.access === 'private' ? await api.get<NodeInfo>('/node').catch(tolerate(this.env, unsigned)) : unsigned;
-    const messageDays = Number.isInteger(info.message_days) ? info.message_days : undefined;
-    const largestFile = Number.isInteger(info.largest_file) ? info.largest_file : undefined;
-    this.change({
-      version: /^\d+\.\d+\.\d+/.exec(info.version)?.[0],
-      catchingUp: Boolean(info.network.catching_up),
-      messageDays,
-      fileDays: Number.isInteger(info.file_days) ? info.file_days : undefined,
-      largestFile,
-      equal: equalSince(info, this.env.now()),
-    });
-    await this.parts.network.update(info, connecting);
-    // The signed answer may name a sibling.
-    return unsigned;
-  }
-
-  /** Sends the outbox until it is empty or the node is unreachable. */
-  async send(): Promise<void> {
-    this.sendAgain = true;
-    if (this.sending) return;
-    this.sending = true;
-    try {
-      while (this.sendAgain && !this.end?.aborted) {
-        this.sendAgain = false;
-        const outcome = await this.parts.session.activity.track(this.parts.outbox.send());
-        this.setProblem(undefined, 'busy', 'node_unavailable', 'node_full', 'clock');
-        if (outcome === 'unreachable') this.connection.renew();
-        if (typeof outcome === 'object') {
-          this.setProblem(outcome.problem);
-          this.change({});
-          await sleep(this.env, outcome.retryMs, this.end);
-          this.sendAgain = true;
-        }
-      }
-    } finally {
-      this.sending = false;
-    }
-    this.change({});
+/** Undefined unless the data is a JSON object. */
+function recordIn(data: string): ReturnType<typeof JSON.parse> {
+  try {
+    return (data && fromJson(data)) || undefined;
+  } catch (e) {
+    if (e instanceof Malformed) return undefined;
+    throw e;
   }
 }

@@ -1,11 +1,13 @@
 /** Notifies the user of new messages once, however many tabs are open. */
 import type { Arrival, ChatId } from '../../model';
+import { TIMER } from '../protocol/content';
+import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
+import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import type { People } from '../sync/people';
 import type { Session } from '../sync/session';
-import type { Message } from '../store/documents';
-import type { Conversations } from './conversations';
 import type { Contents } from './contents';
+import type { Conversations } from './conversations';
 
 /** How long to wait for a visible tab to answer. */
 const ANSWER_MS = 150;
@@ -13,7 +15,7 @@ const ANSWER_MS = 150;
 /** An older message is no news, however it comes. */
 const MAX_AGE_MS = 86_400_000;
 
-const isVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
+const isTabVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
 
 export class Arrivals {
   private seen = (): void => undefined;
@@ -30,7 +32,7 @@ export class Arrivals {
     const { tabs } = session.store;
     tabs.subscribe(({ arrived, seen }) => {
       if (seen) this.seen();
-      if (arrived && isVisible()) {
+      if (arrived && isTabVisible()) {
         tabs.broadcast({ seen: true });
         session.background(this.show(arrived.chat, arrived.messages));
       }
@@ -42,14 +44,17 @@ export class Arrivals {
    * other tab is.
    */
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
-    const messages = arrived.filter(({ ts }) => this.session.env.now() - ts < MAX_AGE_MS);
+    const stored = this.session.store.tables.chat.at(chat).peek()!;
+    const isNews = (message: Message): boolean =>
+      isShown(message) && message.type !== TIMER && !isBeforeJoining(stored, message);
+    const messages = arrived.filter(message => isNews(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {
       this.seen = () => resolve(true);
       this.session.env.after(ANSWER_MS, () => resolve(false));
     });
     this.session.store.tabs.broadcast({ arrived: { chat, messages } });
-    if (isVisible() || !(await seenElsewhere)) await this.show(chat, messages);
+    if (isTabVisible() || !(await seenElsewhere)) await this.show(chat, messages);
   }
 
   /** Requests are not announced. A muted chat only while it is open, and a muted group also for a mention. */
@@ -57,13 +62,14 @@ export class Arrivals {
     const { db, tables } = this.session.store;
     const chat = this.conversations.accepted.peek().find(one => one.id === id);
     if (!chat) return;
-    await this.messages.loadFacts(id);
+    const facts = await this.messages.loadFacts(id);
     for (const arrived of messages.filter(({ author }) => !this.people.isBlocked(author))) {
       // It may have been deleted since.
       const message = (await db.message(tables.chat.numberOf(id)!, arrived.id)) ?? arrived;
       const view = this.contents.view(id, message);
       const isHeard = !chat.muted || this.isOpen(id) || (view.mentionsUser && !chat.peer);
-      if (isHeard && view.state === 'shown') this.tell({ chat, message: this.contents.message(id, message, view) });
+      if (isHeard && view.state === 'shown' && isVisible(tables.chat.at(id).peek()!, facts, message))
+        this.tell({ chat, message: this.contents.message(id, message, view) });
     }
   }
 }

@@ -16,39 +16,39 @@ import type {
   SearchFilter,
   Time,
 } from '../../model';
-import type { Search } from '../features/actions/search';
-import type { MessageActions, Target } from '../features/actions/messages';
-import { missingPeriods } from '../store/coverage';
 import { utf8 } from '../base/bytes';
 import { Cache } from '../base/cache';
-import { backInList, isDeleted, isHeld, isShown, unreadAfter } from '../store/chat-state';
-import type { Chats } from '../sync/chats';
+import { tolerate } from '../base/errors';
+import { computedList } from '../base/signals';
+import type { MessageActions, Target } from '../features/actions/messages';
+import type { Search } from '../features/actions/search';
+import type { Files } from '../features/files/files';
+import type { Typing } from '../features/typing';
 import { DELETE, MAX_TEXT, TEXT } from '../protocol/content';
 import { actionsOn } from '../protocol/conversation/actions';
-import { isForOthers } from '../protocol/conversation/chat-facts';
 import { NO_REACTIONS } from '../protocol/conversation/reactions';
-import { tolerate } from '../base/errors';
-import type { Files } from '../features/files/files';
+import { orderAfter, orderOf } from '../protocol/cursors';
 import { attachmentOf } from '../protocol/files/item';
-import type { History } from '../sync/history';
+import { compareHlc, laterHlc, timeOf } from '../protocol/records';
+import { backInList, isHeld, isShown, isVisible, unreadAfter, unreadOf } from '../store/chat-state';
+import { missingPeriods } from '../store/coverage';
+import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { filesToSend, markupOf, newOutgoing } from '../store/messages/outgoing';
-import { copiesOf } from '../sync/replication';
 import { idOf } from '../store/messages/stored';
-import { changesOf, discard } from '../sync/outbox';
-import { expiryMs } from '../sync/network';
-import type { People } from '../sync/people';
-import { compareHlc, laterHlc, timeOf } from '../protocol/records';
-import { isOwn, type Session } from '../sync/session';
-import { computedList } from '../base/signals';
-import type { Status } from '../sync/status';
-import { orderAfter, orderOf } from '../store/database';
-import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/documents';
+import type { Status } from '../store/status';
 import type { Written } from '../store/store';
-import type { Typing } from '../features/typing';
+import type { Chats } from '../sync/chats';
+import type { History } from '../sync/history';
+import { withShown } from '../sync/history-state';
+import { expiryMs } from '../sync/network';
+import { changesOf, discard } from '../sync/outbox';
+import type { People } from '../sync/people';
+import { copiesOf } from '../sync/replication';
+import { isOwn, type Session } from '../sync/session';
 import type { Listed } from './attachments';
 import type { Contents } from './contents';
-import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
+import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import { Gaps } from './gaps';
 import type { GroupView } from './group';
 import { STEP, Window } from './window';
@@ -147,6 +147,10 @@ export class ChatView implements Chat {
     return this.later.value ? all : [...all, ...waiting.map(one => this.showOutgoing(one))];
   });
 
+  readonly unseen = computedList(() =>
+    [...(this.chats.get(this.id)!.late ?? [])].sort((a, b) => compareHlc(a.hlc, b.hlc)).map(({ id }) => id),
+  );
+
   readonly refused = computed(() => this.chats.get(this.id)!.refused);
 
   dismissRefused(): void {
@@ -183,13 +187,11 @@ export class ChatView implements Chat {
   async start(): Promise<void> {
     const { session } = this.parts;
     const chat = this.chats.at(this.id).peek()!;
-    if (chat.unread === 0) return this.window.showNewest();
+    if (unreadOf(chat) === 0) return this.window.showNewest();
     const read = orderAfter(unreadAfter(chat));
-    if (chat.unread >= STEP) await this.window.fetchBackTo(read);
+    if (unreadOf(chat) >= STEP || unreadOf(chat) > chat.unread) await this.window.fetchBackTo(read);
     const after = await session.store.db.messagesAfter(this.chats.numberOf(this.id)!, read, 2 * STEP);
-    const first = after.find(
-      message => isShown(message) && !isOwn(session, message.author) && !isDeleted(chat, message),
-    );
+    const first = after.find(message => this.isVisible(message) && !isOwn(session, message.author));
     // No line above the very first message of a short dialog. A group begins with its events.
     const isFirstOfDialog = chat.position === '0' && chat.peer && after[0]?.author !== session.self;
     const isFarBack = after.length > STEP;
@@ -258,13 +260,9 @@ export class ChatView implements Chat {
     return this.parts.group !== undefined && this.parts.session.store.tables.person.get(author)?.blocked === true;
   }
 
-  private isDeleted(message: Stored): boolean {
-    return this.deletedAt.value > 0 && isDeleted(this.chats.at(this.id).peek()!, message);
-  }
-
   private isVisible(message: Stored): boolean {
-    if (message.closed && isForOthers(this.parts.messages.facts(this.id), message)) return false;
-    return isShown(message) && !this.isHidden(message.author) && !this.isDeleted(message);
+    void this.deletedAt.value;
+    return isVisible(this.chats.at(this.id).peek()!, this.parts.messages.facts(this.id), message);
   }
 
   private viewOf(message: Stored): ReadonlySignal<Message | undefined> {
@@ -315,6 +313,7 @@ export class ChatView implements Chat {
 
   private deliveryOf(message: Stored): Delivery {
     const { people, status } = this.parts;
+    if (isUndelivered(this.chats.get(this.id)!, message)) return { state: 'lost' };
     const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
     const { group } = this.parts.messages.facts(this.id);
     const read = readingOf(this.chats.get(this.id)!, message, group, people, expiryMs(this.parts.session));
@@ -538,17 +537,28 @@ export class ChatView implements Chat {
 
   markRead(id: MessageId): void {
     const { session, chats } = this.parts;
-    const { position, unread } = this.chats.at(this.id).peek()!;
+    const chat = this.chats.at(this.id).peek()!;
+    const { position } = chat;
     const messages = this.window.messages.peek();
     const seen = messages.slice(0, messages.findIndex(one => idOf(one) === id) + 1);
     // The user's own messages are nothing new to read. The position passes them only if the count includes messages
     // that are not shown.
     const news = seen.filter(one => one.author !== session.self && isShown(one) && compareHlc(one.hlc, position) > 0);
-    const message = news.at(-1) ?? (unread > 0 ? seen.at(-1) : undefined);
-    if (seen.length > 0)
-      session.background(
-        chats.moveTo(this.id, message?.hlc ?? position, chats.tellsReads).then(() => chats.sendReadReceipts()),
-      );
+    const message = news.at(-1) ?? (unreadOf(chat) > 0 ? seen.at(-1) : undefined);
+    if (seen.length === 0) return;
+    const shown = (old: StoredChat): StoredChat => withShown(session, old, seen.at(-1)!.hlc);
+    if (shown(chat) !== chat) session.background(this.chats.change(this.id, old => old && shown(old)));
+    session.background(
+      chats.moveTo(this.id, message?.hlc ?? position, chats.tellsReads).then(() => chats.sendReadReceipts()),
+    );
+    this.markSeen([id]);
+  }
+
+  markSeen(ids: readonly MessageId[]): void {
+    if (!this.unseen.peek().some(id => ids.includes(id))) return;
+    this.parts.session.background(
+      this.chats.change(this.id, old => old && { ...old, late: old.late?.filter(({ id }) => !ids.includes(id)) }),
+    );
   }
 
   async checkCopies(id: MessageId): Promise<Copies> {

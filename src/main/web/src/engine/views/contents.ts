@@ -8,7 +8,7 @@ import { ALL, type Text, TEXT, TIMER } from '../protocol/content';
 import { plain } from '../protocol/conversation/markdown';
 import { type MessageView, messageView } from '../protocol/conversation/message-view';
 import type { Posted } from '../protocol/conversation/posted';
-import { attachmentOf, oldItem } from '../protocol/files/item';
+import { attachmentOf } from '../protocol/files/item';
 import { timeOf } from '../protocol/records';
 import { MOVED } from '../store/chat-state';
 import type { Message as Stored, Outgoing, Preview } from '../store/documents';
@@ -26,6 +26,9 @@ interface Reader {
   isSelf(user: Address): boolean;
   person(user: Address): Person;
 }
+
+/** Messages that are written at about the same time can overtake each other. That is not worth a mark. */
+const OVERTAKING_MS = 10_000;
 
 const NONE: readonly Outgoing[] = [];
 
@@ -59,7 +62,7 @@ export class Contents {
   }
 
   /** The user's changes of a message that are in the outbox, also the failed ones. */
-  unsent({ id, local }: Pick<Preview, 'id' | 'local'>): readonly Outgoing[] {
+  unsent({ id, local }: Partial<Pick<Preview, 'id' | 'local'>>): readonly Outgoing[] {
     const all = this.byTarget.value;
     return all.get(id ?? '') ?? all.get(local ?? '') ?? NONE;
   }
@@ -94,6 +97,7 @@ export class Contents {
       own: isOwn(this.session, message.author),
       time: timeOf(message.hlc),
       encrypted: message.encrypted,
+      ...(message.late && message.late - timeOf(message.hlc) > OVERTAKING_MS && { late: true }),
       ...this.shown(message, view, quoteOf),
     };
   }
@@ -114,10 +118,10 @@ export class Contents {
 
   /** The content of a line in the list. */
   preview(chat: ChatId, last: Preview, unsent: readonly Outgoing[]): Content {
-    const { id = '', author, hlc, type, text, mentioned, file, files, seconds, deleted, closed } = last;
+    const { id, author, hlc, type, text, mentioned, files, seconds, deleted, closed } = last;
     if (deleted) return deletedBy(deleted.admin, this.reader);
     if (seconds !== undefined) return { type: 'timer', seconds };
-    const items = files?.map(one => ({ ...one, key: '', id: '' })) ?? (file && [oldItem({ ...file, hash: '' })]);
+    const items = files?.map(one => ({ ...one, key: '', id: '' }));
     const content: Text = { type: TEXT, text, files: items };
     const posted = { id, author, ts: 0, hlc, type, encrypted: false, content: closed ? undefined : content };
     const pending = this.pending(id, unsent.filter(isUnderWay));

@@ -1,28 +1,38 @@
 /** The conversations of the list, as signals that change one by one. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { ChatId, Conversation, Encryption, Line, NewAccount } from '../../model';
-import { isBeforeJoining, isClosedToNewcomer, isHeld, isShown, mutedUntil, unreadAfter } from '../store/chat-state';
-import { TIMER } from '../protocol/content';
 import { computedFor } from '../base/signals';
 import type { Deletions } from '../features/deletions';
 import type { Files } from '../features/files/files';
-import { type GroupState, membersOf } from '../protocol/group';
-import type { Groups } from '../sync/groups';
-import { keyOf } from '../protocol/identity';
-import { timerOf } from '../store/messages/outgoing';
-import { expiryMs } from '../sync/network';
-import type { Status } from '../sync/status';
-import { identityOf, type People } from '../sync/people';
-import { compareHlc, timeOf } from '../protocol/records';
-import { isOwn, type Session } from '../sync/session';
-import type { Chat, Outgoing } from '../store/documents';
 import { vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
 import type { Typing } from '../features/typing';
+import { TIMER } from '../protocol/content';
+import { type GroupState, membersOf } from '../protocol/group';
+import { keyOf } from '../protocol/identity';
+import { compareHlc, timeOf } from '../protocol/records';
+import { resolved } from '../protocol/rules/resolve';
+import {
+  isBeforeJoining,
+  isClosedToNewcomer,
+  isHeld,
+  isShown,
+  listedUnreadOf,
+  mutedUntil,
+  unreadAfter,
+  unreadOf,
+} from '../store/chat-state';
+import type { Chat, Outgoing } from '../store/documents';
+import { timerOf } from '../store/messages/outgoing';
+import { MAX_UNREAD } from '../store/messages/summary';
+import type { Status } from '../store/status';
+import { expiryMs } from '../sync/network';
+import { identityOf, type People } from '../sync/people';
+import { isOwn, type Session } from '../sync/session';
 import type { Clock } from './clock';
 import type { Contacts } from './contacts';
 import type { Contents } from './contents';
-import { nodesWith, progressOf, readingOf, storedOn } from './delivery';
+import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from './delivery';
 
 const UNKNOWN: Encryption = { state: 'unknown' };
 
@@ -85,7 +95,6 @@ export class Conversations {
   constructor(
     private readonly session: Session,
     private readonly people: People,
-    private readonly groups: Groups,
     private readonly contacts: Contacts,
     private readonly contents: Contents,
     private readonly deletions: Deletions,
@@ -117,17 +126,18 @@ export class Conversations {
     const from = peer ?? (accepted ? undefined : addedBy);
     const person = from ? this.session.store.tables.person.get(from) : undefined;
     if (person?.blocked) return peer ? undefined : 'hidden';
-    return accepted || person?.colleague || (from && this.contacts.has(from)) ? 'accepted' : 'requests';
+    return accepted || (from && (this.people.isColleague(from) || this.contacts.has(from))) ? 'accepted' : 'requests';
   }
 
   private show(chat: Chat): Conversation {
-    const { id, kind, peer, title, role, unread, unreadCapped, draft, joined, picture } = chat;
+    const { id, kind, peer, title, role, draft, joined, picture } = chat;
     const earlier = this.earlierOf(id);
     const line = [chat, ...earlier].reduce<Line | undefined>((found, one) => found ?? this.lineOf(one), undefined);
     const newAccount = peer && this.newAccountOf(peer);
     const returning = role === 'admin' && this.returningTo(chat);
     const muted = this.clock.isBefore(mutedUntil(chat));
     const typing = this.typing.in(id).value;
+    const unread = [chat, ...earlier].reduce((sum, one) => sum + unreadOf(one) + (one.late?.length ?? 0), 0);
     return {
       id,
       kind: kind === 'dm' ? 'dialog' : kind,
@@ -137,12 +147,13 @@ export class Conversations {
       ...(typing.length > 0 && { typing: typing.map(address => this.people.at(address).value) }),
       ...(role && { role }),
       ...(chat.handover === 'waiting' && { awaitsAdmin: true }),
+      ...(chat.joinLost && { joinLost: true }),
       ...(newAccount && { newAccount }),
       ...(returning && { returning: this.people.at(returning).value }),
       ...(line && { last: line }),
       time: joined ? Math.max(line?.time ?? 0, timeOf(joined)) : (line?.time ?? chat.time),
-      unread: earlier.reduce((sum, one) => sum + one.unread, unread),
-      unreadCapped,
+      unread: Math.min(unread, MAX_UNREAD),
+      unreadCapped: unread > MAX_UNREAD || listedUnreadOf(chat)?.isCapped === true,
       mentioned: this.isMentioned(chat),
       timer: this.timerToSend(id).value ?? timerOf(chat, this.session.env.now()),
       history: chat.history === true,
@@ -180,7 +191,7 @@ export class Conversations {
     const { successors } = this;
     const isNews = (old: string): boolean => successors.of(old)!.time > timeOf(last?.hlc ?? '0');
     const ops = successors.replaced.value.some(isNews) ? this.session.store.tables.group.get(id)?.ops : undefined;
-    const state = ops && this.groups.resolve(ops);
+    const state = ops && resolved(ops);
     const vacancies = state ? vacanciesIn(state, ops, successors) : [];
     return vacancies.find(({ old, next }) => isNews(old) && !this.people.at(next).value.outside)?.old;
   }
@@ -208,7 +219,6 @@ export class Conversations {
     if (!last || isClosedToNewcomer(chat, last)) return this.joiningOf(chat);
     // At the start it may not be erased yet.
     if (last.disappears !== undefined && last.disappears <= this.session.env.now()) return this.joiningOf(chat);
-    if (!chat.peer && this.people.at(last.author).value.blocked) return this.joiningOf(chat);
     if (chat.role && chat.rejoined && isBeforeJoining(chat, last)) return this.joiningOf(chat);
     const own = isOwn(this.session, last.author);
     return {
@@ -219,6 +229,7 @@ export class Conversations {
       ...(own &&
         !last.deleted && {
           delivery:
+            (isUndelivered(chat, last) ? ({ state: 'lost' } as const) : undefined) ??
             readingOf(chat, last, this.stateOf(id), this.people, expiryMs(this.session)) ??
             storedOn(this.nodesWithLast(id).value),
         }),
@@ -250,7 +261,7 @@ export class Conversations {
 
   private stateOf(id: ChatId): GroupState | undefined {
     const ops = this.session.store.tables.group.get(id)?.ops;
-    return ops && this.groups.resolve(ops);
+    return ops && resolved(ops);
   }
 
   private encryptionOf({ id, peer }: Chat): Encryption {

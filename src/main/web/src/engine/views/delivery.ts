@@ -1,11 +1,11 @@
 /** How far a message of the user has come. */
 import type { Address, Delivery } from '../../model';
 import { type GroupState, roleOf } from '../protocol/group';
-import { bytesToSend } from '../store/messages/outgoing';
-import type { Status } from '../sync/status';
-import type { People } from '../sync/people';
 import { compareHlc, timeOf } from '../protocol/records';
-import type { Chat, Outgoing, Preview, Reading } from '../store/documents';
+import type { Chat, Message, Outgoing, Preview, Reading } from '../store/documents';
+import { bytesToSend } from '../store/messages/outgoing';
+import type { Status } from '../store/status';
+import type { People } from '../sync/people';
 
 /**
  * The state of a message in the outbox.
@@ -48,5 +48,10 @@ export function readingOf(
 /** The number of nodes that are known to have a sent message. */
 export const nodesWith = (hlc: string, { equal }: Status): number =>
   1 + equal.filter(time => time >= timeOf(hlc)).length;
+
+export const isUndelivered = (
+  { undelivered }: Chat,
+  { id, attempts = [] }: Pick<Message, 'id' | 'attempts'>,
+): boolean => undelivered !== undefined && [id, ...attempts].some(one => undelivered.includes(one));
 
 export const storedOn = (nodes: number): Delivery => (nodes > 1 ? { state: 'on_nodes', nodes } : { state: 'sent' });

@@ -1,26 +1,21 @@
 /** Finds the messages that are missing before those on the page. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
-import { IN_TRANSIT_MS } from '../store/chat-state';
+import { sleep } from '../base/environment';
 import { type Previous, TEXT } from '../protocol/content';
 import { gapBefore } from '../protocol/conversation/gaps';
-import { sleep } from '../base/environment';
-import { reportIfUnexpected } from '../base/errors';
-import type { History } from '../sync/history';
+import { IN_TRANSIT_MS } from '../store/chat-state';
+import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { viewOf } from '../store/messages/stored';
-import type { Status } from '../sync/status';
+import type { Status } from '../store/status';
+import { floorOf, isComplete, syncedFrom } from '../sync/history-state';
 import type { Session } from '../sync/session';
-import type { Message } from '../store/documents';
 
 /** Messages overtake each other between nodes, so a gap gets this long to close by itself. */
 const GRACE_MS = 1_500;
-/** An author can name a message that never existed in each text. For the rest, the node's list is the only attempt. */
-const MAX_REQUESTS = 20;
-
 interface Parts {
   readonly session: Session;
-  readonly history: History;
   readonly messages: Messages;
   readonly status: ReadonlySignal<Status>;
 }
@@ -28,7 +23,6 @@ interface Parts {
 export class Gaps {
   /** For each missing message, the message that names it. */
   private readonly missing = signal<ReadonlyMap<MessageId, MessageId>>(new Map());
-  private readonly requested = new Set<MessageId>();
   private readonly stops: (() => void)[];
   private readonly closing = new AbortController();
   private isChecking = false;
@@ -43,11 +37,11 @@ export class Gaps {
     private readonly parts: Parts,
   ) {
     const { store } = parts.session;
-    const canAsk = computed(() => parts.status.value.state === 'live' && !parts.status.value.catchingUp);
-    const completeFrom = computed(() => parts.history.completeFrom(store.tables.chat.get(chat)!));
+    const isUpToDate = computed(() => parts.status.value.state === 'live' && !parts.status.value.catchingUp);
+    const synced = computed(() => syncedFrom(parts.session, store.tables.chat.get(chat)!));
     this.stops = [
       effect(() => {
-        if (!canAsk.value || completeFrom.value === undefined || shown.value.length === 0) return;
+        if (!isUpToDate.value || synced.value === undefined || shown.value.length === 0) return;
         // Any event may bring a delete for a missing message, and that changes no stored message.
         if (this.missing.value.size > 0) store.tables.node.get('current');
         this.isDue = true;
@@ -98,8 +92,6 @@ export class Gaps {
       const gap = gapWith();
       if (!gap || !this.isExpected(gap) || (await this.has(gap))) continue;
       if (!gapWith(await db.waitingChanges(tables.chat.numberOf(this.chat)!, gap.id))) continue;
-      if (this.closing.signal.aborted) return;
-      if (!(await this.request(gap)) || (await this.has(gap))) continue;
       known.add(gap.id);
       found.set(gap.id, message.id);
     }
@@ -115,19 +107,10 @@ export class Gaps {
   private isExpected({ ts }: Previous): boolean {
     const chat = this.parts.session.store.tables.chat.at(this.chat).peek()!;
     const earliest = ts - IN_TRANSIT_MS;
-    return (!chat.deleted || chat.deleted.time < earliest) && this.parts.history.isCompleteSince(chat, earliest);
-  }
-
-  /** Asks the node for a message once. Returns false if the node gave no answer. */
-  private async request(gap: Previous): Promise<boolean> {
-    if (this.requested.has(gap.id) || this.requested.size >= MAX_REQUESTS) return true;
-    try {
-      await this.parts.history.fetchOne(this.chat, gap);
-    } catch (e) {
-      reportIfUnexpected(this.parts.session.env, e);
-      return false;
-    }
-    this.requested.add(gap.id);
-    return true;
+    return (
+      (!chat.deleted || chat.deleted.time < earliest) &&
+      ts >= floorOf(this.parts.session, chat) &&
+      isComplete(this.parts.session, chat, earliest)
+    );
   }
 }

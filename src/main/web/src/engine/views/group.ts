@@ -1,17 +1,18 @@
 /** Members and events of the open group. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Address, ChatId, Content, Member, Message, Replacement } from '../../model';
-import { timerIn } from '../protocol/conversation/chat-timer';
-import { type GroupState, memberSince, membershipsOf, membersOf, type Op } from '../protocol/group';
-import type { Groups } from '../sync/groups';
-import { clean } from '../protocol/names';
-import type { People } from '../sync/people';
-import { pictureChanges } from '../protocol/profile-picture';
-import { compareHlc, isLimited, timeOf } from '../protocol/records';
-import { isOwn, type Session } from '../sync/session';
 import { lastLeave, vacanciesIn } from '../features/succession/groups';
 import type { Successors } from '../features/succession/successors';
+import { timerIn } from '../protocol/conversation/chat-timer';
+import { type GroupState, membershipsOf, memberSince, membersOf, type Op } from '../protocol/group';
+import { clean } from '../protocol/names';
+import { pictureChanges } from '../protocol/profile-picture';
+import { compareHlc, isLimited, timeOf } from '../protocol/records';
+import { resolved } from '../protocol/rules/resolve';
 import { historyIn } from '../protocol/terms';
+import type { Groups } from '../sync/groups';
+import type { People } from '../sync/people';
+import { isOwn, type Session } from '../sync/session';
 
 /** For how many members, and of how many of the latest events, the names are fetched. */
 const MAX_NAMED = 256;
@@ -19,7 +20,7 @@ const NO_RANK = Number.MAX_SAFE_INTEGER;
 
 export class GroupView {
   private readonly ops = computed(() => this.session.store.tables.group.get(this.chat)?.ops ?? []);
-  private readonly state = computed(() => this.groups.resolve(this.ops.value));
+  private readonly state = computed(() => resolved(this.ops.value));
   /** The ops that count and have a title, oldest first. */
   private readonly titles = computed(() =>
     this.ops.value

@@ -1,46 +1,42 @@
 /** How far this device is with fetching its chats. It derives from the stored chats, so every tab knows it. */
 import { computed } from '@preact/signals';
 import type { ChatId, Fetching, Period, Time } from '../../model';
+import { computedList } from '../base/signals';
+import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
-import type { Session } from '../sync/session';
-import { computedFor, computedList } from '../base/signals';
-import type { Conversations } from './conversations';
-import { hlcOf, rangesOf } from '../backfill/backlog';
 import { dismissMissing, untoldPeriod } from '../store/coverage';
+import type { Backfill } from '../sync/backfill';
+import { syncedFrom } from '../sync/history-state';
+import type { Session } from '../sync/session';
+import type { Conversations } from './conversations';
 
 export class Progress {
-  /** The time of the newest message that a chat may lack. */
-  private readonly lacksBefore = computedFor((id): Time | undefined => {
-    const [newest] = rangesOf(this.tables.chat.get(id)!);
-    return newest && timeOf(hlcOf(newest.before));
-  });
-
   private readonly accepted = computedList(() =>
-    this.tables.chat.ids.value.filter(id => this.conversations.listOf(id).value === 'accepted'),
+    this.session.store.tables.chat.ids.value.filter(id => this.conversations.listOf(id).value === 'accepted'),
   );
 
-  /** The accepted chats that lack messages. */
-  readonly unfinished = computedList(() => this.accepted.value.filter(id => this.lacksBefore(id).value !== undefined));
-  readonly isListed = computed(() => this.tables.node.get('current')?.listed === true);
-  readonly isDone = computed(() => this.isListed.value && this.unfinished.value.length === 0);
   readonly fetching = computed(() => this.of(this.accepted.value));
 
   constructor(
     private readonly session: Session,
     private readonly conversations: Conversations,
+    private readonly backfill: Backfill,
   ) {}
 
-  private get tables() {
-    return this.session.store.tables;
+  /** The progress of some chats; undefined if nothing is left to fetch. */
+  of(chats: readonly ChatId[]): Fetching | undefined {
+    const unfinished = new Set(this.backfill.unfinished.value);
+    const left = chats.filter(id => unfinished.has(id) && this.conversations.listOf(id).value === 'accepted');
+    if (left.length === 0) return undefined;
+    const reached = left.reduce((newest, id) => Math.max(newest, this.lacksBefore(id)), 0);
+    return { done: chats.length - left.length, of: chats.length, reached };
   }
 
-  /** The progress of some chats; undefined if nothing is left to fetch. Requests count as done. */
-  of(chats: readonly ChatId[]): Fetching | undefined {
-    const unfinished = new Set(this.unfinished.value);
-    const left = chats.filter(id => unfinished.has(id));
-    if (left.length === 0) return undefined;
-    const reached = left.reduce((newest, id) => Math.max(newest, this.lacksBefore(id).value!), 0);
-    return { done: chats.length - left.length, of: chats.length, reached };
+  /** The time of the newest message that a chat may lack. */
+  private lacksBefore(id: ChatId): Time {
+    const chat = this.session.store.tables.chat.get(id)!;
+    const from = syncedFrom(this.session, chat);
+    return from ? timeOf(hlcOf(from)) : chat.time;
   }
 
   get missing(): Period | undefined {

@@ -1,8 +1,10 @@
 /** Fetches a quoted message. A quote names only an id, and the node lists messages only by time. */
 import { type ChatId, type MessageId, Refusal, type Time } from '../../model';
+import { hlcOf } from '../protocol/cursors';
 import { timeOf } from '../protocol/records';
 import type { Message } from '../store/documents';
 import type { History } from '../sync/history';
+import { isComplete, syncedFrom } from '../sync/history-state';
 import { problemOf } from '../sync/node/problems';
 import type { Session } from '../sync/session';
 
@@ -12,21 +14,21 @@ const MAX_PAGES = 10;
 
 /** Goes back page by page, so that the edits and deletes of the message are here before it is shown. */
 export async function fetchQuoted(
-  { store: { env, db, tables } }: Session,
+  session: Session,
   history: History,
   chat: ChatId,
   id: MessageId,
   signal: AbortSignal,
   progress: (reached?: Time) => void,
 ): Promise<Message | 'gone' | 'further_back'> {
-  const isComplete = (): boolean => history.completeFrom(tables.chat.at(chat).peek()!) === null;
-  let reached: Time | undefined;
-  for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(); pages++) {
-    progress(reached);
-    const added = await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(env, e))));
+  const { env, db, tables } = session.store;
+  const stored = () => tables.chat.at(chat).peek()!;
+  for (let pages = 0; pages < MAX_PAGES && !signal.aborted && !isComplete(session, stored()); pages++) {
+    const reached = pages > 0 && syncedFrom(session, stored());
+    progress(reached ? timeOf(hlcOf(reached)) : undefined);
+    await history.fetchEarlier(chat, PAGE).catch(e => Promise.reject(new Refusal(problemOf(env, e))));
     const found = await db.message(tables.chat.numberOf(chat)!, id);
     if (found) return found;
-    for (const { hlc } of added) reached = Math.min(reached ?? Infinity, timeOf(hlc));
   }
-  return isComplete() ? 'gone' : 'further_back';
+  return isComplete(session, stored()) ? 'gone' : 'further_back';
 }

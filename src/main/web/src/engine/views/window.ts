@@ -1,13 +1,13 @@
 /** The part of a chat's history that is on the page. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
-import { placeOf } from '../backfill/backlog';
 import { reportIfUnexpected } from '../base/errors';
-import type { History } from '../sync/history';
-import type { Session } from '../sync/session';
-import { orderAfter, LAST, orderOf } from '../store/database';
+import { LAST, orderAfter, orderOf, placeOf } from '../protocol/cursors';
 import type { Message } from '../store/documents';
 import { isAside } from '../store/rows';
+import type { History } from '../sync/history';
+import { isComplete, syncedFrom } from '../sync/history-state';
+import type { Session } from '../sync/session';
 
 export const STEP = 50;
 const MAX = 300;
@@ -117,8 +117,9 @@ export class Window {
   private async fill(order?: string): Promise<boolean> {
     const { chat } = this.session.store.tables;
     for (let pages = 0; pages < MAX_PAGES; pages++) {
-      const from = this.history.completeFrom(chat.at(this.chat).peek()!);
-      if (from === null) return true;
+      const stored = chat.at(this.chat).peek()!;
+      if (isComplete(this.session, stored)) return true;
+      const from = syncedFrom(this.session, stored);
       if (from !== undefined && placeOf(from) < (order ?? this.first)) return false;
       try {
         await this.history.fetchEarlier(this.chat);

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Address, Chat, Member } from '../../model';
 import { Badge } from '../components/badge';
 import { IconButton } from '../components/button';
@@ -51,8 +51,6 @@ export function Members({ chat }: { chat: Chat }): JSX.Element | null {
     head.current!.parentElement!.querySelectorAll<HTMLElement>('.with-picture')[limit - STEP]?.focus();
   }, [limit]);
   const shown = found.slice(0, limit);
-  const addresses = shown.map(({ person }) => person.address);
-  useEffect(() => parley.colleagues.checkDepartures(addresses), [addresses.join(), parley.network.value?.people]);
   if (all.length === 0) return null;
 
   const search = (next: string | null): void => {

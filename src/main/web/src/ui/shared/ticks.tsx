@@ -10,6 +10,7 @@ export const DELIVERY_ICONS: Record<Delivery['state'], IconName> = {
   on_nodes: 'check',
   read: 'checks',
   failed: 'alert',
+  lost: 'alert',
 };
 
 /** How far the user's own message has come: a clock, one tick or two ticks. It has the colour of the text around it. */

@@ -45,13 +45,12 @@ export class ChatActions implements Chats {
 
   /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
   markRead(id: ChatId): void {
-    const { session, chats, successors } = activeUser(this.user());
+    const { session, chats, messages, successors } = activeUser(this.user());
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
-    const marked = session.store.tables.chat.change(id, old => {
-      if (!old) return old;
+    const marked = messages.rederive(id, old => {
       const position = laterHlc(old.position, old.last?.hlc ?? '0');
       const untold = old.untold || (position !== old.position && chats.tellsReads);
-      return { ...old, position, untold, unread: 0, unreadCapped: false };
+      return { ...old, position, untold, late: undefined, listedUnread: undefined };
     });
     session.background(marked.then(() => chats.sendReadReceipts()));
   }

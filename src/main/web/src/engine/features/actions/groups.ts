@@ -6,6 +6,7 @@ import { type GroupState, membersOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
 import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-picture';
 import { groupId, type GroupKind } from '../../protocol/records';
+import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
 import { MOVED } from '../../store/chat-state';
 import { newOutgoing } from '../../store/messages/outgoing';
@@ -61,22 +62,20 @@ export class GroupActions implements Groups {
       title: clean(title),
       ...(terms && { terms }),
     };
-    await this.write(chat, () => this.writer.create(chat, [create, ...adds]));
+    await this.write(() => this.writer.create(chat, [create, ...adds]));
     return chat;
   }
 
-  /** Runs a write, then updates the group on the page. */
-  private async write(chat: ChatId, work: () => Promise<void>): Promise<void> {
+  private async write(work: () => Promise<void>): Promise<void> {
     try {
       await work();
     } catch (e) {
       throw new Refusal(problemOf(this.present.session.env, e));
     }
-    await this.present.chats.group(chat);
   }
 
   private change(chat: ChatId, changes: (kind: GroupKind, state: GroupState) => readonly Change[]): Promise<void> {
-    return this.write(chat, () => this.writer.change(chat, state => changes(state.create.kind, state)));
+    return this.write(() => this.writer.change(chat, state => changes(state.create.kind, state)));
   }
 
   async add(chat: ChatId, people: readonly Address[], role: Role = 'member'): Promise<void> {
@@ -101,31 +100,31 @@ export class GroupActions implements Groups {
   }
 
   rename(chat: ChatId, title: string): Promise<void> {
-    return this.write(chat, () => this.writer.retitle(chat, { title: clean(title) }));
+    return this.write(() => this.writer.retitle(chat, { title: clean(title) }));
   }
 
   setTimer(chat: ChatId, seconds: number): Promise<void> {
-    return this.write(chat, () => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
+    return this.write(() => this.writer.retitle(chat, { timer: uint(seconds, 4) }));
   }
 
   setHistory(chat: ChatId, isOn: boolean): Promise<void> {
-    return this.write(chat, () => this.writer.retitle(chat, { history: historyTerm(isOn) }));
+    return this.write(() => this.writer.retitle(chat, { history: historyTerm(isOn) }));
   }
 
   async setPicture(chat: ChatId, picture: Uint8Array | undefined): Promise<void> {
     requireFitting(picture);
-    await this.write(chat, () => this.writer.retitle(chat, { picture }));
+    await this.write(() => this.writer.retitle(chat, { picture }));
   }
 
   async leave(chat: ChatId): Promise<void> {
-    await this.write(chat, () => this.writer.leave(chat));
+    await this.write(() => this.writer.leave(chat));
     await this.present.session.store.tables.chat.change(chat, old => old && { ...old, role: undefined });
   }
 
   async undo(chat: ChatId, admin: Address, since: Time): Promise<Undo> {
     const { groups, people, session } = this.present;
     const { ops } = await groups.refresh(chat);
-    const now = groups.resolve(ops);
+    const now = resolved(ops);
     const plan = now && planUndo(ops, now, session.self, admin, since, session.env.now());
     if (!plan) throw new Refusal({ code: 'group_changed' });
     const { removal, seen, after } = plan;
@@ -135,7 +134,7 @@ export class GroupActions implements Groups {
     return {
       back: missingIn(before!, then!),
       gone: missingIn(then!, before!),
-      apply: () => this.write(chat, () => this.writer.send(chat, [removal], seen, true)),
+      apply: () => this.write(() => this.writer.send(chat, [removal], seen, true)),
     };
   }
 

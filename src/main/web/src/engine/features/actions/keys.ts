@@ -119,12 +119,12 @@ export class KeyActions {
     const identity = identityOf(session.store.tables.person.at(session.self).peek()) ?? NO_IDENTITY;
     const { secret } = this.stored;
     const keepsSecret = keyOf(identity) ? !served && isSecretOf(secret, keyOf(identity)) : secret !== undefined;
-    if (!keepsSecret) {
-      const entropy = newEntropy(session.env.random);
-      // It is stored first, so that all that is encrypted for the announced key is readable.
-      await own.change(old => ({ ...old, secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) }));
-    }
-    await own.publish(identity);
+    if (keepsSecret) return own.publish(identity);
+    const entropy = newEntropy(session.env.random);
+    // It is stored first: the node may announce it even if its answer is lost.
+    const fresh = { secret: hex(secretOf(entropy)), secondEntropy: hex(entropy) };
+    const stored = await own.change(old => ({ ...old, next: old.next ?? fresh }));
+    await own.publish(identity, stored!.next!.secret);
   }
 
   async offerDevice(purpose: 'link' | 'move' = 'link'): Promise<DeviceOffer> {

@@ -72,14 +72,14 @@ export class MessageActions {
     const { session } = this.user;
     const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids });
     for (const { id } of targets.filter(one => !isStored(one))) {
-      if (!(await discard(session, id, ({ signed, problem }) => !signed || problem !== undefined)))
+      if (!(await discard(session, id, ({ signed, first, problem }) => !(signed ?? first) || problem !== undefined)))
         await send([id, ...this.unsentEdits(id)].slice(0, MAX_TARGETS));
     }
     const stored = targets.filter(isStored);
     // The nodes erase the user's own messages, and their edits with them.
     const own = stored
       .filter(({ author }) => author === session.self)
-      .flatMap(one => [one.id, ...editsOf(one), ...this.unsentEdits(one.id)]);
+      .flatMap(one => [one.id, ...(one.attempts ?? []), ...editsOf(one), ...this.unsentEdits(one.id)]);
     const others = stored.filter(({ author }) => author !== session.self).map(({ id }) => id);
     for (const ids of [own, others]) for (const some of chunks(ids, MAX_TARGETS)) await send(some);
   }

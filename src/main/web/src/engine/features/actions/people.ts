@@ -67,11 +67,12 @@ export class PeopleActions implements People {
 
   async block(address: Address): Promise<void> {
     await this.present.people.change(address, old => ({ ...old, blocked: true }));
-    await this.present.chats.hideMessagesOf(address);
+    await this.present.chats.blocksChanged();
   }
 
   async unblock(address: Address): Promise<void> {
     await this.present.people.change(address, old => ({ ...old, blocked: false }));
+    await this.present.chats.blocksChanged();
   }
 
   commonGroups(address: Address): Conversation[] {

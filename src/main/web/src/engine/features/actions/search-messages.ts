@@ -1,10 +1,10 @@
 import type { Signal } from '@preact/signals';
 import { fold } from '../../../fold';
 import type { Conversation, Found, Time } from '../../../model';
-import { isDeleted, isShown } from '../../store/chat-state';
-import { DELETE, TEXT } from '../../protocol/content';
+import { TEXT } from '../../protocol/content';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { timeOf } from '../../protocol/records';
+import { isVisible } from '../../store/chat-state';
 import type { User } from '../../user';
 
 const MAX_MESSAGES = 100;
@@ -33,17 +33,11 @@ export async function searchMessages(
     const number = store.tables.chat.numberOf(id)!;
     const stored = store.tables.chat.at(id).peek()!;
     for await (const messages of store.db.pagesBack(number)) {
-      // Only a delete needs the ops of a group, which are slow to load.
-      if (messages.some(({ changes }) => changes?.some(({ type }) => type === DELETE)))
-        await user.messages.loadFacts(id);
+      const facts = await user.messages.loadFacts(id);
       if (!isCurrent()) return;
       oldest = Math.min(oldest, timeOf(messages[0]!.hlc));
-      const shown = messages.filter(
-        message =>
-          isShown(message) && !isDeleted(stored, message) && (chat.peer || !user.people.isBlocked(message.author)),
-      );
-      const hits = shown
-        .filter(message => !author || message.author === author.address)
+      const hits = messages
+        .filter(message => isVisible(stored, facts, message) && (!author || message.author === author.address))
         .filter(message => {
           const words = wordsOf(user, user.contents.view(id, message));
           return words !== undefined && fold(words).includes(wanted);

@@ -1,12 +1,11 @@
 /** One chat as JSON or as a web page, for people and programs. */
 import type { Address, ChatId, ExportWords } from '../../../model';
-import { isDeleted } from '../../store/chat-state';
 import { ALL, TEXT, type Text } from '../../protocol/content';
-import { isHidden } from '../../protocol/conversation/chat-facts';
 import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversation/markdown';
 import type { MessageView } from '../../protocol/conversation/message-view';
-import { viewOf } from '../../store/messages/stored';
+import { isVisible } from '../../store/chat-state';
 import type { Message } from '../../store/documents';
+import { viewOf } from '../../store/messages/stored';
 import type { User } from '../../user';
 
 interface Line {
@@ -42,8 +41,7 @@ async function* storedPagesOf({ session, messages }: User, id: ChatId): AsyncGen
   for await (const page of db.allPages(tables.chat.numberOf(id)!)) {
     const chat = tables.chat.at(id).peek()!;
     yield page.flatMap(message => {
-      if (message.type !== TEXT || message.closed || isDeleted(chat, message) || isHidden(facts, message.author))
-        return [];
+      if (message.type !== TEXT || message.closed || !isVisible(chat, facts, message)) return [];
       const view = viewOf(message, facts, session.env.now());
       const text = view.content?.type === TEXT ? view.content : undefined;
       const isLeftOut = view.disappearsAt || view.state === 'disappeared' || (view.state === 'shown' && !text);

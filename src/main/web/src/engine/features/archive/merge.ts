@@ -1,30 +1,28 @@
 /** Merges records into the database within one transaction, so that a failure changes nothing. */
 import type { Address, ChatId } from '../../../model';
-import { withCovered } from '../../store/coverage';
 import { equal, unhex } from '../../base/bytes';
-import { isDeleted, isShown } from '../../store/chat-state';
-import { newChat, withReadings } from '../../sync/chats';
 import { DELETE, filesOf } from '../../protocol/content';
-import { merged } from '../devices/device-map';
-import { decodeEntries, idOf, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
-import { readersId, withKeys } from '../../sync/e2ee/key-store';
-import { addPiece } from '../files/held-files';
 import { heldName } from '../../protocol/files/item';
 import { idInList, idOfBytes, recordSize } from '../../protocol/files/pieces';
 import type { GroupState } from '../../protocol/group';
-import { previewOf, viewOf } from '../../store/messages/stored';
-import { Update } from '../../store/messages/update';
-import { newPerson, withIdentity } from '../../sync/people';
-import { compareHlc, laterHlc, timeOf } from '../../protocol/records';
+import { laterHlc, timeOf } from '../../protocol/records';
 import { resolve } from '../../protocol/rules/resolve';
+import { decodeEntries, idOf, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
+import { require } from '../../protocol/wire';
+import { withCovered } from '../../store/coverage';
 import { changeDocument, type Edit, type Found } from '../../store/database';
 import type { DocumentType, Message } from '../../store/documents';
 import { LIST } from '../../store/held';
+import { Update } from '../../store/messages/update';
 import { Rows } from '../../store/rows';
 import type { Write } from '../../store/schema';
 import type { Store, Written } from '../../store/store';
-import { require } from '../../protocol/wire';
-import { type ArchivedChat, type ArchivedKey, type ArchiveRecord, type Piece } from './records';
+import { newChat, withReadings } from '../../sync/chats';
+import { readersId, withKeys } from '../../sync/e2ee/key-store';
+import { newPerson, withIdentity } from '../../sync/people';
+import { merged } from '../devices/device-map';
+import { addPiece } from '../files/held-files';
+import type { ArchivedChat, ArchivedKey, ArchiveRecord, Piece } from './records';
 
 /** How long a change waits for a message that the archive does not have. */
 const WAITING_MS = 31 * 86_400_000;
@@ -107,9 +105,7 @@ export class Merge {
     await this.change('chat', id, old => {
       const chat = old ?? { ...newChat(id, { kind, peer }, this.store.env.now()), accepted, position };
       const draft = unsent && !chat.draft && { draft: unsent.text, draftMentions: unsent.mentions };
-      // Where something is unread, the count and the position must stay in step.
-      const read = chat.unread > 0 ? chat.position : laterHlc(chat.position, position);
-      return withReadings({ ...chat, ...draft, position: read }, new Map(readings));
+      return withReadings({ ...chat, ...draft, position: laterHlc(chat.position, position) }, new Map(readings));
     });
   }
 
@@ -147,16 +143,10 @@ export class Merge {
     const update = new Update(rows, before, facts, now, WAITING_MS);
     await update.add(messages);
     for (const message of messages) if (message.erased) await update.erase(message.id, message.erased);
+    update.rederive();
     const written = await update.finish();
     this.onWritten?.(written);
-    let { chat } = update;
-    for (const message of written.added) {
-      const isHidden = !isShown(message) || blocked(message.author) || isDeleted(chat, message);
-      if (isHidden || compareHlc(message.hlc, chat.last?.hlc ?? '0') <= 0) continue;
-      const last = previewOf(message, viewOf(message, facts, now));
-      chat = { ...chat, last, time: timeOf(message.hlc), unlisted: false };
-    }
-    await this.change('chat', id, () => chat);
+    await this.change('chat', id, () => update.chat);
   }
 
   private async addPiece({ chat, message: id, file, index, bytes }: Piece): Promise<void> {

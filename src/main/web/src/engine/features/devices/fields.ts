@@ -93,7 +93,7 @@ function withDeleted(chat: Chat, entry: Entry): Chat {
     deleted,
     last,
     unlisted: !last && !hasJoinedSince && !(theirs.isBack && theirs.upTo === upTo),
-    ...(!last && { unread: 0, unreadCapped: false }),
+    ...(!last && { unread: 0, late: undefined }),
   };
   return isKnown ? next : { ...next, deleting: { before: next, outgoing: [] } };
 }

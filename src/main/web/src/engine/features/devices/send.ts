@@ -1,15 +1,15 @@
 import { Refusal, type Time } from '../../../model';
 import { unhex } from '../../base/bytes';
 import { SHARED } from '../../protocol/content';
-import { identitiesOf } from '../../sync/e2ee/audiences';
 import { selfKey } from '../../protocol/e2ee/chat-key';
-import { announcedSecret } from '../../sync/e2ee/own-key';
 import { seal } from '../../protocol/e2ee/sealed';
-import { postMessage, signMessage } from '../../sync/post';
-import { NOT_FOR_READING } from '../../sync/outbox';
 import { dialogId } from '../../protocol/records';
-import type { Session } from '../../sync/session';
 import { encodeEntries, type Entry } from '../../protocol/shared-entries';
+import { identitiesOf } from '../../sync/e2ee/audiences';
+import { announcedSecret } from '../../sync/e2ee/own-key';
+import { NOT_FOR_READING } from '../../sync/outbox';
+import { postUnshown } from '../../sync/post';
+import type { Session } from '../../sync/session';
 
 /**
  * Sends entries in one message to the user's own dialog, and returns its signed time. It needs no outbox: the entries
@@ -23,7 +23,6 @@ export async function sendEntries(session: Session, entries: readonly Entry[]): 
   const content = { type: SHARED, text: '', control: encodeEntries(entries) };
   const control = seal(selfKey(unhex(secret)), { chat: chat.id, author: self }, content, env.random);
   const latest = Math.max(...entries.map(({ time }) => time));
-  const signed = await signMessage(session, chat, { msg_type: NOT_FOR_READING, text: '', control }, latest);
-  await postMessage(session, signed, { identities: identitiesOf(session, [self]) });
-  return signed.write.ts;
+  const options = { replacedTs: latest, conditions: { identities: identitiesOf(session, [self]) } };
+  return (await postUnshown(session, chat, { msg_type: NOT_FOR_READING, text: '', control }, options)).ts;
 }

@@ -4,13 +4,15 @@ import type { Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Cancel } from '../../base/environment';
 import { DAY } from '../../base/time';
-import { dialogId, hlcAt, pathOf } from '../../protocol/records';
+import { LAST } from '../../protocol/cursors';
+import { dialogId } from '../../protocol/records';
 import { idOf, inMessages, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entries';
-import { require } from '../../protocol/wire';
 import type { Edit } from '../../store/database';
 import type { StoredEntry } from '../../store/documents';
+import { inventoryOf } from '../../store/inventory';
 import { newChat } from '../../sync/chats';
 import { announcedSecret, publicKeyOfSecret } from '../../sync/e2ee/own-key';
+import { isComplete } from '../../sync/history-state';
 import { newPerson } from '../../sync/people';
 import type { User } from '../../user';
 import { MuteTeller } from '../push/mutes';
@@ -27,8 +29,7 @@ const CHECK_MS = 10 * 60_000;
 const LONGEST_PAUSE_MS = 60_000;
 /** A message is signed after its latest entry, and nodes refuse one that is far ahead of their clock. */
 const SIGN_AHEAD_MS = 2_000;
-/** Another node may have got older messages since this device last read the dialog. */
-const OVERLAP_MS = 7 * DAY;
+const PAGE = 500;
 
 export class Sharing {
   private readonly stops: (() => void)[] = [];
@@ -96,11 +97,11 @@ export class Sharing {
     const entries = computed(() => entry.ids.value.map(id => entry.get(id)));
     const connection = computed(() => {
       const { state, messageDays } = this.user.status.value;
-      const { era, listed } = node.get('current') ?? {};
+      const { epoch, listed } = node.get('current') ?? {};
       return [
         state,
         messageDays,
-        era,
+        epoch,
         listed,
         account.get('me')?.identityTs,
         announcedSecret(this.user.session),
@@ -150,8 +151,7 @@ export class Sharing {
     for (const mirror of this.mirrors) {
       await mirror.collect();
       const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
-      for (const { kind, key, value } of applied)
-        if (kind === Kind.blocked && value) await chats.hideMessagesOf(addressIn(key)!);
+      if (applied.some(({ kind }) => kind === Kind.blocked)) await chats.blocksChanged();
       const deleted = applied.filter(({ kind }) => kind === Kind.deleted).map(({ key }) => chatIn(key, session.self)!);
       session.background(deletions.finish(deleted));
     }
@@ -165,23 +165,22 @@ export class Sharing {
     await this.send().finally(() => this.findNames());
   }
 
-  /** Reads the user's own dialog once in an era, and all of it again with a new secret. Events bring the rest. */
+  /** Waits until this device has all of the user's own dialog, so that it sends nothing that is outdated. */
   private async read(): Promise<void> {
-    const { session, chats, history } = this.user;
-    const { era } = this.tables.node.at('current').peek()!;
+    const { session, chats, history, ingest } = this.user;
+    const { db, epoch } = session.store;
     const key = hex(publicKeyOfSecret(this.tables.account.at('me').peek()!.secret!).subarray(0, 16));
+    const now = { epoch: epoch.peek()!, key };
     const { read } = this.tables.device.at('this').peek()!;
-    if (read?.era === era && read.key === key) return;
-    const time = session.env.now();
-    const since = read?.key === key ? Math.max(0, Math.min(read.time, time) - OVERLAP_MS) : 0;
-    const own = { id: dialogId(session.self, session.self), kind: 'dm', peer: session.self } as const;
-    const { messages } = await session.api.get<{ messages: unknown[] }>(`${pathOf(own)}/messages?limit=1`);
-    require(Array.isArray(messages), 'a list of messages');
+    if (read?.epoch === now.epoch && read.key === key) return;
+    const { id } = await chats.dialog(session.self);
+    while (!isComplete(session, this.tables.chat.at(id).peek()!)) await history.fetchEarlier(id, PAGE);
+    await ingest.openWaiting(id);
     // What was sealed with a replaced secret no longer counts, and an admin may have purged the user's messages.
-    if (read && (read.key !== key || messages.length === 0))
+    const isEmpty = (await inventoryOf(db, this.tables.chat.numberOf(id)!, '', LAST)).length === 0;
+    if (read && (read.key !== key || isEmpty))
       await this.editAll(this.map.stored(), old => (old.sent ? { ...old, sent: 0 } : old));
-    if (messages.length > 0) await history.fetchMissedChanges(await chats.dialog(session.self), hlcAt(since));
-    await this.tables.device.change('this', old => old && { ...old, read: { era, key, time } });
+    await this.tables.device.change('this', old => old && { ...old, read: now });
   }
 
   /** Sends what is new, or everything before the nodes delete some of it. */

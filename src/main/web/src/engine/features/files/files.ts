@@ -2,27 +2,29 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId, NewFile } from '../../../model';
 import { Cache } from '../../base/cache';
-import { isDeleted } from '../../store/chat-state';
-import { filesOf } from '../../protocol/content';
-import type { Sealer } from '../../sync/e2ee/sealer';
 import type { Cancel } from '../../base/environment';
+import { filesOf } from '../../protocol/content';
+import { type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
+import { timeOf } from '../../protocol/records';
+import { isDeleted } from '../../store/chat-state';
+import type { Message, Outgoing } from '../../store/documents';
 import { bytesToSend, filesToSend } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
-import type { Status } from '../../sync/status';
-import { timeOf } from '../../protocol/records';
-import type { Session } from '../../sync/session';
-import type { Message, Outgoing } from '../../store/documents';
+import type { Status } from '../../store/status';
 import type { Written } from '../../store/store';
+import type { Sealer } from '../../sync/e2ee/sealer';
+import type { UploadAgain } from '../../sync/hand-back';
+import type { Session } from '../../sync/session';
 import { Budget } from './budget';
 import { Connections } from './connections';
 import { Downloads, Unavailable } from './downloads';
 import { Encryptor } from './encryptor';
 import { FileApi } from './file-api';
 import { HeldFiles, nameOf, type Source } from './held-files';
-import { type FileItem, MAX_FILE_BYTES } from '../../protocol/files/item';
 import { isInterrupted, MessageFile, type Parts } from './message-file';
 import { oldFile } from './old-files';
 import { Prefetcher } from './prefetcher';
+import { reuploader } from './upload-files';
 import { Uploads } from './uploads';
 import { sendWithdrawals } from './withdrawals';
 
@@ -47,6 +49,7 @@ export class Files {
   );
   readonly budget: Budget;
   readonly api: FileApi;
+  readonly uploadAgain: UploadAgain;
 
   private readonly isLive = computed(() => this.status.value.state === 'live');
   private readonly held: HeldFiles;
@@ -73,6 +76,7 @@ export class Files {
     const held = (this.held = new HeldFiles(store));
     const budget = (this.budget = new Budget(store, held, () => this.afterDeletion()));
     const downloads = (this.downloads = new Downloads(session, this.api, held, budget, status, end));
+    this.uploadAgain = reuploader({ session, api: this.api, held }, end);
     this.encryptor = new Encryptor(session, held, budget);
     this.parts = {
       env: session.env,

@@ -8,7 +8,7 @@ import { reportIfUnexpected, tolerate } from '../../base/errors';
 import { severalAtOnce } from '../../base/lists';
 import { backOff } from '../../base/while-due';
 import { indexesOf, sliceLength } from '../../protocol/files/pieces';
-import type { Status } from '../../sync/status';
+import type { Status } from '../../store/status';
 import type { Budget } from './budget';
 import { MAX_BULK_REQUESTS, SMALL_FILE_BYTES } from './connections';
 import { type Downloads, type Need, Unavailable } from './downloads';

@@ -1,24 +1,20 @@
 /** Uploads the files of the outbox, beside the messages that go on. Only the leader tab does it. */
 import { effect, type ReadonlySignal, untracked } from '@preact/signals';
 import { type Problem, Refusal } from '../../../model';
-import { unhex } from '../../base/bytes';
 import { reportIfUnexpected } from '../../base/errors';
-import { severalAtOnce } from '../../base/lists';
 import { backOff } from '../../base/while-due';
-import type { FileItem } from '../../protocol/files/item';
-import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
 import { isHeld } from '../../store/chat-state';
 import type { Chat, Outgoing } from '../../store/documents';
-import { LIST } from '../../store/held';
 import { bytesToSend, isEncrypted, needsUpload } from '../../store/messages/outgoing';
 import type { Sealer } from '../../sync/e2ee/sealer';
-import { ApiError, Unreachable } from '../../sync/node/api';
+import { ApiError } from '../../sync/node/api';
 import { hasCode, isTemporary, problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
-import { MAX_BULK_REQUESTS, SMALL_FILE_BYTES } from './connections';
+import { SMALL_FILE_BYTES } from './connections';
 import type { Encryptor } from './encryptor';
-import { EVERYTHING, type FileApi, filePath, type Lacking, type Transfer } from './file-api';
+import type { FileApi, Transfer } from './file-api';
 import type { HeldFiles } from './held-files';
+import { uploadFiles } from './upload-files';
 
 /** How often an upload begins again because the node has lost its record or its list. */
 const RESTARTS = 3;
@@ -109,44 +105,18 @@ export class Uploads {
     return problemOf(this.parts.session.env, e, this.tables.network.at('current').peek()?.roster?.settings.quota);
   }
 
-  /** All records go first, so that an album above the quota is refused before any of its bytes travel. */
   private async upload(outgoing: Outgoing, transfer: Transfer, advanced: () => void): Promise<void> {
     const { id, files = [] } = outgoing;
     const chat = await this.check(outgoing);
     // From now on the node may have records, which a cancel must withdraw.
     if (!(await this.tables.outgoing.change(id, old => (old && !old.announced ? { ...old, announced: true } : old))))
       return;
-    const lacking: Lacking[] = [];
-    for (const file of files) {
-      transfer.signal.throwIfAborted();
-      const known = outgoing.announced ? await this.parts.api.lacking(this.pathOf(file)) : undefined;
-      if (!known) await this.parts.api.record(chat, file.id, recordSize(file.size));
-      lacking.push(known ?? EVERYTHING);
-    }
-    const pieces = files.flatMap((file, at) =>
-      indexesOf(file.size).flatMap(index => (lacking[at]!.piece(index) ? { file, index } : [])),
-    );
-    let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), bytesToSend(outgoing));
-    this.parts.progress(id, done);
-    const lists = new Map<FileItem, Uint8Array>();
-    await severalAtOnce([...files.entries()], MAX_BULK_REQUESTS, async ([at, file]) => {
-      const list = await this.read(chat, file, LIST);
-      lists.set(file, list);
-      if (lacking[at]!.list) await this.parts.api.put(`${this.pathOf(file)}/list`, list, unhex(file.id), transfer);
+    const progress = (done: number): void => this.parts.progress(id, done);
+    await uploadFiles(this.parts, chat, files, transfer, {
+      isAnnounced: outgoing.announced === true,
+      progress,
+      advanced,
     });
-    await severalAtOnce(pieces, MAX_BULK_REQUESTS, async ({ file, index }) => {
-      const [path, piece] = [`${this.pathOf(file)}/pieces/${index}`, await this.read(chat, file, index)];
-      await this.parts.api.put(path, piece, idInList(lists.get(file)!, index), transfer);
-      advanced();
-      this.parts.progress(id, (done += sliceLength(file.size, index)));
-    });
-    for (const file of files) await this.requireComplete(file);
-  }
-
-  /** Behind a load balancer, a node may have died with pieces that no other node has fetched. */
-  private async requireComplete(file: FileItem): Promise<void> {
-    const lacking = (await this.parts.api.lacking(this.pathOf(file))) ?? EVERYTHING;
-    if (lacking.list || indexesOf(file.size).some(lacking.piece)) throw new Unreachable('pieces were lost');
   }
 
   /** Fails before the upload if the message could not be signed or encrypted after it. */
@@ -159,15 +129,5 @@ export class Uploads {
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
     await this.parts.sealer.audienceOf(chat);
     return chat;
-  }
-
-  private pathOf({ id }: FileItem): string {
-    return filePath(this.parts.session.self, id);
-  }
-
-  private async read(chat: Chat, item: FileItem, index: number): Promise<Uint8Array> {
-    const bytes = await this.parts.held.get({ chat: chat.id, author: this.parts.session.self, item, time: 0 }, index);
-    if (!bytes) throw new Refusal({ code: 'file_lost' });
-    return bytes;
   }
 }

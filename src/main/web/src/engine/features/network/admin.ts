@@ -122,7 +122,7 @@ export class AdminActions implements Admin {
 
   /** Undefined if the ops cannot be read. Whoever has flooded the roster must still be removable. */
   private verifiedRoster(): Promise<KeyChanges | undefined> {
-    return this.user.rosterWatch.verify().catch(tolerate(this.session.env));
+    return this.user.roster.verify().catch(tolerate(this.session.env));
   }
 
   overview(): Promise<Overview> {
@@ -188,7 +188,7 @@ export class AdminActions implements Admin {
 
   /** Makes admins of the newcomers to whom the user's links have promised that. */
   async promoteNewcomers(): Promise<void> {
-    const promised = (await this.user.rosterWatch.verify()).promisedBy(this.session.self);
+    const promised = (await this.user.roster.verify()).promisedBy(this.session.self);
     if (promised.length > 0) await this.change(promised.map(target => ({ op: 'add', target, role: 'admin' })));
   }
 

@@ -2,18 +2,16 @@
  * The people of a private network with their names, in memory. Verifying a name takes a millisecond or more, so these
  * names are only searched and sorted. Whoever shows one verifies it first.
  */
-import type { Address } from '../../../model';
 import { fold } from '../../../fold';
+import type { Address } from '../../../model';
 import { unbase64 } from '../../base/bytes';
+import { pacer } from '../../base/pace';
 import { nameOf, parseIdentity } from '../../protocol/identity';
 import { skeleton } from '../../protocol/names';
-import { pacer } from '../../base/pace';
+import type { WireIdentity } from '../../protocol/wire';
+import { listedPeople, type WireColleague } from '../../sync/network';
 import type { User } from '../../user';
-import { isAddress, type WireIdentity } from '../../protocol/wire';
-import type { WireColleague } from '../../sync/network';
 
-const PAGE = 500;
-const MAX_PAGES = 100;
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
 const NAMES_FRESH_MS = 600_000;
@@ -70,14 +68,11 @@ export class Directory {
   async members(): Promise<WireColleague[]> {
     const { roster } = this.user.network;
     const all: WireColleague[] = [];
-    let after = '';
-    for (this.pages = 1; roster && this.pages <= MAX_PAGES; this.pages++) {
-      const { members, next } = await this.user.session.api.get<{ members: WireColleague[]; next: unknown }>(
-        `/groups/${roster.id}/members?limit=${PAGE}${after}`,
-      );
-      all.push(...members.slice(0, PAGE).filter(({ address }) => isAddress(address) && address !== roster.root));
-      if (!isAddress(next)) break;
-      after = `&after=${next}`;
+    if (!roster) return all;
+    this.pages = 0;
+    for await (const page of listedPeople(this.user.session, roster.id)) {
+      all.push(...page.filter(({ address }) => address !== roster.root));
+      this.pages++;
     }
     return all;
   }

@@ -36,9 +36,9 @@ export async function checkLinks(user: User, roster: ChatId): Promise<Invitation
   return links;
 }
 
-async function openDialog({ session, chats, newcomers }: User, friend: Address): Promise<void> {
+async function openDialog({ session, chats, people }: User, friend: Address): Promise<void> {
   // The friend may have written already, and the user may even have deleted that chat.
   if (friend === session.self || session.store.tables.chat.at(dialogId(session.self, friend)).peek()) return;
   await chats.accept((await chats.dialog(friend)).id);
-  newcomers.expect(friend);
+  session.background(people.askAll([friend]));
 }

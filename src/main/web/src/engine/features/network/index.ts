@@ -55,7 +55,6 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
     colleagues: {
       find: async (...args) => (await colleagues()).find(...args),
       report: async (...args) => (await colleagues()).report(...args),
-      checkDepartures: people => user().session.background(user().network.departures.check(people)),
       dismissNotice: () => user().session.background(user().network.dismissNotice()),
     },
     lostDevice: {

@@ -10,13 +10,12 @@ import { dialogId } from '../../protocol/records';
 import { keySigner } from '../../protocol/signing';
 import { Api, ApiError } from '../../sync/node/api';
 import { problemOf } from '../../sync/node/problems';
-import { postOps, signOp } from '../../sync/op-sender';
 import { identityOf } from '../../sync/people';
 import type { AccountActions } from '../actions/account';
 import { PeopleActions } from '../actions/people';
 import { newEntropy, signingKey } from '../keys/words';
 import { JoinLink } from './link';
-import { askOffer, checkedInviter, type Inviter, type Offer } from './offer';
+import { askOffer, checkedInviter, type Inviter, type Offer, postJoin } from './offer';
 
 const ENDS: readonly LinkEnd[] = [
   'expired',
@@ -94,6 +93,10 @@ export class Joiner {
         }
         await this.enter(asLink, offer, name);
         chat = await this.openWay(link, offer.group?.chat_id);
+        const joinedBy = Object.fromEntries(
+          [offer.network ?? [], offer.group ?? []].flat().map(to => [to.chat_id, code]),
+        );
+        await this.tables.network.change('current', old => ({ ...old, joinedBy: { ...old?.joinedBy, ...joinedBy } }));
         await this.tables.joining.change('current', () => undefined);
       } catch (e) {
         if (networkName && hasEnded(e))
@@ -132,14 +135,8 @@ export class Joiner {
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
     await api.node(true);
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-    const ops = [];
-    for (const { chat_id, kind, op_id } of [offer.network ?? [], offer.group ?? []].flat()) {
-      const add = { op: 'add', target: api.signer.address, role: 'member', kind, prev: [op_id] } as const;
-      const { role, prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
-      ops.push({ chat_id, kind, role, prev, ts, sig });
-    }
     try {
-      await postOps(api, '/join', { invitation: asLink.signer.address, ops });
+      await postJoin(api, asLink, offer);
     } catch (e) {
       // The key stays for the next link: the roster may have taken it before the group refused it.
       if (hasEnded(e) || isUnknown(e)) await tables.joining.change('current', old => ({ entropy: old?.entropy }));
@@ -153,11 +150,11 @@ export class Joiner {
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
     const people = new PeopleActions(this.device.env, () => user, this.device.base);
-    await user.network.update(await user.session.api.node(), true);
+    await user.network.update();
     user.reconnect();
     if (group) {
       await user.groups.refresh(group);
-      if (!(await user.chats.group(group))?.role) throw new Refusal({ code: 'node_withholds', chat: group });
+      if (!this.tables.chat.at(group).peek()?.role) throw new Refusal({ code: 'node_withholds', chat: group });
       await people.accept(group);
       return group;
     }

@@ -6,10 +6,19 @@ import { tolerate } from '../../base/errors';
 import { DAY } from '../../base/time';
 import { writeTerms } from '../../protocol/terms';
 import { isAddress } from '../../protocol/wire';
-import type { Roster } from '../../store/documents';
+import type { ListedRoster } from '../../store/documents';
 import type { User } from '../../user';
 import { awaitFriend, checkLinks } from './friends';
-import { changeAsAdmin, endLink, explained, type Invitation, invitationsOf, MAX_NAMED_UNASKED, type Place, voidLink } from './invitations';
+import {
+  changeAsAdmin,
+  endLink,
+  explained,
+  type Invitation,
+  invitationsOf,
+  MAX_NAMED_UNASKED,
+  type Place,
+  voidLink,
+} from './invitations';
 import { type Form, JoinLink } from './link';
 
 /** The defaults. */
@@ -46,8 +55,8 @@ export class LinkActions implements Links {
   }
 
   /** The roster with the user's present role; undefined if the node is not private. */
-  private async freshRoster(): Promise<Roster | undefined> {
-    await this.user.network.update(await this.session.api.node(), true);
+  private async freshRoster(): Promise<ListedRoster | undefined> {
+    await this.user.network.update();
     return this.user.network.roster;
   }
 
@@ -209,7 +218,7 @@ export class LinkActions implements Links {
         if (throwOut && removesEach)
           await new (await import('./admin')).AdminActions(this.user).remove(link.id, { withLetIn: true });
       }
-      if (group) await this.user.groups.refresh(group.id).then(() => this.user.chats.group(group.id));
+      if (group) await this.user.groups.refresh(group.id);
     });
   }
 }

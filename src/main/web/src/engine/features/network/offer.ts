@@ -1,10 +1,11 @@
 /** What a node says about a link. It is checked against the link, so that no node can lead its holder elsewhere. */
-import { isExpected } from '../../base/errors';
 import { type Address, type ChatId, Refusal, type Time } from '../../../model';
+import { isExpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
-import type { Api } from '../../sync/node/api';
 import type { GroupKind } from '../../protocol/records';
 import { checkIdentity, isAddress, isHash, type WireIdentity } from '../../protocol/wire';
+import type { Api } from '../../sync/node/api';
+import { postOps, signOp } from '../../sync/op-sender';
 import type { JoinLink } from './link';
 
 /** A chat in which the link is live. */
@@ -69,4 +70,15 @@ export function checkedInviter(claimed: unknown, link: JoinLink, now: Time): Inv
     if (!isExpected(e)) throw e;
     return { address };
   }
+}
+
+/** Adds the user of `api` to what a link offers. */
+export async function postJoin(api: Api, asLink: Api, offer: Offer): Promise<void> {
+  const ops = [];
+  for (const { chat_id, kind, op_id } of [offer.network ?? [], offer.group ?? []].flat()) {
+    const add = { op: 'add', target: api.signer.address, role: 'member', kind, prev: [op_id] } as const;
+    const { role, prev, ts, sig } = (await signOp(asLink, chat_id, add)).signed;
+    ops.push({ chat_id, kind, role, prev, ts, sig });
+  }
+  await postOps(api, '/join', { invitation: asLink.signer.address, ops });
 }

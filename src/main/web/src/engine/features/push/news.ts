@@ -1,32 +1,33 @@
 /** Finds out what a push is about, without a page. The node only says where to look; the message is verified as ever. */
 import type { Address, ChatId, Conversation, Message, MessageId } from '../../../model';
 import { Activity } from '../../base/activity';
-import { Tabs } from '../../store/tabs';
 import { unhex } from '../../base/bytes';
-import { isUnread, mutedUntil } from '../../store/chat-state';
-import { newChat, withMembership } from '../../sync/chats';
+import type { Environment } from '../../base/environment';
+import { tolerate } from '../../base/errors';
 import { targetsOf } from '../../protocol/content';
+import { mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
+import { clean } from '../../protocol/names';
+import { dialogId, pathOf, timeOf } from '../../protocol/records';
+import { keySigner } from '../../protocol/signing';
+import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
+import { isUnread, mutedUntil } from '../../store/chat-state';
+import type { Chat } from '../../store/documents';
+import { postedOf, viewOf } from '../../store/messages/stored';
+import { Store } from '../../store/store';
+import { Tabs } from '../../store/tabs';
+import { newChat, withMembership } from '../../sync/chats';
 import { GrantReader } from '../../sync/e2ee/grant-reader';
 import { KeyStore } from '../../sync/e2ee/key-store';
 import { Opener } from '../../sync/e2ee/opener';
-import type { Environment } from '../../base/environment';
-import { tolerate } from '../../base/errors';
 import { Groups } from '../../sync/groups';
-import { postedOf, viewOf } from '../../store/messages/stored';
-import { clean } from '../../protocol/names';
-import { NetworkState } from '../../sync/network';
+import { listedPerson } from '../../sync/network';
 import { Api } from '../../sync/node/api';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
-import { dialogId, pathOf, timeOf } from '../../protocol/records';
 import { isOwn, type Session } from '../../sync/session';
-import { keySigner } from '../../protocol/signing';
-import type { Chat } from '../../store/documents';
-import { Store } from '../../store/store';
 import { Contacts } from '../../views/contacts';
 import { contentOf } from '../../views/contents';
-import { isAddress, isHash, isHlc, require, type WireMessage } from '../../protocol/wire';
 import { OverlayDatabase } from './overlay-database';
 
 const MAX_CHATS = 16;
@@ -152,8 +153,9 @@ export class NewsReader {
 
   private async isKnown(user: Address): Promise<boolean> {
     if (new Contacts(this.session, this.people).has(user)) return true;
-    await new NetworkState(this.session, this.people).findColleagues([user]);
-    return this.tables.person.get(user)?.colleague === true;
+    const roster = this.tables.network.get('current')?.roster;
+    // Somebody may have joined since the page was last open.
+    return this.people.isColleague(user) || (!!roster && !!(await listedPerson(this.session, roster.id, user)));
   }
 
   private async invitationTo({ id, accepted, addedBy, byLink }: Chat): Promise<News['message'] | undefined> {
@@ -170,12 +172,10 @@ export class NewsReader {
     const page = await api.get<{ messages: WireMessage[] }>(path);
     const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
     const keys = new KeyStore(session);
-    const reader = new Reader(session, groups, new Opener(session, keys));
-    let all = await reader.read(chat, wanted);
-    if (all.some(({ closed }) => closed === 'waiting')) {
-      await new GrantReader(session, keys).readPage(chat).catch(tolerate(session.env));
-      all = await reader.reopen(chat, all);
-    }
+    const reader = new Reader(session, new Opener(session, keys), new GrantReader(session, keys));
+    const group = chat.peer ? undefined : await groups.state(chat.id);
+    const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
+    const all = await reader.open(chat, await reader.verify(chat, wanted));
     const fetched = all.findLast(one => one.id === id && one.hlc === hlc);
     if (!fetched) return this.erasedAmong(all.map(postedOf), id!);
     // The page may know of a delete that the node leaves out.
@@ -183,8 +183,7 @@ export class NewsReader {
     const message = stored && !stored.closed ? stored : fetched;
     if (!isUnread(chat, message, self) || people.isBlocked(message.author)) return undefined;
 
-    const group = chat.peer ? undefined : await groups.state(chat.id);
-    const facts = { self, peer: chat.peer, group, blocked: (user: Address) => people.isBlocked(user) };
+    require(mayWrite(facts, message.author, message.hlc), 'a member');
     const view = viewOf(message, facts, session.env.now(), all.map(postedOf));
     if (view.state === 'disappeared') return undefined;
     await people.askAll([message.author]);

@@ -1,17 +1,17 @@
 /** What the user does about a lost device, or about the new key of somebody else. */
-import { activeUser } from '../../base/errors';
 import { type ChatId, Refusal } from '../../../model';
 import type { LockedOut, LostDevice, Replacement } from '../../../succession';
+import { activeUser } from '../../base/errors';
 import type { Device } from '../../device';
 import { type GroupState, roleOf } from '../../protocol/group';
+import { resolved } from '../../protocol/rules/resolve';
 import { GroupWriter } from '../../sync/group-writer';
-import { explained } from '../network/invitations';
 import type { Change } from '../../sync/op-sender';
+import { explained } from '../network/invitations';
 import { addedByFormerKeys } from './added';
 import { acceptSuccessor } from './dialogs';
 import { lastLeave, vacanciesIn } from './groups';
 import { lockOut } from './lock-out';
-import { verifyRoster } from '../../sync/roster';
 
 export class LostDeviceActions implements LostDevice {
   constructor(private readonly device: Device) {}
@@ -26,11 +26,11 @@ export class LostDeviceActions implements LostDevice {
   }
 
   async leftToDo(): Promise<LockedOut> {
-    const { conversations, session, groups, successors } = this.user;
+    const { conversations, session, successors } = this.user;
     const all = conversations.accepted.peek();
     const created = [];
     for (const chat of all.filter(({ role }) => role === 'admin')) {
-      const state = groups.resolve((await session.store.tables.group.read(chat.id))?.ops ?? []);
+      const state = resolved((await session.store.tables.group.read(chat.id))?.ops ?? []);
       const isReplaced = chat.last?.content.type === 'moved';
       if (state && !isReplaced && successors.former.peek().includes(state.create.author)) created.push(chat);
     }
@@ -50,7 +50,7 @@ export class LostDeviceActions implements LostDevice {
   }
 
   replaceIn(chat: ChatId, { before, now }: Replacement): Promise<void> {
-    const { session, groups, successors, chats } = this.user;
+    const { session, groups, successors } = this.user;
     const opsOf = () => session.store.tables.group.at(chat).peek()!.ops;
     const changesOf = (state: GroupState): Change[] => {
       const vacancy = vacanciesIn(state, opsOf(), successors).find(({ old }) => old === before.address);
@@ -70,9 +70,8 @@ export class LostDeviceActions implements LostDevice {
     ];
     return explained(session.env, async () => {
       // An admin of the network may have outranked this key meanwhile.
-      await verifyRoster(this.user);
+      await this.user.roster.verify();
       await new GroupWriter(session, groups).change(chat, changesOf, namesOf);
-      await chats.group(chat);
     });
   }
 }

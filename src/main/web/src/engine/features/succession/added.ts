@@ -4,6 +4,7 @@ import type { Added } from '../../../succession';
 import { tolerate } from '../../base/errors';
 import type { Grant, GroupState } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
+import { resolved } from '../../protocol/rules/resolve';
 import type { User } from '../../user';
 
 const RECENT_MS = 30 * 86_400_000;
@@ -23,7 +24,7 @@ export async function addedByFormerKeys(user: User, chats: readonly Conversation
   await groups.fetchRoster(roster).catch(tolerate(session.env));
   const found = [];
   for (const chat of [undefined, ...chats]) {
-    const state = groups.resolve((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
+    const state = resolved((await session.store.tables.group.read(chat?.id ?? roster))?.ops ?? []);
     const grants = state ? grantsBy(state, successors.former.peek(), session.self, session.env.now()) : [];
     for (const { user: address, role, from, until } of grants)
       if (until === undefined && role !== 'invitation')

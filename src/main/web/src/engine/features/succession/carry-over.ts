@@ -2,15 +2,16 @@
 import type { Address, ChatId } from '../../../model';
 import { base64, hex, unhex } from '../../base/bytes';
 import { TEXT } from '../../protocol/content';
-import { Kind } from '../../protocol/shared-entries';
-import { secretOf, signingKey } from '../keys/words';
 import { nameOf, pictureOf } from '../../protocol/identity';
-import { identityOf, newPerson } from '../../sync/people';
 import { dialogId } from '../../protocol/records';
+import { Kind } from '../../protocol/shared-entries';
 import { addressOf } from '../../protocol/signing';
 import type { Edit } from '../../store/database';
-import type { Account, Chat, DocumentType, Documents, LockOutPlan } from '../../store/documents';
+import type { Account, Chat, Documents, DocumentType, LockOutPlan } from '../../store/documents';
+import { expireSigned } from '../../store/signed';
 import type { Store } from '../../store/store';
+import { identityOf, newPerson } from '../../sync/people';
+import { secretOf, signingKey } from '../keys/words';
 
 /** Stores the new key, once the node has let it in. The device then starts its user again. */
 export async function useNewKey({ tables }: Store, { entropy }: Pick<LockOutPlan, 'entropy'>): Promise<void> {
@@ -64,7 +65,16 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
   };
   // Only the author of a message can change it, and files are encrypted for their author and chat.
   await editAll('outgoing', one =>
-    one.type === TEXT ? { ...one, chat: continued(one.chat), signed: undefined, uploaded: undefined } : undefined,
+    one.type === TEXT
+      ? {
+          ...one,
+          chat: continued(one.chat),
+          signed: undefined,
+          first: undefined,
+          attempts: undefined,
+          uploaded: undefined,
+        }
+      : undefined,
   );
   await editAll('keyRequests', () => undefined);
   await editAll('withdrawal', () => undefined);
@@ -72,11 +82,13 @@ async function follow(store: Store, self: Address, { from, groups }: NonNullable
   await editAll('entry', entry => (entry.kind === Kind.device ? undefined : { ...entry, sent: 0 }));
   await editAll('device', device => ({ ...device, read: undefined }));
   await editAll('node', () => undefined);
-  await editAll('network', old => ({ ...old, friendLinks: undefined }));
+  // Only their author can hand messages back.
+  await expireSigned(db, Infinity);
+  await editAll('network', old => ({ ...old, friendLinks: undefined, joinedBy: undefined }));
 }
 
 function handedOver(chat: Chat, standing: LockOutPlan['groups'][ChatId] | undefined): Chat {
-  const own = { ...chat, lastText: undefined, untold: false };
+  const own = { ...chat, lastText: undefined, undelivered: undefined, joinLost: undefined, untold: false };
   if (standing === 'admin') return { ...own, role: 'admin', handover: 'done' };
   return standing || chat.role ? { ...own, role: undefined, handover: 'waiting' } : own;
 }

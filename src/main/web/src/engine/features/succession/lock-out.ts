@@ -10,16 +10,18 @@ import { DAY } from '../../base/time';
 import { MAX_HEADS, roleOf } from '../../protocol/group';
 import { compareHlc } from '../../protocol/records';
 import { consentText } from '../../protocol/rules/key-changes';
+import { resolved } from '../../protocol/rules/resolve';
 import { keySigner, type Signer } from '../../protocol/signing';
 import { writeTerms } from '../../protocol/terms';
 import { isHash, type WireConversation } from '../../protocol/wire';
 import type { LockOutPlan } from '../../store/documents';
 import { GroupWriter } from '../../sync/group-writer';
-import type { WireColleague } from '../../sync/network';
+import { isComplete } from '../../sync/history-state';
+import { listedPerson } from '../../sync/network';
 import { ApiError } from '../../sync/node/api';
 import { isTemporary } from '../../sync/node/problems';
 import { sendOps } from '../../sync/op-sender';
-import { addressBefore, namedBy } from '../../sync/roster';
+import { namedBy } from '../../sync/roster';
 import type { User } from '../../user';
 import { newEntropy, signingKey } from '../keys/words';
 import { changeAsAdmin, explained } from '../network/invitations';
@@ -68,14 +70,14 @@ export function lockOut(user: User): Promise<void> {
 /** Nothing is changed if the node would refuse the last step. */
 async function requireAllowed(user: User): Promise<void> {
   const { api, self } = user.session;
-  await user.network.update(await api.node(true), true);
+  await user.network.update();
   const { roster } = user.network;
   if (!roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
   if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-  const path = `/groups/${roster.id}/members?limit=1&after=${addressBefore(self)}`;
-  const [own] = (await api.get<{ members: WireColleague[] }>(path)).members;
+  const own = await listedPerson(user.session, roster.id, self);
   const isRecent = own?.role === 'member' && own.inviter && user.session.env.now() - own.since_ts < DAY;
-  if (isRecent && (await namedBy(user, own.inviter!)).includes(self)) throw new Refusal({ code: 'replaced_today' });
+  if (isRecent && (await namedBy(user.session, own.inviter!)).includes(self))
+    throw new Refusal({ code: 'replaced_today' });
 }
 
 const running = new WeakMap<User, Promise<void>>();
@@ -132,7 +134,7 @@ async function persistently(env: Environment, work: () => Promise<unknown>): Pro
 async function fetchDialogs({ session, history }: User): Promise<void> {
   const { chat } = session.store.tables;
   const until = session.env.now() + FETCH_MS;
-  const isIncomplete = (id: ChatId): boolean => history.completeFrom(chat.at(id).peek()!) !== null;
+  const isIncomplete = (id: ChatId): boolean => !isComplete(session, chat.at(id).peek()!);
   let left = chat.ids
     .peek()
     .map(id => chat.at(id).peek()!)
@@ -179,12 +181,11 @@ async function handOverAll(user: User, next: Address): Promise<void> {
   }
 }
 
-async function handOver({ session, groups, chats }: User, id: ChatId, next: Address): Promise<void> {
+async function handOver({ session, groups }: User, id: ChatId, next: Address): Promise<void> {
   const writer = new GroupWriter(session, groups);
   try {
     const state = groups.require(id, (await groups.refresh(id)).ops);
     const isAdmin = state.admins.includes(session.self);
-    await chats.group(id);
     if (isAdmin && roleOf(state, next) !== 'admin')
       await writer.change(id, ({ create: { kind } }) => [{ op: 'add', target: next, role: 'admin', kind }]);
     await note(session, { [id]: isAdmin ? 'admin' : 'waiting' });
@@ -224,13 +225,13 @@ async function leaveRoster(user: User, next: Signer): Promise<void> {
 
 /** Stores the new key that an admin's link brings in, and the groups that a thief has left in the user's name. */
 export async function planByLink(user: User): Promise<LockOutPlan> {
-  const { session, groups } = user;
+  const { session } = user;
   const stored = await plan(user, true);
   const { chat, group } = session.store.tables;
   const left: Record<ChatId, 'waiting'> = {};
   for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer)) {
     const ops = (await group.read(id))?.ops ?? [];
-    const state = groups.resolve(ops);
+    const state = resolved(ops);
     const leave = state && lastLeave(state, ops, session.self);
     if (leave && session.env.now() - leave.ts < HANDOVER_MS && !stored.groups[id]) left[id] = 'waiting';
   }

@@ -2,17 +2,16 @@
 import type { Address, Time } from '../../../model';
 import type { LostAccount } from '../../../succession';
 import { tolerate } from '../../base/errors';
-import { Directory } from '../network/directory';
 import { sendOps } from '../../sync/op-sender';
-import { planUndo } from '../undo';
 import type { User } from '../../user';
-import { verifyRoster } from '../../sync/roster';
+import { Directory } from '../network/directory';
+import { planUndo } from '../undo';
 
 /** The most people whose names are verified. */
 const MAX_NAMES = 256;
 
 export async function describeLost(user: User, key: Address): Promise<LostAccount> {
-  const changes = await verifyRoster(user);
+  const changes = await user.roster.verify();
   const earlier = new Set<Address>();
   for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))
     earlier.add(old);
@@ -35,7 +34,7 @@ export async function describeLost(user: User, key: Address): Promise<LostAccoun
 export async function undoLost(user: User, key: Address, since: Time): Promise<void> {
   const { session, groups } = user;
   const { id } = user.network.roster!;
-  const changes = await verifyRoster(user);
+  const changes = await user.roster.verify();
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
     const { ops } = await groups.fetchRoster(id);
     const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());

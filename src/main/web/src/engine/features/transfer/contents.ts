@@ -1,9 +1,9 @@
 /** The records that a new device gets: those of an archive, and what only a device may keep. */
-import { accountOf, chatOf, historyOf, messagesOf, piecesOf, settingsOf } from '../archive/contents';
-import type { ArchiveRecord } from '../archive/records';
-import { orderOf } from '../../store/database';
+import { orderOf } from '../../protocol/cursors';
 import type { Transfer, TransferCursor } from '../../store/documents';
 import type { User } from '../../user';
+import { accountOf, chatOf, historyOf, messagesOf, piecesOf, settingsOf } from '../archive/contents';
+import type { ArchiveRecord } from '../archive/records';
 
 /** About what a short message takes in a record. */
 const MESSAGE_BYTES = 320;

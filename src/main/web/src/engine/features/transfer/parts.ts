@@ -3,7 +3,15 @@ import { SLICE_BYTES } from '../../../file-format';
 import type { Address } from '../../../model';
 import { concat, hex, unhex } from '../../base/bytes';
 import { severalAtOnce } from '../../base/lists';
-import { idInList, idOfBytes, indexesOf, openPiece, pieceLength, recordSize, sealPiece } from '../../protocol/files/pieces';
+import {
+  idInList,
+  idOfBytes,
+  indexesOf,
+  openPiece,
+  pieceLength,
+  recordSize,
+  sealPiece,
+} from '../../protocol/files/pieces';
 import { dialogId } from '../../protocol/records';
 import { isHash, require } from '../../protocol/wire';
 import type { ChatAddress, Part, PartFile } from '../../store/documents';

@@ -133,3 +133,11 @@ export function withoutFlood(ops: readonly Op[]): Op[] {
   const added = new Set([...kept].map(({ target }) => target));
   return ops.filter(op => kept.has(op) || (op.author === op.target && added.has(op.author)));
 }
+
+const states = new WeakMap<readonly Op[], GroupState | undefined>();
+
+/** Like {@link resolve}, once for each list. */
+export function resolved(ops: readonly Op[]): GroupState | undefined {
+  if (!states.has(ops)) states.set(ops, resolve(ops));
+  return states.get(ops);
+}

@@ -5,29 +5,35 @@ import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
-import { KEY_REQUEST } from '../../protocol/e2ee/key-request';
-import { takeKeyRequests } from '../../sync/e2ee/standing-requests';
-import type { Groups } from '../../sync/groups';
+import { resolved } from '../../protocol/rules/resolve';
 import { keptDays } from '../../sync/network';
 import type { Session } from '../../sync/session';
-import type { Chat, Message, Preview } from '../documents';
+import { isDeleted, isLate } from '../chat-state';
+import { changeDocument, type Found } from '../database';
+import type { Chat, Message } from '../documents';
+import { type Listing, updateInventory } from '../inventory';
+import { putSigned, type SignedCopy } from '../signed';
 import type { Written } from '../store';
-import { previewOf, viewOf } from './stored';
 import { Update } from './update';
 
+/** What is written in the same transaction as some messages. */
+export interface Along {
+  readonly listing?: Listing;
+  /** The signed forms of the user's own messages among them. */
+  readonly signed?: readonly SignedCopy[];
+  readonly edit?: ((old: Chat) => Chat) | undefined;
+  /** The event cursor that holds once they are stored. */
+  readonly cursor?: (() => string | undefined) | undefined;
+}
 
 export class Messages {
   private readonly peerOf = computedFor(id => this.session.store.tables.chat.get(id)?.peer);
   private readonly stateOf = computedFor(id => {
     const ops = this.session.store.tables.group.get(id)?.ops;
-    return ops && this.groups.resolve(ops);
+    return ops && resolved(ops);
   });
 
-  constructor(
-    private readonly session: Session,
-    private readonly groups: Groups,
-    private readonly takeShared: (messages: readonly Message[]) => Promise<void>,
-  ) {}
+  constructor(private readonly session: Session) {}
 
   /** What the rules need to know about a chat. It is reactive, and has a group's state once its ops are loaded. */
   facts(id: ChatId): ChatFacts {
@@ -43,26 +49,30 @@ export class Messages {
     return this.facts(id);
   }
 
-  previewOf(chat: ChatId, message: Message): Preview {
-    return previewOf(message, viewOf(message, this.facts(chat), this.session.env.now()));
-  }
-
   /**
    * Stores verified messages of a chat that has a document, unless the user has deleted them. Returns those that are
    * new, without reactions, edits and deletes.
-   * @param edit a change of the chat's document that is written in the same transaction
    */
-  async add(chat: ChatId, messages: readonly Message[], edit?: (old: Chat) => Chat): Promise<Message[]> {
-    if (messages.length === 0 && !edit) return [];
-    const { self } = this.session;
-    const shared = messages.filter(({ fromOwnDevice, author }) => fromOwnDevice && author === self);
-    if (shared.length > 0 && this.peerOf(chat).peek() === self) await this.takeShared(shared);
-    const requests = messages.filter(({ type, encrypted }) => type === KEY_REQUEST && !encrypted);
-    await takeKeyRequests(this.session, chat, requests);
+  async add(
+    chat: ChatId,
+    messages: readonly Message[],
+    { listing, signed = [], edit, cursor }: Along = {},
+  ): Promise<Message[]> {
+    const { self, env, store } = this.session;
+    let node: Found<'node'> | undefined;
     const written = await this.update(chat, async update => {
-      await update.add(messages);
+      const { chat: old, rows } = update;
+      // After an undo, the messages of the deletion must be fetched again.
+      const valid = listing?.valid.filter(one => !(old.deleting && isDeleted(old, one)));
+      if (listing) await updateInventory(rows.write, rows.number, { ...listing, valid: valid! });
+      for (const copy of signed) if (!isDeleted(old, copy.wire)) await putSigned(rows.write, copy);
+      await update.add(messages.map(one => (listing && isLate(old, one, self) ? { ...one, late: env.now() } : one)));
       if (edit) update.chat = edit(update.chat);
+      const reached = cursor?.();
+      if (reached)
+        node = await changeDocument(rows.write, 'node', 'current', old => old && { ...old, cursor: reached });
     });
+    if (node) store.tables.node.publish(new Map([['current', node]]));
     return [...(written?.added ?? [])];
   }
 
@@ -73,11 +83,11 @@ export class Messages {
     return unconfirmed;
   }
 
-  /** Changes a chat's document in a way that may set its preview. A text that was erased meanwhile does not return. */
-  async changeChat(chat: ChatId, edit: (old: Chat) => Chat = old => old): Promise<void> {
-    await this.update(chat, update => {
+  /** Changes a chat's document, and derives its preview and its counts from the stored messages again. */
+  async rederive(chat: ChatId, edit: (old: Chat) => Chat = old => old): Promise<void> {
+    await this.update(chat, async update => {
       update.chat = edit(update.chat);
-      return update.checkPreview();
+      update.rederive();
     });
   }
 

@@ -69,14 +69,17 @@ const keyOf = ({ author, type, encrypted, isErasure = false, content }: Change):
 const replaces = (one: Change, other: Change): boolean =>
   (one.type === DELETE ? compareHlc(one.hlc, other.hlc) || compareIds(one.id, other.id) : bySignedTime(one, other)) > 0;
 
-/** Keeps what can still count, so that a flood takes no more room than one change. Returns `known` if nothing is new. */
+/**
+ * Keeps what can still count, so that a flood takes no more room than one change. A known change gets the node's stamp.
+ * Returns `known` if nothing is new.
+ */
 export function mergeChanges(known: readonly Change[], news: readonly Change[]): readonly Change[] {
   if (news.length === 0) return known;
   const latest = new Map(known.map(change => [keyOf(change), change]));
   let hasChanged = false;
   for (const change of news) {
     const other = latest.get(keyOf(change));
-    if (other && !replaces(change, other)) continue;
+    if (other && (other.id === change.id ? other.hlc === change.hlc : !replaces(change, other))) continue;
     latest.set(keyOf(change), change);
     hasChanged = true;
   }
@@ -84,7 +87,7 @@ export function mergeChanges(known: readonly Change[], news: readonly Change[]):
 }
 
 /** What stays of an erased message. */
-export const remainsOf = ({ id, author, ts, hlc, encrypted, local }: Message, erased: Erased): Message => ({
+export const remainsOf = ({ id, author, ts, hlc, encrypted, local, attempts }: Message, erased: Erased): Message => ({
   id,
   author,
   ts,
@@ -94,6 +97,7 @@ export const remainsOf = ({ id, author, ts, hlc, encrypted, local }: Message, er
   control: '',
   encrypted,
   ...(local && { local }),
+  ...(attempts && { attempts }),
   erased,
 });
 
@@ -116,7 +120,7 @@ export const textIn = ({ content }: MessageView): string | undefined =>
   content?.type === TEXT ? content.text : undefined;
 
 export function previewOf(message: Message, view: MessageView): Preview {
-  const { id, local, author, hlc, type, closed, encrypted, shared, changes } = message;
+  const { id, local, author, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
   const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
   const { files } = content?.type === TEXT ? content : {};
@@ -134,7 +138,6 @@ export function previewOf(message: Message, view: MessageView): Preview {
     ...(content?.type === TIMER && { seconds: content.seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),
     ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),
-    ...(changes?.some(({ type }) => type === DELETE) && { hasDeletes: true }),
     ...(closed && { closed }),
   };
 }

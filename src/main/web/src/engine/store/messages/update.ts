@@ -1,52 +1,99 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
+import type { Waiting } from '../rows';
 import type { MessageId, Time } from '../../../model';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
-import { contentIn, DELETE, EDIT, filesOf, isChange, SHARED, targetsOf, TEXT, TIMER } from '../../protocol/content';
-import { type ChatFacts, mayWrite } from '../../protocol/conversation/chat-facts';
-import { latestTimer } from '../../protocol/conversation/chat-timer';
+import {
+  contentIn,
+  DELETE,
+  EDIT,
+  type Edit,
+  filesOf,
+  isChange,
+  SHARED,
+  targetsOf,
+  TEXT,
+  TIMER,
+} from '../../protocol/content';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
-import { bySignedTime, type Erased } from '../../protocol/conversation/posted';
+import type { Erased } from '../../protocol/conversation/posted';
+import { firstAttemptOf, haveSameContent } from '../../protocol/conversation/repeats';
 import { GRANT } from '../../protocol/e2ee/grant';
 import { KEY_REQUEST } from '../../protocol/e2ee/key-request';
-import { compareHlc, timeOf } from '../../protocol/records';
-import { isDeleted, isShown, isUnread } from '../chat-state';
+import { compareHlc } from '../../protocol/records';
+import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
 import type { Rows } from '../rows';
+import { eraseSigned } from '../signed';
 import type { Written } from '../store';
-import { changeOf, dueOf, firstReceived, idOf, isFetchedUnasked, mergeChanges, previewOf, remainsOf, textIn, viewOf } from './stored';
+import {
+  changeOf,
+  dueOf,
+  firstReceived,
+  idOf,
+  isFetchedUnasked,
+  mergeChanges,
+  remainsOf,
+  textIn,
+  viewOf,
+} from './stored';
+import { type Saved, Summary } from './summary';
 
-/** How many mentions and timers the document of a chat keeps. */
-const KEPT = 16;
 /** How many messages of a chat can wait for the device to fetch their files. */
 const MAX_UNFETCHED = 200;
+/** How many other attempts of a text are remembered. */
+const MAX_ATTEMPTS = 8;
+
 /** How many messages are read and written at the same time. */
 const BATCH = 256;
-
-interface Saved {
-  readonly before: Message | undefined;
-  readonly after: Message;
-  readonly view: MessageView;
-  readonly due?: Time | undefined;
-}
 
 /** The rows of different messages are independent, so no request waits for the answer to another. */
 async function inBatches<T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> {
   for (let at = 0; at < items.length; at += BATCH) await Promise.all(items.slice(at, at + BATCH).map(work));
 }
 
+const isDelete = ({ type }: Change): boolean => type === DELETE;
+
+const retargeted = (change: Change, target: MessageId): Change => ({
+  ...change,
+  content:
+    change.content.type === DELETE ? { type: DELETE, targets: [target] } : { ...(change.content as Edit), target },
+});
+
+/** The ids of all records that have the words of a text, or those of its changes. */
+const recordsOf = (...versions: Message[]): MessageId[] => [
+  ...new Set(
+    versions.flatMap(({ id, attempts = [], changes = [], replacedEdits = [] }) => [
+      id,
+      ...attempts,
+      ...replacedEdits,
+      ...changes.filter(one => !isDelete(one)).map(one => one.id),
+    ]),
+  ),
+];
+
 export class Update {
   private readonly saved: Saved[] = [];
   private readonly added = new Set<Message>();
+  private readonly unreadAfter: string;
+  private isStale = false;
 
   /** @param keptMs for how long a node may still deliver a message */
   constructor(
-    private readonly rows: Rows,
+    readonly rows: Rows,
     public chat: Chat,
     private readonly facts: ChatFacts,
     private readonly now: Time,
     private readonly keptMs: number,
-  ) {}
+  ) {
+    this.unreadAfter = unreadAfter(chat);
+  }
+
+  /** Derives the preview and the counts from all messages again. */
+  rederive(): void {
+    this.isStale = true;
+  }
 
   /** Stores messages. A stored message is replaced only by its decrypted version, and an erased one never. */
   async add(messages: readonly Message[]): Promise<void> {
@@ -62,23 +109,32 @@ export class Update {
       }
       others.delete(id);
       if (hasUndecrypted) await this.remove(id);
+      if (message.isErasure && message.author === this.facts.self)
+        await eraseSigned(this.rows.write, targetsOf(content));
       for (const target of targetsOf(content)) append(changes, target, changeOf(message, content!, target, this.now));
     }
-    const hasWaiting = await this.rows.hasWaiting();
-    await inBatches([...others.values()], async message => {
+    const add = async (message: Message, hasWaiting: boolean): Promise<void> => {
       if (await this.addMessage(message, changes.get(message.id) ?? [], hasWaiting)) changes.delete(message.id);
-    });
-    await inBatches([...changes], ([target, news]) => this.addChanges(target, news));
+    };
+    // The attempts of one text share a row, so they are stored one after the other.
+    const repeats = new Set([...others.values()].filter(one => !one.closed && firstAttemptOf(one)));
+    const hasWaiting = await this.rows.hasWaiting();
+    await inBatches(
+      [...others.values()].filter(one => !repeats.has(one)),
+      message => add(message, hasWaiting),
+    );
+    for (const message of repeats) await add(message, true);
+    const byRow = await this.byStoredTarget(changes);
+    await inBatches([...byRow], ([target, news]) => this.addChanges(target, news));
   }
 
   /** Whether a readable message is stored by itself. A change is stored with its target, and some count for nothing. */
-  private hasRow({ type, author, hlc, encrypted }: Message, isWellFormed: boolean): boolean {
+  private hasRow({ type, encrypted }: Message, isWellFormed: boolean): boolean {
     if (type === TIMER) return isWellFormed && encrypted && this.chat.peer !== undefined;
-    if (isChange(type) || type === SHARED || type === GRANT || type === KEY_REQUEST) return false;
-    return this.chat.kind !== 'channel' || mayWrite(this.facts, author, hlc);
+    return !isChange(type) && type !== SHARED && type !== GRANT && type !== KEY_REQUEST;
   }
 
-  /** Removes the undecrypted version of a message that has no row of its own. */
+  /** Removes an undecrypted message that turns out to need no row of its own. */
   private async remove(id: MessageId): Promise<void> {
     const before = await this.rows.get(id);
     if (!before) return;
@@ -87,34 +143,111 @@ export class Update {
     if (isShown(before)) this.saved.push({ before, after, view: this.viewOf(after) });
   }
 
+  /** Returns whether `news`, the changes that have come with the message, are stored too. */
   private async addMessage(message: Message, news: readonly Change[], hasWaiting: boolean): Promise<boolean> {
     const known = await this.rows.get(message.id);
-    if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) return false;
-    const { id, ts, type, author } = message;
+    if (known && (!known.closed || message.closed === 'waiting' || message.closed === known.closed)) {
+      if (known.erased) await eraseSigned(this.rows.write, [known.id]);
+      if (known.hlc !== message.hlc) await this.save(known, { ...known, hlc: message.hlc });
+      return false;
+    }
+    const waiting = hasWaiting ? await this.rows.waiting(message.id) : { target: message.id, changes: [] };
+    const earlier = known?.changes ?? waiting.changes;
+    const first = message.closed ? undefined : firstAttemptOf(message);
+    const twin = message.type === TEXT ? await this.twinOf(message, first, waiting) : undefined;
+    if (twin && (message.closed || !twin.closed)) {
+      await this.remove(message.id);
+      await this.saveText(twin, { ...twin, local: twin.local ?? message.local }, [message.id], earlier);
+      return false;
+    }
+    if (twin) await this.remove(twin.id);
+    if (waiting.changes.length > 0 || waiting.storedAs) await this.rows.putWaiting({ target: message.id, changes: [] });
+    const isFirstFree = first && (twin || !(await this.rows.get(first)));
+    const attempts = [...(isFirstFree ? [first] : []), ...(message.attempts ?? []).filter(id => id !== first)];
+    const next = { ...message, attempts: undefined, changes: undefined, ...(known && { late: known.late }) };
+    const saved =
+      message.type === TEXT
+        ? await this.saveText(known, next, attempts, [...earlier, ...(twin?.changes ?? []), ...news])
+        : await this.save(known, next);
+    this.noteAdded(saved);
+    return true;
+  }
+
+  /** Another attempt of the same text that is stored already. One that cannot be read is taken to be the same. */
+  private async twinOf(message: Message, first: MessageId | undefined, { storedAs }: Waiting) {
+    const id = storedAs ?? (first && ((await this.rows.waiting(first)).storedAs ?? first));
+    const twin = id ? await this.rows.get(id) : undefined;
+    if (twin?.type !== TEXT || twin.id === message.id) return undefined;
+    return message.closed || twin.closed || twin.erased || haveSameContent(message, twin) ? twin : undefined;
+  }
+
+  /** Stores a text with further changes, and in the place of other attempts, whose changes it takes too. */
+  private async saveText(
+    known: Message | undefined,
+    text: Message,
+    attempts: readonly MessageId[],
+    news: readonly Change[],
+  ) {
+    const all = [...news];
+    for (const target of attempts) {
+      const { changes } = await this.rows.waiting(target);
+      all.push(...changes);
+      // The deletes stay, in case the attempt turns out to be another text.
+      await this.rows.putWaiting({ target, changes: changes.filter(isDelete), storedAs: text.id });
+      if (!changes.every(isDelete)) this.rows.shred(target);
+    }
+    const ids = [...new Set([...(text.attempts ?? []), ...attempts])].slice(0, MAX_ATTEMPTS);
+    const own = all.map(change => retargeted(change, text.id));
+    const named = { ...text, ...(ids.length > 0 && { attempts: ids }) };
+    const changes = mergeChanges(text.changes ?? [], own);
+    const saved = await this.save(
+      known,
+      text.erased ? named : this.withChanges(named, changes, [...(text.changes ?? []), ...own]),
+    );
+    if (saved.erased)
+      await eraseSigned(this.rows.write, [...attempts, ...own.filter(one => !isDelete(one)).map(({ id }) => id)]);
+    if (saved.erased && own.some(({ type }) => type === EDIT)) this.rows.shred(text.id);
+    return saved;
+  }
+
+  private noteAdded(saved: Message): void {
+    const { id, ts, type, author } = saved;
     // The next text names this one, and must not name one that will be gone.
-    const isOwnText = type === TEXT && author === this.facts.self;
-    if (isOwnText && this.viewOf(message).disappearsAt === undefined && ts >= (this.chat.lastText?.ts ?? 0))
+    const isOwnText = type === TEXT && author === this.facts.self && !saved.erased?.hasDisappeared;
+    if (isOwnText && this.viewOf(saved).disappearsAt === undefined && ts >= (this.chat.lastText?.ts ?? 0))
       this.chat = { ...this.chat, lastText: { id, ts } };
-    const waiting = hasWaiting ? await this.rows.waiting(message.id) : [];
-    if (waiting.length > 0) await this.rows.putWaiting({ target: message.id, changes: [] });
-    const changes = message.type === TEXT ? mergeChanges(known?.changes ?? waiting, news) : [];
-    const saved = await this.save(known, this.withChanges(message, changes, [...(known?.changes ?? waiting), ...news]));
-    if (saved.erased && waiting.some(({ type }) => type === EDIT)) this.rows.shred(id);
     // Older messages do not displace newer ones.
     const isWanted =
       (this.chat.unfetched?.length ?? 0) < MAX_UNFETCHED || compareHlc(saved.hlc, this.chat.last?.hlc ?? '0') >= 0;
     if (isWanted && !saved.local && filesOf(saved).some(isFetchedUnasked))
       this.chat = { ...this.chat, unfetched: [...(this.chat.unfetched ?? []), id].slice(-MAX_UNFETCHED) };
     this.added.add(saved);
-    return true;
+  }
+
+  /** Gives the changes of an attempt to the text that is stored in its place. */
+  private async byStoredTarget(changes: Map<MessageId, Change[]>): Promise<Map<MessageId, Change[]>> {
+    if (changes.size === 0 || !(await this.rows.hasWaiting())) return changes;
+    const byRow = new Map<MessageId, Change[]>();
+    await inBatches([...changes], async ([target, news]) => {
+      const { storedAs = target } = await this.rows.waiting(target);
+      for (const change of news) append(byRow, storedAs, retargeted(change, storedAs));
+      if (storedAs !== target) for (const change of news.filter(isDelete)) append(byRow, target, change);
+    });
+    return byRow;
   }
 
   private async addChanges(target: MessageId, news: readonly Change[]): Promise<void> {
-    const message = (await this.rows.get(target)) ?? this.erasedPreview(target, news);
-    if (message && (message.type !== TEXT || message.erased)) return;
-    const known = message ? (message.changes ?? []) : await this.rows.waiting(target);
+    const message = await this.rows.get(target);
+    if (message?.erased)
+      return eraseSigned(
+        this.rows.write,
+        news.filter(one => !isDelete(one)).map(({ id }) => id),
+      );
+    if (message && message.type !== TEXT) return;
+    const waiting = message ? undefined : await this.rows.waiting(target);
+    const known = message?.changes ?? waiting?.changes ?? [];
     const changes = mergeChanges(known, news);
-    if (!message) return changes === known ? undefined : this.wait(target, changes);
+    if (!message) return changes === known ? undefined : this.wait({ ...waiting!, changes });
     const next = this.withChanges(message, changes, [...known, ...news]);
     if (changes !== known || next.replacedEdits?.length !== message.replacedEdits?.length)
       await this.save(message, next);
@@ -131,18 +264,11 @@ export class Update {
     return { ...message, ...(changes.length > 0 && { changes }), ...(replacedEdits.length > 0 && { replacedEdits }) };
   }
 
-  /** The text of the preview, if only the node's list has brought it, and no node has it any longer. */
-  private erasedPreview(target: MessageId, news: readonly Change[]): Message | undefined {
-    const { id, author, hlc, encrypted = false } = this.chat.last ?? {};
-    if (id !== target || !news.some(one => one.isErasure && one.author === author)) return undefined;
-    return { id, author: author!, hlc: hlc!, ts: timeOf(hlc!), type: TEXT, text: '', control: '', encrypted };
-  }
-
   /**
    * Keeps the changes of a message that is not here: deletes for ever, the others while it can still arrive. An edit by
    * somebody who has also deleted the message can never be shown, so it goes at once.
    */
-  private wait(target: MessageId, all: readonly Change[]): Promise<void> {
+  private wait({ target, changes: all, storedAs }: Waiting): Promise<void> {
     const deleters = new Set(all.filter(({ type }) => type === DELETE).map(({ author }) => author));
     const isVoid = ({ type, author }: Change): boolean => type === EDIT && deleters.has(author);
     const isExpired = ({ type, receivedAt }: Change): boolean =>
@@ -150,7 +276,7 @@ export class Update {
     const changes = all.filter(one => !isVoid(one) && !isExpired(one));
     if (all.some(isVoid)) this.rows.shred(target);
     const due = firstReceived(changes.filter(({ type }) => type !== DELETE)) + this.keptMs;
-    return this.rows.putWaiting({ target, changes }, due === Infinity ? undefined : due);
+    return this.rows.putWaiting({ target, changes, storedAs }, due === Infinity ? undefined : due);
   }
 
   /**
@@ -162,7 +288,7 @@ export class Update {
     for (const id of ids) {
       const message = await this.rows.get(id);
       if (!message) {
-        await this.wait(id, await this.rows.waiting(id));
+        await this.wait(await this.rows.waiting(id));
         continue;
       }
       const after = await this.save(message, message, knowsAdmins, this.now + DAY);
@@ -194,23 +320,15 @@ export class Update {
       this.rows.shredCopies(this.chat.id);
     }
     if (erased) await this.rows.deleteFiles(this.chat.id, next);
+    if (erased) await eraseSigned(this.rows.write, recordsOf(before ?? next, next));
     this.saved.push({ before, after, view, due });
     return after;
   }
 
-  /** Makes the preview show the stored version of its message, which may have changed since it was read. */
-  async checkPreview(): Promise<void> {
-    const { last } = this.chat;
-    const message = last?.id && (await this.rows.get(last.id));
-    if (message) await this.follow(message, this.viewOf(message));
-  }
-
   /** Updates the chat's document in memory, and says what was written. */
   async finish(): Promise<Written> {
-    for (const one of this.saved) {
-      this.chat = this.withTimer(this.withMention(this.withoutUnread(this.chat, one), one), one);
-      await this.follow(one.after, one.view);
-    }
+    const isStale = this.isStale || unreadAfter(this.chat) !== this.unreadAfter;
+    this.chat = await new Summary(this.rows, this.chat, this.facts, this.now).after(this.saved, isStale);
     const changed = this.saved.filter(({ after }) => !this.added.has(after));
     const due = this.saved.reduce((first, { due = Infinity }) => Math.min(first, due), Infinity);
     return {
@@ -224,51 +342,5 @@ export class Update {
 
   private isOutdated({ before, after, view }: Saved): boolean {
     return before === after ? view.state !== 'shown' : !!after.erased || textIn(this.viewOf(before!)) !== textIn(view);
-  }
-
-  private async follow({ author, hlc, ...rest }: Message, view: MessageView): Promise<void> {
-    const { last } = this.chat;
-    if (last?.hlc !== hlc || last.author !== author || (last.id ?? rest.id) !== rest.id) return;
-    if (view.state !== 'disappeared') {
-      const next = previewOf({ author, hlc, ...rest }, view);
-      if (JSON.stringify(next) !== JSON.stringify(last)) this.chat = { ...this.chat, last: next };
-      return;
-    }
-    const earlier = await this.rows.newest(
-      one =>
-        isShown(one) &&
-        !this.facts.blocked(one.author) &&
-        !isDeleted(this.chat, one) &&
-        this.viewOf(one).state !== 'disappeared',
-    );
-    this.chat = {
-      ...this.chat,
-      last: earlier && previewOf(earlier, this.viewOf(earlier)),
-      time: earlier ? timeOf(earlier.hlc) : this.chat.time,
-    };
-  }
-
-  private withoutUnread(chat: Chat, { before, view }: Saved): Chat {
-    if (view.state !== 'disappeared') return chat;
-    const wasCounted =
-      before && isShown(before) && isUnread(chat, before, this.facts.self) && !this.facts.blocked(before.author);
-    return { ...chat, hasDisappeared: true, unread: Math.max(0, chat.unread - (wasCounted ? 1 : 0)) };
-  }
-
-  private withMention(chat: Chat, { after, view }: Saved): Chat {
-    const { author, hlc } = after;
-    const { mentions = [] } = chat;
-    const others = mentions.filter(one => one.hlc !== hlc || one.author !== author);
-    const counts = view.mentionsUser && isUnread(chat, after, this.facts.self) && !this.facts.blocked(author);
-    if (counts === others.length < mentions.length) return chat;
-    const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
-    return { ...chat, mentions: all.slice(-KEPT) };
-  }
-
-  private withTimer(chat: Chat, { after: { id, ts }, view: { content } }: Saved): Chat {
-    if (content?.type !== TIMER) return chat;
-    const all = [...(chat.timers ?? []).filter(one => one.id !== id), { id, ts, content }].sort(bySignedTime);
-    const from = Math.max(0, all.indexOf(latestTimer(all, this.now)!));
-    return { ...chat, timers: all.slice(from, from + KEPT) };
   }
 }

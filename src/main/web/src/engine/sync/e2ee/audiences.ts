@@ -1,16 +1,16 @@
 /** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
+import type { Roster } from '../roster';
 import { type Address, Refusal } from '../../../model';
+import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
-import type { Groups } from '../groups';
 import { keyOf } from '../../protocol/identity';
+import { identityDigest } from '../../protocol/records';
+import type { KeyChanges } from '../../protocol/rules/key-changes';
+import type { ChatAddress, Conditions } from '../../store/documents';
+import type { Groups } from '../groups';
 import { ApiError } from '../node/api';
 import { identityOf, type People } from '../people';
-import { identityDigest } from '../../protocol/records';
 import type { Session } from '../session';
-import type { ChatAddress, Conditions } from '../../store/documents';
-import type { KeyChanges } from '../../protocol/rules/key-changes';
-import type { RosterWatch } from '../../features/succession/watch';
-import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 
 /** How often a node may refuse one message with `moved_on` before the sender pauses. */
 export const MAX_REFUSALS = 5;
@@ -44,7 +44,7 @@ export class Audiences {
     private readonly session: Session,
     private readonly people: People,
     private readonly groups: Groups,
-    private readonly roster: Pick<RosterWatch, 'stored' | 'verify' | 'goneAmong'>,
+    private readonly roster: Roster,
   ) {}
 
   /** The audience by the ops on this device. They are fetched only if it has none. */
@@ -54,14 +54,14 @@ export class Audiences {
     const conditions = { roster, identities: identitiesOf(this.session, [self, peer ?? self]) };
     if (peer) {
       const users = new Map([self, peer].map(user => [user, this.publicKeyOf(user)]));
-      const isOut = changes?.isOut(peer) || (!roster && (await this.roster.goneAmong([peer])).length > 0);
+      const isOut = changes?.isOut(peer) || (!roster && this.roster.goneAmong([peer]).length > 0);
       return { ...dialogAudience(users), ...(isOut && { readers: new Set([self]) }), conditions };
     }
     const stored = await store.tables.group.read(id);
     const { ops, cursor, withheld } = stored?.cursor ? stored : await this.groups.refresh(id);
     const state = this.groups.require(id, ops);
     if (withheld) throw new Refusal({ code: 'node_withholds', chat: id });
-    const gone = roster ? [] : await this.roster.goneAmong([...membersOf(state).keys()]);
+    const gone = roster ? [] : this.roster.goneAmong([...membersOf(state).keys()]);
     return { ...this.ofGroup(state, changes, gone), conditions: { ...conditions, ops: cursor }, timer: state.timer };
   }
 
@@ -83,16 +83,8 @@ export class Audiences {
     const isDue = (condition: keyof Conditions): boolean => !refusal || hasChanged(refusal, condition);
     await Promise.all([
       !peer && isDue('ops') && this.groups.refresh(id),
-      isDue('roster') && this.refreshRoster(),
+      isDue('roster') && this.roster.refresh(),
       isDue('identities') && (peer || refusal) && this.people.askAll([self, peer ?? self], 0),
     ]);
-  }
-
-  private async refreshRoster(): Promise<void> {
-    if (!this.session.store.tables.network.at('current').peek()?.roster) return;
-    await this.roster.verify().catch(e => {
-      // A roster that cannot be resolved is no longer a condition.
-      if (!(e instanceof Refusal)) throw e;
-    });
   }
 }

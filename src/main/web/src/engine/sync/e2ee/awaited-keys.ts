@@ -23,9 +23,9 @@ export function sendWhenKeysCome({ session: { store, background }, people, statu
         outgoing.changeAll(new Map(ready.map(({ id }) => [id, old => old && { ...old, problem: undefined }]))),
       );
   });
-  // The node may have no such dialog yet, and then sends no event about the reader's identity.
+  // A node that is not private may have no such dialog yet, and then sends no event about the reader's identity.
   const stopAsking = store.env.every(ASK_EVERY_MS, () => {
-    if (status.value.state === 'live')
+    if (status.value.state === 'live' && !store.tables.network.get('current')?.roster)
       background(
         people.askAll(
           failed().map(({ peer }) => peer),

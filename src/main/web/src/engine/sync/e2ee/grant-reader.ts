@@ -4,15 +4,16 @@ import { Malformed, unhex } from '../../base/bytes';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
 import { keepValid, pacer } from '../../base/pace';
-import { laterHlc, pathOf } from '../../protocol/records';
-import type { Session } from '../session';
-import type { ChatAddress, StoredKey } from '../../store/documents';
-import { checkMessage, controlOf, require, type WireMessage } from '../../protocol/wire';
 import type { Audience } from '../../protocol/e2ee/audience';
-import type { Audiences } from './audiences';
 import { GRANT, openGrant, parseGrant } from '../../protocol/e2ee/grant';
-import { type KeyStore, storedKey } from './key-store';
 import { privateKeyOf } from '../../protocol/e2ee/keys';
+import { laterHlc, pathOf } from '../../protocol/records';
+import { checkMessage, controlOf, require, type WireMessage } from '../../protocol/wire';
+import type { ChatAddress, StoredKey } from '../../store/documents';
+import { roundOf } from '../history-state';
+import type { Session } from '../session';
+import type { Audiences } from './audiences';
+import { type KeyStore, storedKey } from './key-store';
 
 const PAGE = 16;
 /** A hostile node could send pages for ever. */
@@ -20,7 +21,7 @@ const MAX_PAGES = 1_000;
 /** A grant that names more unknown ops than this does not say what a device must know to pass its keys on. */
 const MAX_AWAITED_OPS = 8;
 
-/** How far the grants of a chat were read. Events bring the later ones, so it holds for an era and a secret. */
+/** How far the grants of a chat were read. Events bring the later ones, so it holds for a round and a secret. */
 interface Search {
   readonly validFor: string;
   /** Null at the end. */
@@ -60,7 +61,7 @@ export class GrantReader {
 
   /** Reads the next page of grants, from the newest to the oldest. Returns false if none was left. */
   async readPage(chat: ChatAddress): Promise<boolean> {
-    const validFor = `${this.session.store.tables.node.at('current').peek()?.era} ${this.secret}`;
+    const validFor = `${roundOf(this.session, this.session.store.tables.chat.at(chat.id).peek() ?? {})} ${this.secret}`;
     if (this.searches.get(chat.id)?.validFor !== validFor) this.searches.set(chat.id, { validFor, next: '', pages: 0 });
     const search = this.searches.get(chat.id)!;
     if (search.next === null || !this.secret || chat.peer === this.session.self) return false;

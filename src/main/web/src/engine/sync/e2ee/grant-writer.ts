@@ -10,7 +10,7 @@ import { type BoxToSeal, sealBox } from '../../protocol/e2ee/hpke';
 import { MAX_NAMED } from '../../protocol/records';
 import type { ChatAddress } from '../../store/documents';
 import { ApiError } from '../node/api';
-import { postMessage, signMessage } from '../post';
+import { postUnshown } from '../post';
 import type { Session } from '../session';
 import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
 
@@ -70,9 +70,7 @@ export class GrantWriter {
   }
 
   private async post(chat: ChatAddress, grant: Unposted, { conditions }: Snapshot): Promise<MessageId> {
-    const signed = await signMessage(this.session, chat, { msg_type: GRANT, text: '', ...grant });
-    await postMessage(this.session, signed, conditions);
-    return signed.id;
+    return (await postUnshown(this.session, chat, { msg_type: GRANT, text: '', ...grant }, { conditions })).msg_id;
   }
 
   private async seal(

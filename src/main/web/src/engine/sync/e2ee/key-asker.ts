@@ -1,14 +1,20 @@
 /** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
 import type { Address, ChatId, Time } from '../../../model';
-import { isDeleted } from '../../store/chat-state';
-import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
-import { postMessage, signMessage } from '../post';
-import { expiryMs } from '../network';
-import { compareHlc, timeOf } from '../../protocol/records';
-import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
 import { isFormerDialog } from '../../features/succession/successors';
+import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
+import {
+  encodeKeyRequest,
+  KEY_REQUEST,
+  type KeyRequest,
+  MAX_ANSWERS,
+  MAX_REQUESTED_KEYS,
+} from '../../protocol/e2ee/key-request';
+import { compareHlc, timeOf } from '../../protocol/records';
+import { isDeleted } from '../../store/chat-state';
+import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
 import type { User } from '../../user';
-import { encodeKeyRequest, KEY_REQUEST, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
+import { expiryMs } from '../network';
+import { postUnshown } from '../post';
 import { NO_REQUESTS } from './standing-requests';
 import type { Waiting } from './undecrypted';
 
@@ -37,13 +43,13 @@ export class KeyAsker {
 
   /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
-    const { session, history, grants } = this.user;
+    const { session, ingest, grants } = this.user;
     const chat = session.store.tables.chat.at(id).peek()!;
-    await history.openWaiting(id);
+    await ingest.openWaiting(id);
     if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
     let missing = await this.missingIn(chat);
     while (missing.length > 0 && (await grants.readPage(chat))) {
-      await history.openWaiting(id);
+      await ingest.openWaiting(id);
       missing = await this.missingIn(chat);
     }
     if (missing.length === 0) this.missingSince.delete(id);
@@ -56,8 +62,8 @@ export class KeyAsker {
 
   /** The ids of the keys that the user should have and lacks. */
   private async missingIn(chat: Chat): Promise<string[]> {
-    const { session, history, messages } = this.user;
-    const waiting = await history.undecrypted.of(chat.id);
+    const { session, ingest, messages } = this.user;
+    const waiting = await ingest.undecrypted.of(chat.id);
     if (waiting.length === 0) return [];
     const [facts, now] = [await messages.loadFacts(chat.id), session.env.now()];
     const wanted = waiting
@@ -95,10 +101,9 @@ export class KeyAsker {
   private async send(chat: Chat, request: KeyRequest, { sent: before }: KeyRequests): Promise<void> {
     const { session } = this.user;
     const fields = { msg_type: KEY_REQUEST, text: '', control: encodeKeyRequest(request) };
-    const signed = await signMessage(session, chat, fields, Math.min(before?.ts ?? 0, session.env.now()));
-    const hlc = await postMessage(session, signed);
-    const { ts } = signed.write;
-    const sent: SentRequest = { ...request, id: signed.id, ts, hlc, asked: request.answers ? ts : before!.asked };
+    const replacedTs = Math.min(before?.ts ?? 0, session.env.now());
+    const { msg_id: id, ts, hlc } = await postUnshown(session, chat, fields, { replacedTs });
+    const sent: SentRequest = { ...request, id, ts, hlc, asked: request.answers ? ts : before!.asked };
     await session.store.tables.keyRequests.change(chat.id, (old = NO_REQUESTS) => ({ ...old, sent }));
   }
 }

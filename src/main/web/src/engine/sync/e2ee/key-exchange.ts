@@ -4,6 +4,7 @@ import type { ChatId } from '../../../model';
 import { computedFor } from '../../base/signals';
 import type { User } from '../../user';
 import { ChatJobs } from '../chat-jobs';
+import { roundOf } from '../history-state';
 import { KeyAsker } from './key-asker';
 import { announcedSecret } from './own-key';
 
@@ -11,7 +12,7 @@ import { announcedSecret } from './own-key';
 export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> {
   const { session, status, conversations, keyGiver } = user;
   const { store } = session;
-  const { chat, keyRequests, outgoing, node, group, keys } = store.tables;
+  const { chat, keyRequests, outgoing, group, keys } = store.tables;
   await keyRequests.load();
   const withUndecrypted = await store.db.chatsWithUndecrypted();
   if (end.aborted) return;
@@ -19,7 +20,7 @@ export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> 
   // A node that is catching up may still get the grants.
   const isReady = computed(() => status.value.state === 'live' && !status.value.catchingUp);
   const secret = computed(() => announcedSecret(session));
-  const era = computed(() => node.get('current')?.era);
+  const round = computedFor(id => roundOf(session, chat.get(id)!));
   const mayPost = (id: ChatId): boolean => secret.value !== undefined && conversations.listOf(id).value === 'accepted';
   const isWriting = computedFor(id => outgoing.ids.value.some(one => outgoing.get(one)!.chat === id));
   const membership = computedFor(id => `${chat.get(id)!.joined} ${chat.get(id)!.role} ${chat.get(id)!.history}`);
@@ -37,7 +38,9 @@ export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> 
   const watch = (id: ChatId): void => {
     if (watched.has(id) || !chat.at(id).peek()) return;
     watched.add(id);
-    const state = computed(() => [isReady.value, era.value, secret.value, mayPost(id), membership(id).value].join());
+    const state = computed(() =>
+      [isReady.value, round(id).value, secret.value, mayPost(id), membership(id).value].join(),
+    );
     stops.push(
       effect(() => {
         void [state.value, keyRequests.get(id), keys.get(id), opCount(id).value];

@@ -49,8 +49,8 @@ export class Opener {
       if (!key) return [{ ...known, closed: 'waiting' }];
       const { type, text, control } = open(sealed, key, { chat: chat.id, author: message.author });
       // The user's own dialog has no other key than that of this device's secret, which may have been replaced.
-      const fromOwnDevice = type === SHARED && chat.peer === this.session.self && !!announcedSecret(this.session);
-      return [{ ...known, type, text, control: base64(control), ...(fromOwnDevice && { fromOwnDevice }) }, key];
+      if (type === SHARED && chat.peer === this.session.self && !announcedSecret(this.session)) return [message];
+      return [{ ...known, type, text, control: base64(control) }, key];
     } catch (e) {
       return [{ ...message, closed: reasonOf(e) }];
     }

@@ -32,7 +32,7 @@ export interface NodeInfo {
   readonly largest_file?: number;
   readonly other_nodes?: readonly { readonly url: string; readonly peer_id: string }[];
   readonly limits: { readonly [name: string]: number };
-  readonly network: { readonly catching_up: boolean; readonly peers?: readonly Peer[] };
+  readonly network: { readonly catching_up: boolean };
 }
 
 /** Another node than the page's own. */
@@ -41,11 +41,6 @@ export interface NodeAddress {
   readonly url: string;
   /** The peer id for which requests to it are signed, whatever it says. */
   readonly peer: string;
-}
-
-interface Peer {
-  readonly peer_id: string;
-  readonly sync: readonly { readonly domain: string; readonly equal_ms_ago: number | null }[];
 }
 
 /** The node refused a request. */

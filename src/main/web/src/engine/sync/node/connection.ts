@@ -66,6 +66,7 @@ export class Connection {
         cancelTimer = this.env.after(SILENCE_MS, stop);
       });
     } finally {
+      stop();
       cancelTimer();
       end.removeEventListener('abort', stop);
     }

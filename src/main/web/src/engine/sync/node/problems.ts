@@ -5,7 +5,8 @@ import { isExpected, isStorageFull, NotLoaded } from '../../base/errors';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { ApiError, Unreachable } from './api';
 
-export const hasCode = (e: unknown, ...codes: string[]): e is ApiError => e instanceof ApiError && codes.includes(e.code);
+export const hasCode = (e: unknown, ...codes: string[]): e is ApiError =>
+  e instanceof ApiError && codes.includes(e.code);
 
 /** Whether the node knows that the user is out. After a restore it refuses those too of whom it has never heard. */
 export const isRemoval = ({ members }: Pick<ApiError, 'members'>): boolean => members['reason'] !== undefined;

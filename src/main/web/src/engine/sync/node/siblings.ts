@@ -20,6 +20,10 @@ export class Siblings {
   exist: boolean | undefined;
   private chosen: string | undefined;
   private refused: string | undefined;
+  /** The first node that has answered at this URL, until another one has. */
+  private first: string | undefined;
+  /** Whether several nodes have answered at this URL. */
+  isBalanced = false;
   private writes: Named[] = [];
   private seenOps: Named[] = [];
 
@@ -31,8 +35,18 @@ export class Siblings {
 
   /** The peer id to sign for. Siblings accept each other's, so the page keeps one, and sees no change of node. */
   choose(answering: string): string {
+    this.answered(answering);
     const known = this.chosen ?? this.remembered();
     return (this.chosen = this.exist && known && known !== this.refused ? known : answering);
+  }
+
+  answered(peer: string): void {
+    this.isBalanced ||= (this.first ??= peer) !== peer;
+  }
+
+  /** Called when the page goes on at another URL. */
+  forgetAnswers(): void {
+    [this.first, this.isBalanced] = [undefined, false];
   }
 
   /** Called when a peer id is of no use any more. The next node that answers takes its place. */

@@ -1,0 +1,108 @@
+/** Brings the records and the bytes of the user's files to the node. */
+import type { Transfer } from './file-api';
+import { type ChatId, Refusal } from '../../../model';
+import { unhex } from '../../base/bytes';
+import { severalAtOnce } from '../../base/lists';
+import type { FileItem } from '../../protocol/files/item';
+import { idInList, indexesOf, recordSize, sliceLength } from '../../protocol/files/pieces';
+import type { ChatAddress } from '../../store/documents';
+import { LIST } from '../../store/held';
+import type { OwnFile, UploadAgain } from '../../sync/hand-back';
+import { Unreachable } from '../../sync/node/api';
+import type { Session } from '../../sync/session';
+import { MAX_BULK_REQUESTS } from './connections';
+import { EVERYTHING, type FileApi, filePath, type Lacking } from './file-api';
+import type { HeldFiles } from './held-files';
+
+export interface UploadParts {
+  readonly session: Session;
+  readonly api: FileApi;
+  readonly held: HeldFiles;
+}
+
+interface UploadOptions {
+  /** Whether the node may have some of it already. */
+  readonly isAnnounced: boolean;
+  /** Gets the number of bytes that the node has. */
+  readonly progress?: (bytes: number) => void;
+  /** Is called after each piece. */
+  readonly advanced?: () => void;
+}
+
+/** All records go first, so that an album above the quota is refused before any of its bytes travel. */
+export async function uploadFiles(
+  { session: { self }, api, held }: UploadParts,
+  chat: ChatAddress,
+  files: readonly FileItem[],
+  transfer: Transfer,
+  { isAnnounced, progress, advanced }: UploadOptions,
+): Promise<void> {
+  const pathOf = ({ id }: FileItem): string => filePath(self, id);
+  const read = async (item: FileItem, index: number): Promise<Uint8Array> => {
+    const bytes = await held.get({ chat: chat.id, author: self, item, time: 0 }, index);
+    if (!bytes) throw new Refusal({ code: 'file_lost' });
+    return bytes;
+  };
+  const lacking: Lacking[] = [];
+  for (const file of files) {
+    transfer.signal.throwIfAborted();
+    const known = isAnnounced ? await api.lacking(pathOf(file)) : undefined;
+    if (!known) await api.record(chat, file.id, recordSize(file.size));
+    lacking.push(known ?? EVERYTHING);
+  }
+  const pieces = files.flatMap((file, at) =>
+    indexesOf(file.size).flatMap(index => (lacking[at]!.piece(index) ? { file, index } : [])),
+  );
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  let done = pieces.reduce((sum, { file, index }) => sum - sliceLength(file.size, index), size);
+  progress?.(done);
+  const lists = new Map<FileItem, Uint8Array>();
+  await severalAtOnce([...files.entries()], MAX_BULK_REQUESTS, async ([at, file]) => {
+    const list = await read(file, LIST);
+    lists.set(file, list);
+    if (lacking[at]!.list) await api.put(`${pathOf(file)}/list`, list, unhex(file.id), transfer);
+  });
+  await severalAtOnce(pieces, MAX_BULK_REQUESTS, async ({ file, index }) => {
+    await api.put(
+      `${pathOf(file)}/pieces/${index}`,
+      await read(file, index),
+      idInList(lists.get(file)!, index),
+      transfer,
+    );
+    advanced?.();
+    progress?.((done += sliceLength(file.size, index)));
+  });
+  // Behind a load balancer, a node may have died with pieces that no other node has fetched.
+  for (const file of files) {
+    const { list, piece } = (await api.lacking(pathOf(file))) ?? EVERYTHING;
+    if (list || indexesOf(file.size).some(piece)) throw new Unreachable('pieces were lost');
+  }
+}
+
+/** Uploads files again that a node has lost, one after the other. */
+export function reuploader(parts: UploadParts, end: AbortSignal): UploadAgain {
+  const { session, held } = parts;
+  const queued = new Set<string>();
+  let last = Promise.resolve();
+  const upload = async ({ chat, item }: OwnFile, done: () => void): Promise<void> => {
+    const stored = session.store.tables.chat.at(chat).peek()!;
+    await uploadFiles(parts, stored, [item], { isUrgent: false, signal: end }, { isAnnounced: true }).finally(() =>
+      queued.delete(item.id),
+    );
+    if (queued.size === 0) done();
+  };
+  return async (files, done) => {
+    const chats: ChatId[] = [];
+    for (const file of files) {
+      const here = await held.find({ ...file, author: session.self, time: 0 });
+      if (!here || here.bytes < here.size) continue;
+      chats.push(file.chat);
+      if (queued.has(file.item.id)) continue;
+      queued.add(file.item.id);
+      const work = last.then(() => upload(file, done));
+      session.background(work);
+      last = work.catch(() => undefined);
+    }
+    return chats;
+  };
+}

@@ -1,0 +1,69 @@
+/** Notices that the node has lost a join of the user. */
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
+import type { ChatId } from '../../../model';
+import { tolerate } from '../../base/errors';
+import { computedList } from '../../base/signals';
+import { MINUTE } from '../../base/time';
+import { whileDue } from '../../base/while-due';
+import type { Status } from '../../store/status';
+import { withoutRole } from '../../sync/chats';
+import type { Groups } from '../../sync/groups';
+import { forgetLink } from '../../sync/network';
+import { hasCode, isRemoval } from '../../sync/node/problems';
+import type { Session } from '../../sync/session';
+
+const FIRST_PAUSE_MS = 2_000;
+const LONGEST_PAUSE_MS = 10 * MINUTE;
+
+/**
+ * Tries to get the user back in, with growing pauses. Returns how to stop.
+ * @param admitted is called when she is in the network again
+ */
+export function watchLostJoins(
+  session: Session,
+  status: ReadonlySignal<Status>,
+  groups: Groups,
+  admitted: () => void,
+): () => void {
+  const { chat, network } = session.store.tables;
+  const refusal = computed(() => status.value.problems.find(problem => problem.code === 'not_invited'));
+  const lost = computedList(() => {
+    const { roster } = network.get('current') ?? {};
+    if (refusal.value) return refusal.value.lost && roster ? [roster.id] : [];
+    // A node that is catching up may still get the join.
+    if (status.value.state !== 'live' || status.value.catchingUp) return [];
+    return chat.ids.value.filter(id => chat.get(id)!.joinLost);
+  });
+  let pauseMs = FIRST_PAUSE_MS;
+  const repair = async (id: ChatId): Promise<void> => {
+    const { rejoin } = await import('./rejoin');
+    if (!chat.at(id).peek()) return void ((await rejoin(session, id)) && admitted());
+    try {
+      await groups.refresh(id);
+    } catch (e) {
+      if (!hasCode(e, 'not_member')) throw e;
+      if (isRemoval(e)) await chat.change(id, old => old && withoutRole(old));
+      else if (await rejoin(session, id)) await groups.refresh(id);
+    }
+  };
+  const stops = [
+    lost.subscribe(() => (pauseMs = FIRST_PAUSE_MS)),
+    whileDue(
+      session,
+      computed(() => lost.value.length > 0),
+      async () => {
+        for (const id of lost.peek()) await repair(id).catch(tolerate(session.env));
+        return (pauseMs = Math.min(LONGEST_PAUSE_MS, 2 * pauseMs));
+      },
+    ),
+    // Somebody who was removed must not come back because a later restore has forgotten that.
+    effect(() => {
+      const { roster, joinedBy = {} } = network.get('current') ?? {};
+      const isOut = (id: ChatId): boolean =>
+        id === roster?.id ? refusal.value?.removed === true : chat.get(id) !== undefined && !chat.get(id)!.role;
+      for (const id of Object.keys(joinedBy).filter(id => joinedBy[id] && isOut(id)))
+        session.background(forgetLink(session, id));
+    }),
+  ];
+  return () => stops.forEach(stop => stop());
+}

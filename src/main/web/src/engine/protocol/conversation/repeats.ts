@@ -1,0 +1,23 @@
+/**
+ * A text that had to be signed again is a repeat. It names its first attempt, which a node may have stored too, so that
+ * readers show only one of them.
+ */
+import type { Address, MessageId } from '../../../model';
+import { unhex } from '../../base/bytes';
+import { contentIn, TEXT } from '../content';
+import { messageIdOf } from '../records';
+
+type Stored = Parameters<typeof contentIn>[0] & { readonly author: Address };
+
+/** The id of a repeat's first attempt. It derives from the author, so nobody can name the message of another. */
+export function firstAttemptOf(message: Stored): MessageId | undefined {
+  const content = message.type === TEXT && message.control ? contentIn(message) : undefined;
+  const first = content?.type === TEXT ? content.repeats : undefined;
+  return first && messageIdOf(message.author, first.ts, unhex(first.digest));
+}
+
+/** The timer and the previous text can change between two attempts. */
+const wordsOf = (message: Stored): string =>
+  JSON.stringify({ ...contentIn(message), timer: undefined, previous: undefined, repeats: undefined });
+
+export const haveSameContent = (one: Stored, other: Stored): boolean => wordsOf(one) === wordsOf(other);

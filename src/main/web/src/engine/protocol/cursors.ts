@@ -1,0 +1,36 @@
+/** Positions among the messages of a chat. A node's cursor is an hlc, with or without the first digits of an id. */
+import type { MessageId } from '../../model';
+
+export const isCursor = (text: unknown): text is string =>
+  typeof text === 'string' && /^(0|[1-9]\d{0,18})(-[0-9a-f]{8})?$/.test(text);
+
+export const hlcOf = (cursor: string): string => cursor.split('-')[0]!;
+
+/** The sort position before all messages with this cursor. */
+export const placeOf = (cursor: string): string => cursor.replace(/^\d+/, hlc => hlc.padStart(19, '0'));
+
+/** Whether a cursor is older than another. Undefined stands for the place after the newest message. */
+export const isBefore = (cursor: string | undefined, other: string | undefined): boolean =>
+  cursor !== undefined && (other === undefined || placeOf(cursor) < placeOf(other));
+
+/** Sorts messages as the node does. A sender can choose the stamp, but not 64 bits of the id. */
+export const orderOf = ({ hlc, id }: { readonly hlc: string; readonly id: MessageId }): string =>
+  `${placeOf(hlc)}-${id.slice(0, 16)}`;
+
+/** The sort position after all messages. */
+export const LAST = '~';
+
+/** The sort position after all messages with this hlc. */
+export const orderAfter = (hlc: string): string => placeOf(hlc) + LAST;
+
+/** What a device and a node compare of a range of messages. */
+export interface Digest {
+  readonly count: number;
+  readonly hash: string;
+}
+
+/** @param orders the sort positions of the messages */
+export function digestOf(orders: readonly string[]): Digest {
+  const sum = orders.reduce((sum, order) => sum + (BigInt(order.slice(0, 19)) ^ BigInt(`0x${order.slice(20)}`)), 0n);
+  return { count: orders.length, hash: BigInt.asUintN(64, sum).toString(16).padStart(16, '0') };
+}

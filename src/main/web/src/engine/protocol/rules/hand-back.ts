@@ -1,0 +1,56 @@
+/** Which ops a device hands back to a node, and in which order. */
+import type { Op } from '../group';
+import type { WireOp } from '../wire';
+import { resolved } from './resolve';
+
+export const isSigned = (op: Op | WireOp): op is WireOp => 'sig' in op;
+
+/**
+ * The missing ops that a node would take, each after its past. A node takes a join from a member only together with an
+ * admin's op that names it, so such ops form one unit.
+ * @param isAdmin whether the user is an admin of this group or of the network, who may hand back any join
+ */
+export function opsToHandBack(
+  ops: readonly (Op | WireOp)[],
+  missing: ReadonlySet<string>,
+  isAdmin: boolean,
+): WireOp[][] {
+  const state = resolved(ops);
+  if (!state) return [];
+  const limited = new Set(state.grants.filter(({ byLink }) => byLink).map(({ add }) => add));
+  const ends = new Set(state.grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
+  const left = new Map(
+    ops
+      .filter(isSigned)
+      .filter(({ op_id }) => missing.has(op_id))
+      .map(op => [op.op_id, op]),
+  );
+  const wanted = [...left.values()].filter(({ op_id: id }) =>
+    limited.has(id) ? isAdmin : state.counting.has(id) || ends.has(id),
+  );
+  const ordered = withPast(
+    wanted.sort((a, b) => a.ts - b.ts),
+    left,
+  );
+  if (isAdmin) return ordered.map(op => [op]);
+  // A join follows only its link's add, so it can wait for the first op that names it.
+  const joins = new Map(ordered.filter(({ op_id }) => limited.has(op_id)).map(op => [op.op_id, op]));
+  const taken = (id: string): WireOp[] => {
+    const join = joins.get(id);
+    joins.delete(id);
+    return join ? [...(join.prev ?? []).flatMap(taken), join] : [];
+  };
+  return ordered.filter(({ op_id }) => !limited.has(op_id)).map(op => [...(op.prev ?? []).flatMap(taken), op]);
+}
+
+/** Lists ops, each after those of its ancestors that are among `left`. A chain can be too long for a recursion. */
+function withPast(ops: readonly WireOp[], left: Map<string, WireOp>): WireOp[] {
+  const ordered: WireOp[] = [];
+  const stack = [...ops].reverse();
+  for (let op; (op = stack.at(-1));) {
+    const parents = left.has(op.op_id) ? (op.prev ?? []).flatMap(id => left.get(id) ?? []) : [];
+    if (parents.length > 0) stack.push(...parents);
+    else if (left.delete(stack.pop()!.op_id)) ordered.push(op);
+  }
+  return ordered;
+}

@@ -1,0 +1,138 @@
+/**
+ * Derives what the document of a chat says about its messages: the preview, the unread count, mentions and timers. It
+ * does not matter in which order the messages were stored, or where they came from.
+ */
+import type { Time } from '../../../model';
+import { TIMER } from '../../protocol/content';
+import type { ChatFacts } from '../../protocol/conversation/chat-facts';
+import { latestTimer } from '../../protocol/conversation/chat-timer';
+import type { MessageView } from '../../protocol/conversation/message-view';
+import { bySignedTime } from '../../protocol/conversation/posted';
+import { orderAfter, orderOf } from '../../protocol/cursors';
+import { compareHlc, timeOf } from '../../protocol/records';
+import { accepts, backInList, isBeforeJoining, isShown, isUnread, isVisible, unreadAfter } from '../chat-state';
+import type { Chat, Message } from '../documents';
+import type { Rows } from '../rows';
+import { previewOf, viewOf } from './stored';
+
+/** The list shows no higher count. */
+export const MAX_UNREAD = 1_000;
+
+/** How many mentions and timers the document of a chat keeps, and how many late texts. */
+const KEPT = 16;
+const KEPT_LATE = 200;
+
+/** A message that a transaction has written. */
+export interface Saved {
+  readonly before: Message | undefined;
+  readonly after: Message;
+  readonly view: MessageView;
+  readonly due?: Time | undefined;
+}
+
+export class Summary {
+  constructor(
+    private readonly rows: Rows,
+    private chat: Chat,
+    private readonly facts: ChatFacts,
+    private readonly now: Time,
+  ) {}
+
+  /** @param isStale whether something has changed that concerns the other messages too */
+  async after(saved: readonly Saved[], isStale: boolean): Promise<Chat> {
+    for (const one of saved) {
+      if (!one.before || !isShown(one.before)) this.noteNew(one.after);
+      this.count(one);
+      this.noteMention(one);
+      this.noteTimer(one);
+    }
+    if (isStale) await this.recount();
+    await this.choosePreview(saved, isStale);
+    return this.chat;
+  }
+
+  private change(fields: Partial<Chat>): void {
+    const isNews = Object.entries(fields).some(([name, value]) => this.chat[name as keyof Chat] !== value);
+    if (isNews) this.chat = { ...this.chat, ...fields };
+  }
+
+  private isVisible(message: Message): boolean {
+    return isVisible(this.chat, this.facts, message);
+  }
+
+  private isUnread(message: Message | undefined): boolean {
+    return message !== undefined && isUnread(this.chat, message, this.facts.self) && this.isVisible(message);
+  }
+
+  private noteNew(message: Message): void {
+    const { id, hlc, author, local } = message;
+    const { oldest = hlc, last, late = [], answered, accepted, listedUnread } = this.chat;
+    this.change({ oldest: compareHlc(hlc, oldest) < 0 ? hlc : oldest });
+    if (!this.isVisible(message)) return;
+    const isOwn = author === this.facts.self;
+    this.change({
+      accepted: accepted || (isOwn && accepts(this.chat, hlc)),
+      ...(!answered && last && (last.author === this.facts.self) !== isOwn && { answered: true }),
+    });
+    if (message.late && !this.isUnread(message)) this.change({ late: [...late, { id, hlc }].slice(-KEPT_LATE) });
+    if (listedUnread && this.isUnread(message) && compareHlc(hlc, listedUnread.upTo) > 0)
+      this.change({ listedUnread: { ...listedUnread, count: listedUnread.count + 1 } });
+    const isNewest = compareHlc(hlc, last?.hlc ?? '0') > 0;
+    if (isBeforeJoining(this.chat, message) || !(isNewest || message.late || this.isUnread(message))) return;
+    // The user may have archived the chat while a message was in the outbox.
+    this.change(local ? { unlisted: false } : backInList(this.chat, this.now, message.late ? undefined : hlc));
+  }
+
+  private count({ before, after }: Saved): void {
+    const { unread, late } = this.chat;
+    this.change({ unread: Math.max(0, unread + Number(this.isUnread(after)) - Number(this.isUnread(before))) });
+    if (late?.some(({ id }) => id === after.id) && (after.erased || !this.isVisible(after)))
+      this.change({ late: late.filter(({ id }) => id !== after.id) });
+  }
+
+  private async recount(): Promise<void> {
+    const newer = await this.rows.after(orderAfter(unreadAfter(this.chat)), 2 * MAX_UNREAD);
+    this.change({ unread: newer.filter(message => this.isUnread(message)).length });
+    for (const { id } of this.chat.late ?? []) {
+      const message = await this.rows.get(id);
+      if (!message || !this.isVisible(message)) this.change({ late: this.chat.late!.filter(one => one.id !== id) });
+    }
+  }
+
+  private async choosePreview(saved: readonly Saved[], isStale: boolean): Promise<void> {
+    const { last } = this.chat;
+    const latest = [...new Map(saved.map(({ after }) => [after.id, after])).values()];
+    const hasMoved = latest.some(one => one.id === last?.id && (one.hlc !== last.hlc || !this.isVisible(one)));
+    const fits = (one: Message): boolean => this.isVisible(one) && this.viewOf(one).state !== 'disappeared';
+    if (isStale || hasMoved) return this.preview(await this.rows.newest(fits));
+    const newer = latest.filter(one => (!last || orderOf(one) >= orderOf(last)) && this.isVisible(one));
+    if (newer.length > 0) this.preview(newer.reduce((a, b) => (orderOf(a) > orderOf(b) ? a : b)));
+  }
+
+  private preview(message: Message | undefined): void {
+    const last = message && previewOf(message, this.viewOf(message));
+    if (JSON.stringify(last) !== JSON.stringify(this.chat.last))
+      this.change({ last, time: last ? timeOf(last.hlc) : this.chat.time });
+  }
+
+  private viewOf(message: Message): MessageView {
+    return viewOf(message, this.facts, this.now);
+  }
+
+  private noteMention({ after, view }: Saved): void {
+    const { author, hlc } = after;
+    const { mentions = [] } = this.chat;
+    const others = mentions.filter(one => one.hlc !== hlc || one.author !== author);
+    const counts = view.mentionsUser && this.isUnread(after);
+    if (counts === others.length < mentions.length) return;
+    const all = counts ? [...others, { author, hlc }].sort((a, b) => compareHlc(a.hlc, b.hlc)) : others;
+    this.change({ mentions: all.slice(-KEPT) });
+  }
+
+  private noteTimer({ after: { id, ts }, view: { content } }: Saved): void {
+    if (content?.type !== TIMER) return;
+    const all = [...(this.chat.timers ?? []).filter(one => one.id !== id), { id, ts, content }].sort(bySignedTime);
+    const from = Math.max(0, all.indexOf(latestTimer(all, this.now)!));
+    this.change({ timers: all.slice(from, from + KEPT) });
+  }
+}

@@ -1,0 +1,145 @@
+/** Stores the records of the node's events. */
+import { Cache } from '../base/cache';
+import type { Roster } from './roster';
+import type { ChatId, MessageId, Time } from '../../model';
+import { reportIfUnexpected, tolerate } from '../base/errors';
+import { timeOf } from '../protocol/records';
+import { resolved } from '../protocol/rules/resolve';
+import {
+  isAddress,
+  isHash,
+  isHlc,
+  type WireIdentity,
+  type WireMember,
+  type WireMessage,
+  type WireRead,
+} from '../protocol/wire';
+import { withRecheck } from '../store/chat-state';
+import type { Message } from '../store/documents';
+import { type Chats, withoutRole } from './chats';
+import type { Groups } from './groups';
+import type { HandBack } from './hand-back';
+import type { IdentityWatch } from './identity-watch';
+import type { Incoming, TakeEvents } from './inbox';
+import type { Ingest } from './ingest';
+import { isTemporary } from './node/problems';
+import type { People } from './people';
+import type { Session } from './session';
+
+/** The queue of the identities. Each chat has another, and so has the roster. */
+export const PEOPLE = 'people';
+
+const recordsOf = <T>(events: readonly Incoming[], wanted: string): T[] =>
+  events.filter(({ type }) => type === wanted).map(({ record }) => record as T);
+
+export class EventHandler {
+  private readonly announced = new Cache<MessageId, true>(10_000);
+  private readonly startedAt: Time;
+
+  /** @param arrived gets the messages of others that are news */
+  constructor(
+    private readonly session: Session,
+    private readonly people: People,
+    private readonly identity: IdentityWatch,
+    private readonly roster: Roster,
+    private readonly groups: Groups,
+    private readonly chats: Chats,
+    private readonly ingest: Ingest,
+    private readonly handBack: HandBack,
+    private readonly arrived: (chat: ChatId, messages: readonly Message[]) => void,
+  ) {
+    this.startedAt = session.env.now();
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  /** Events that need the node and don't get its answer are not repeated: the list and a comparison bring the same. */
+  readonly take: TakeEvents = async (queue, events, cursor) => {
+    try {
+      if (queue === PEOPLE) return await this.takeIdentities(recordsOf(events, 'identity'));
+      const ops = recordsOf<WireMember>(events, 'member');
+      if (ops.length > 0) await this.takeOps(queue, ops);
+      for (const read of recordsOf<WireRead>(events, 'read')) await this.chats.read(read);
+      const wires = recordsOf<WireMessage>(events, 'message');
+      if (wires.length > 0) await this.takeMessages(queue, wires, cursor);
+    } catch (e) {
+      if (e instanceof DOMException) throw e; // The device's storage has failed.
+      reportIfUnexpected(this.session.env, e);
+      // Invalid events of a hostile node are dropped.
+      if (!isTemporary(e)) return;
+      await this.tables.chat.change(queue, old => old && withRecheck(old));
+      await this.tables.node.change('current', old => old && { ...old, listed: false });
+    }
+  };
+
+  private async takeIdentities(identities: readonly WireIdentity[]): Promise<void> {
+    await this.people.learnAll(identities, true);
+    const addresses = identities.map(({ address }) => address);
+    if (addresses.includes(this.session.self)) this.identity.check();
+    await this.roster.identitiesChanged(addresses);
+  }
+
+  private async takeOps(id: ChatId, ops: readonly WireMember[]): Promise<void> {
+    for (const { op_id } of ops) this.session.api.siblings.saw(op_id);
+    // Anybody can sign an op of a group with the kind of the roster, so that alone decides nothing for a known group.
+    const isRoster = id === this.roster.id || (ops[0]!.kind === 'network' && !this.tables.chat.at(id).peek());
+    await (isRoster ? this.roster.take(ops) : this.takeGroupOps(id, ops));
+    this.handBack.retry();
+  }
+
+  private async takeGroupOps(id: ChatId, events: readonly WireMember[]): Promise<void> {
+    const { self, background } = this.session;
+    const known = new Set((await this.tables.group.read(id))?.ops.map(({ op_id }) => op_id));
+    const { ops } = await this.groups.add(id, events);
+    const last = events.at(-1)!;
+    if (last.standing === null) {
+      // The node may have voided the user's join, which no op on this device need show. A known op was handed back.
+      if (!known.has(last.op_id)) await this.tables.chat.change(id, old => old && withoutRole(old));
+      return;
+    }
+    if (!events.every(({ op_id }) => resolved(ops)?.counting.has(op_id))) await this.groups.refresh(id);
+    const genuine = new Set(ops.map(({ op_id }) => op_id));
+    const own = events.findLast(op => op.author === self && op.standing !== null && genuine.has(op.op_id));
+    if (own) await this.chats.accept(id, own.hlc);
+    // The list says who has added the user.
+    const { addedBy } = this.tables.chat.at(id).peek() ?? {};
+    if (addedBy && events.some(({ target }) => target === self)) background(this.people.askAll([addedBy]));
+  }
+
+  private async takeMessages(
+    id: ChatId,
+    wires: readonly WireMessage[],
+    cursor: () => string | undefined,
+  ): Promise<void> {
+    const { self, background } = this.session;
+    const { kind, author, peer } = wires[0]!;
+    const chat =
+      this.tables.chat.at(id).peek() ??
+      (kind === 'dm' ? await this.chats.dialog(author === self ? peer! : author) : await this.chats.group(id));
+    if (chat?.id !== id) return;
+    const authors = wires.filter(one => !one.to && one.author !== self && isAddress(one.author)).map(one => one.author);
+    const named = this.people.meet(authors).catch(tolerate(this.session.env));
+    const added = await this.ingest.take(id, wires, { cursor });
+    const news = await this.newsAmong(id, wires, added);
+    // Only the announcement waits for the names, and for the roster that says who is no stranger.
+    background(Promise.all([named, this.roster.settled()]).then(() => this.arrived(id, news)));
+  }
+
+  /** A page may have brought a message just before its event. It is news all the same. */
+  private async newsAmong(id: ChatId, wires: readonly WireMessage[], added: readonly Message[]): Promise<Message[]> {
+    const { self, store } = this.session;
+    const byId = new Map(added.map(message => [message.id, message]));
+    const news: Message[] = [];
+    for (const { msg_id, hlc, author, to } of wires) {
+      if (author === self || to || !isHlc(hlc)) continue;
+      const isRecent = timeOf(hlc) >= this.startedAt && isHash(msg_id);
+      const message =
+        byId.get(msg_id) ?? (isRecent ? await store.db.message(this.tables.chat.numberOf(id)!, msg_id) : undefined);
+      if (message && !this.announced.has(message.id)) news.push(message);
+      if (message) this.announced.set(message.id, true);
+    }
+    return news;
+  }
+}

@@ -1,0 +1,48 @@
+/**
+ * How much of a chat this device has. All functions are reactive.
+ *
+ * Events bring everything that reaches the node while the event cursor is valid. What the node had before is compared
+ * and fetched, from the newest message to the oldest. One such pass is a round.
+ */
+import type { Time } from '../../model';
+import { DAY } from '../base/time';
+import { isFormerDialog } from '../features/succession/successors';
+import { hlcOf, isBefore } from '../protocol/cursors';
+import { hlcAt, laterHlc, timeOf } from '../protocol/records';
+import type { Chat } from '../store/documents';
+import type { Session } from './session';
+
+/** A new round begins with each epoch, and whenever something else may have changed what the node lists. */
+export const roundOf = ({ store }: Session, chat: Pick<Chat, 'rechecks'>): string =>
+  `${store.epoch.value} ${chat.rechecks ?? 0}`;
+
+/** The cursor down to which this round has come; undefined before its first step. */
+export function syncedFrom(session: Session, chat: Chat): string | undefined {
+  if (isFormerDialog(chat, session)) return '0';
+  return chat.synced?.round === roundOf(session, chat) ? chat.synced.from : undefined;
+}
+
+/** The time before which nothing is compared or fetched. */
+export function floorOf({ api, env, self, store }: Session, { peer, deleted, readableFrom = 0 }: Chat): Time {
+  const days = store.messageDays.value;
+  // Nodes delete by whole days.
+  const cutoff = days ? Math.floor((env.now() + api.clockErrorMs) / DAY - days) * DAY : 0;
+  // The user's own dialog has the shared settings, which outlive a deletion of the notes.
+  return Math.max(0, cutoff, readableFrom, deleted && peer !== self ? timeOf(deleted.upTo) : 0);
+}
+
+/** Whether this device has all that the node lists of a chat, from a time on. */
+export function isComplete(session: Session, chat: Chat, since: Time = 0): boolean {
+  const from = syncedFrom(session, chat);
+  return from !== undefined && !isBefore(hlcAt(Math.max(since, floorOf(session, chat))), from);
+}
+
+/** Notes that the user has seen a chat up to an hlc. What is still being fetched there cannot be late. */
+export function withShown(session: Session, chat: Chat, hlc: string): Chat {
+  const synced = syncedFrom(session, chat);
+  const { shown } = chat;
+  if (synced === undefined || (shown && isBefore(shown.upTo, synced))) return chat;
+  const from = shown && isBefore(shown.from, synced) ? shown.from : hlcOf(synced);
+  const upTo = laterHlc(hlc, shown?.upTo ?? '0');
+  return from === shown?.from && upTo === shown.upTo ? chat : { ...chat, shown: { from, upTo } };
+}

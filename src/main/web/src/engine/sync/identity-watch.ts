@@ -1,0 +1,46 @@
+/** Makes sure that the node has the user's identity, and says if another device has replaced its key. */
+import type { Cancel } from '../base/environment';
+import { ApiError, Unreachable } from './node/api';
+import { hasCode, isRetryable, problemOf } from './node/problems';
+import type { OwnIdentity } from './own-identity';
+import type { Session } from './session';
+import type { StatusBoard } from './status';
+
+const CHECK_AGAIN_MS = 5_000;
+
+export class IdentityWatch {
+  private cancelTimer: Cancel | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly identity: OwnIdentity,
+    private readonly board: StatusBoard,
+    private readonly end: AbortSignal,
+  ) {
+    end.addEventListener('abort', () => this.cancelTimer?.());
+  }
+
+  check(): void {
+    this.session.background(this.checked());
+  }
+
+  /** Tries again after any failure: while the key is not published, nobody can write to the user. */
+  async checked(): Promise<void> {
+    this.cancelTimer?.();
+    try {
+      this.board.report('keys', await this.identity.check());
+      if (this.identity.isPostponed) this.checkIn(CHECK_AGAIN_MS);
+    } catch (e) {
+      this.checkIn(e instanceof ApiError && isRetryable(e) ? e.retryAfterMs : CHECK_AGAIN_MS);
+      // The stream says whether the node lets the user in.
+      if (!(e instanceof Unreachable) && !hasCode(e, 'not_invited'))
+        this.board.report('keys', problemOf(this.session.env, e));
+    }
+  }
+
+  private checkIn(ms: number): void {
+    this.cancelTimer?.();
+    if (!this.end.aborted)
+      this.cancelTimer = this.session.env.after(ms, () => this.board.isLive.peek() && this.check());
+  }
+}

@@ -1,0 +1,155 @@
+/**
+ * The one way in for messages. Whether they come from the event stream, from a page of a list or from the outbox, they
+ * are verified, decrypted and stored here. Taking a message twice changes nothing.
+ */
+import { mayRespond } from '../protocol/group';
+import type { Reader } from './reader';
+import type { ChatId, MessageId } from '../../model';
+import { tolerate } from '../base/errors';
+import { chunks } from '../base/lists';
+import { pacer } from '../base/pace';
+import { SHARED } from '../protocol/content';
+import { orderOf } from '../protocol/cursors';
+import { KEY_REQUEST } from '../protocol/e2ee/key-request';
+import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
+import type { Chat, Message, Outgoing } from '../store/documents';
+import { knownAmong, type Listing } from '../store/inventory';
+import type { Along, Messages } from '../store/messages/messages';
+import { HAND_BACK_MS, type SignedCopy } from '../store/signed';
+import type { GrantReader } from './e2ee/grant-reader';
+import type { KeyStore } from './e2ee/key-store';
+import type { Opener } from './e2ee/opener';
+import { takeKeyRequests } from './e2ee/standing-requests';
+import { Undecrypted } from './e2ee/undecrypted';
+import type { Groups } from './groups';
+import type { Session } from './session';
+
+/** How many stored messages are decrypted in one transaction. */
+const OPENED_AT_ONCE = 500;
+
+export interface IngestOptions extends Pick<Along, 'edit' | 'cursor'>, Pick<Listing, 'range'> {
+  readonly pause?: () => Promise<void>;
+}
+
+const positionOf = ({ hlc, msg_id: id }: WireMessage): string => orderOf({ hlc, id });
+
+export class Ingest {
+  readonly undecrypted: Undecrypted;
+
+  /** @param takeShared gets the messages with the settings that the user's devices share */
+  constructor(
+    private readonly session: Session,
+    private readonly groups: Groups,
+    private readonly reader: Reader,
+    private readonly opener: Opener,
+    private readonly keys: KeyStore,
+    private readonly grants: GrantReader,
+    private readonly messages: Messages,
+    private readonly takeShared: (messages: readonly Message[]) => Promise<void>,
+  ) {
+    this.undecrypted = new Undecrypted(session);
+  }
+
+  private get tables() {
+    return this.session.store.tables;
+  }
+
+  /** Takes records of a chat that has a document. Returns the messages that are new and have a row of their own. */
+  async take(
+    id: ChatId,
+    wires: readonly WireMessage[],
+    { range, pause = pacer(this.session.env), ...along }: IngestOptions = {},
+  ): Promise<Message[]> {
+    const chat = this.tables.chat.at(id).peek()!;
+    const grants = wires.filter(({ to }) => to);
+    if (grants.length > 0) await this.grants.take(chat, grants);
+    const listed = wires.filter(({ to, hlc, msg_id }) => !to && isHlc(hlc) && isHash(msg_id));
+    const known = await knownAmong(this.session.store.db, this.tables.chat.numberOf(id)!, listed.map(positionOf));
+    const news = listed.filter(wire => !known.has(positionOf(wire)));
+    const genuine = await this.reader.verify(chat, news, pause);
+    if (!chat.peer && genuine.length > 0) await this.requireOps(id, genuine);
+    const valid = await this.reader.open(chat, genuine, pause);
+    const invalid = range ? news.filter(wire => !genuine.includes(wire)).map(positionOf) : [];
+    const own = genuine.filter(
+      ({ author, ts }) => author === this.session.self && ts > this.session.env.now() - HAND_BACK_MS,
+    );
+    const signed = own.map(wire => this.signedCopyOf(wire));
+    const added = await this.store(chat, valid, { ...along, listing: { valid, invalid, known, range }, signed });
+    if (grants.length > 0 || valid.some(({ encrypted }) => encrypted)) added.push(...(await this.openWaiting(id)));
+    return added;
+  }
+
+  /** Decrypts the stored messages whose keys have come. */
+  async openWaiting(id: ChatId): Promise<Message[]> {
+    const { db } = this.session.store;
+    const [waiting, keys] = [await this.undecrypted.of(id), await this.keys.of(id)];
+    const added: Message[] = [];
+    for (const some of chunks(
+      waiting.filter(({ keyId }) => keys.has(keyId)),
+      OPENED_AT_ONCE,
+    )) {
+      const chat = this.tables.chat.at(id).peek()!;
+      const stored = await Promise.all(some.map(one => db.message(this.tables.chat.numberOf(id)!, one.id)));
+      const opened = await this.opener.open(
+        chat,
+        stored.flatMap(message => (message?.closed ? message : [])),
+      );
+      const closed = new Set(opened.filter(({ closed }) => closed === 'waiting').map(message => message.id));
+      added.push(
+        ...(await this.store(
+          chat,
+          opened.filter(message => !closed.has(message.id)),
+        )),
+      );
+      this.undecrypted.remove(
+        id,
+        some.filter(one => !closed.has(one.id)),
+      );
+    }
+    return added;
+  }
+
+  /** A group's messages are stored only beside its ops. An author whom these don't allow is a reason to ask for more. */
+  private async requireOps(id: ChatId, wires: readonly WireMessage[]): Promise<void> {
+    const state = await this.groups.state(id);
+    if (!state) this.groups.require(id, (await this.groups.refresh(id)).ops);
+    else if (!wires.every(({ author, hlc }) => mayRespond(state, author, hlc)))
+      await this.groups.refresh(id).catch(tolerate(this.session.env));
+  }
+
+  private async store(chat: Chat, messages: readonly Message[], along?: Along): Promise<Message[]> {
+    if (messages.length === 0 && !along) return [];
+    const { self } = this.session;
+    const shared = messages.filter(({ type, encrypted, closed }) => type === SHARED && encrypted && !closed);
+    if (shared.length > 0 && chat.peer === self) await this.takeShared(shared);
+    await takeKeyRequests(
+      this.session,
+      chat.id,
+      messages.filter(({ type, encrypted }) => type === KEY_REQUEST && !encrypted),
+    );
+    return this.messages.add(
+      chat.id,
+      messages.map(message => (message.author === self ? this.withOutbox(message) : message)),
+      along,
+    );
+  }
+
+  private outgoingOf(id: MessageId): Outgoing | undefined {
+    const { outgoing } = this.tables;
+    const all = outgoing.ids.peek().map(local => outgoing.at(local).peek()!);
+    return all.find(({ signed, attempts }) => signed?.id === id || attempts?.includes(id));
+  }
+
+  /** A message from the outbox keeps the id by which the page knows it. */
+  private withOutbox(message: Message): Message {
+    const outgoing = this.outgoingOf(message.id);
+    return outgoing
+      ? { ...message, local: outgoing.id, attempts: outgoing.attempts?.filter(id => id !== message.id) }
+      : message;
+  }
+
+  private signedCopyOf(wire: WireMessage): SignedCopy {
+    const withdraws = wire.erases && this.outgoingOf(wire.msg_id)?.withdraws;
+    return { wire: signedMessageOf(wire), ...(withdraws && { withdraws }) };
+  }
+}
