@@ -57,7 +57,7 @@ class LayersTest {
           Map.entry("confirm", "protocol bus libp2p replica"),
           Map.entry("transfer", "protocol bus libp2p replica"),
           Map.entry("roster", "protocol crypto bus libp2p replica"),
-          Map.entry("http", "protocol crypto bus"),
+          Map.entry("http", "protocol crypto bus export"),
           Map.entry("direct", "protocol crypto"),
           Map.entry("client", "protocol crypto"),
           Map.entry("demos", "protocol crypto bus store libp2p client shell node"),

@@ -83,7 +83,7 @@ public record Addresses(
   }
 
   /**
-   * Where the writer publishes the part of {@link Committed} that this node has stamped. The origin
+   * Where the writer publishes the part of {@link Committed} that came from its clients. The origin
    * of a record does not say that: its author may have signed it for a sibling.
    */
   public String stamped() {

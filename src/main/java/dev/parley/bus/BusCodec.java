@@ -36,6 +36,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           Query.class,
           Query.Arrivals.Page.class,
           Conditions.Changed.class,
+          Compare.Answer.class,
           PeerClocks.class,
           SyncAnswer.class,
           MessagesPage.class,

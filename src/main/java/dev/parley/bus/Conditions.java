@@ -41,7 +41,7 @@ public record Conditions(Bytes ops, Bytes roster, List<Known> identities, Hash r
    */
   public record Check(
       Hash message, Address author, Hash chat, boolean inDialog, Conditions conditions)
-      implements Query {}
+      implements Query, Query.ForMembers {}
 
   /** The conditions that do not hold. */
   public record Changed(List<Part> parts) {}

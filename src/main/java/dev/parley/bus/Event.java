@@ -13,7 +13,8 @@ import dev.parley.protocol.SignedRecord;
  * @param kind the kind of the chat; null for an identity
  * @param peer the other user of the dialog that a read position is about, null otherwise
  * @param standing for a membership op: the receiver's role after it, null for a non-member
- * @param isResponse whether it is a message in a channel whose author is no admin
+ * @param isSilent whether it causes no push: a response in a channel, or a record that has only got
+ *     a lower stamp
  */
 public record Event(
     String cursor,
@@ -21,7 +22,7 @@ public record Event(
     ChatKind kind,
     Address peer,
     Role standing,
-    boolean isResponse) {
+    boolean isSilent) {
 
   public Event(String cursor, SignedRecord record, ChatKind kind, Address peer, Role standing) {
     this(cursor, record, kind, peer, standing, false);

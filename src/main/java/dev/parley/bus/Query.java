@@ -32,9 +32,21 @@ public sealed interface Query
         Query.Arrivals,
         Query.Stats,
         Query.Condition,
+        Query.IsFormerPerson,
+        Query.NewestMessage,
+        Query.MissingRecords,
+        Compare,
         Conditions.Check,
         RosterQuery,
         SyncQuery {
+
+  /**
+   * A query that fails with {@link Refusal#NOT_MEMBER} or {@link Refusal#REMOVED} unless its user
+   * is in the group.
+   */
+  interface ForMembers {
+    Hash chat();
+  }
 
   /**
    * Messages of a chat, answered by {@link MessagesPage}. Fails with {@link Refusal#NOT_MEMBER} if
@@ -47,7 +59,7 @@ public sealed interface Query
    * @param addressee asks for the messages that are addressed to this user; null for all others
    */
   record Messages(Address reader, Hash chat, Address peer, MessageRange range, Address addressee)
-      implements Query {
+      implements Query, ForMembers {
     public Messages(Address reader, Hash chat, Address peer, MessageRange range) {
       this(reader, chat, peer, range, null);
     }
@@ -70,7 +82,8 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Members(Address reader, Hash chat, int limit, Address after) implements Query {}
+  record Members(Address reader, Hash chat, int limit, Address after)
+      implements Query, ForMembers {}
 
   /**
    * The ops of a group that matter to clients, answered by {@link GroupOpsPage}. Fails with {@link
@@ -78,7 +91,7 @@ public sealed interface Query
    *
    * @param after the {@link GroupOpsPage#cursor} of an earlier page, null for the first
    */
-  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query {}
+  record GroupOps(Address reader, Hash chat, int limit, Bytes after) implements Query, ForMembers {}
 
   /**
    * The invitations of a group that have no end, by address, answered by {@link Invitation.Page}.
@@ -87,7 +100,8 @@ public sealed interface Query
    *
    * @param after the last address of an earlier page, null for the first
    */
-  record Invitations(Address reader, Hash chat, int limit, Address after) implements Query {}
+  record Invitations(Address reader, Hash chat, int limit, Address after)
+      implements Query, ForMembers {}
 
   /**
    * Where the key of a link is an invitation, live or not, answered by {@link Invitation.Offer}.
@@ -101,6 +115,22 @@ public sealed interface Query
 
   /** What these keys are in the roster, answered by {@link Standing.Page}. */
   record StandingsOf(List<Address> keys) implements Query {}
+
+  /** Whether a key was a person of the roster and is none now, answered by a {@link Boolean}. */
+  record IsFormerPerson(Address key) implements Query {}
+
+  /** The stamp of the newest message, answered by a {@link Long}; 0 if there is none. */
+  record NewestMessage() implements Query {}
+
+  /**
+   * Asks which records the store lacks, answered by the same query with only those. Messages and
+   * files must be the user's own.
+   *
+   * @param live empty in the question. In the answer: the files whose bytes the node should have
+   */
+  record MissingRecords(
+      Address user, List<Hash> messages, List<Hash> ops, List<Hash> files, List<LiveFile> live)
+      implements Query {}
 
   /** How many bytes a user stores, answered by a {@link Long}. */
   record StoredBy(Address user) implements Query {}

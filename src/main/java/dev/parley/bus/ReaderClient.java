@@ -47,6 +47,24 @@ public final class ReaderClient {
     return ask(query);
   }
 
+  public Future<Compare.Answer> compare(Compare query) {
+    return ask(query);
+  }
+
+  public Future<Query.MissingRecords> missingRecords(Query.MissingRecords query) {
+    return ask(query);
+  }
+
+  /** Whether a key was a person of the roster, and is none now. */
+  public Future<Boolean> isFormerPerson(Address key) {
+    return ask(new Query.IsFormerPerson(key));
+  }
+
+  /** The stamp of the newest message, 0 if there is none. */
+  public Future<Long> newestMessage() {
+    return ask(new Query.NewestMessage());
+  }
+
   public Future<ConversationsPage> conversations(Query.Conversations query) {
     return ask(query);
   }

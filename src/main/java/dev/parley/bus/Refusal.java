@@ -16,6 +16,8 @@ public enum Refusal {
   /** The group has too many ops for a replay, so this node applies no more of them. */
   GROUP_FROZEN,
   NOT_MEMBER,
+  /** In place of {@link #NOT_MEMBER}: the user was a member, or the group was purged. */
+  REMOVED,
   NOT_ADMIN,
   NOT_FOUND,
   /** A join names no invitation of its author, or one that does not permit it. */
@@ -45,6 +47,8 @@ public enum Refusal {
   TOO_MANY_OPS,
   /** The disk is too low for a file or a large message. */
   DISK_LOW,
+  /** Only the reserve of the disk is free. */
+  DISK_FULL,
   /** The file is larger than the network allows. */
   FILE_TOO_LARGE,
   /** The file was withdrawn, or has a record with another chat or size. */

@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import dev.parley.protocol.Address;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
 import java.util.List;
@@ -11,8 +12,10 @@ import java.util.List;
  * @param source where they come from
  * @param untilDurable whether to answer only when they would survive a power failure, according to
  *     the durability setting; otherwise the answer is sent when they are applied
+ * @param caller with {@link Source#DEVICE}, the user who hands them back; otherwise null
  */
-public record Submission(List<SignedRecord> records, Source source, boolean untilDurable) {
+public record Submission(
+    List<SignedRecord> records, Source source, boolean untilDurable, Address caller) {
 
   /** Where records come from. */
   public enum Source {
@@ -28,11 +31,16 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
      * Like {@link #REPLICA}, for a sibling that waits for a confirmation. A record that has no
      * effect without further ops of its group is stored, but gets {@link Refusal#STALE_PREV}.
      */
-    SIBLING;
+    SIBLING,
+    /**
+     * Ops and messages that a device hands back after the node has lost them. They keep their
+     * stamps, but the writer checks permissions.
+     */
+    DEVICE;
 
-    /** Whether this node stamps the records. */
+    /** Whether the records come from a client, so that this node must gossip them. */
     public boolean isClient() {
-      return this == LOCAL || this == UNDO;
+      return this == LOCAL || this == UNDO || this == DEVICE;
     }
   }
 
@@ -44,6 +52,10 @@ public record Submission(List<SignedRecord> records, Source source, boolean unti
 
   public Submission {
     records = List.copyOf(records);
+  }
+
+  public Submission(List<SignedRecord> records, Source source, boolean untilDurable) {
+    this(records, source, untilDurable, null);
   }
 
   /** The approximate memory of the records. */

@@ -1,6 +1,7 @@
 package dev.parley.bus;
 
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -53,6 +54,19 @@ public final class WriterClient {
     }
     inFlight++;
     return (untilDurable ? durable : applied).add(record);
+  }
+
+  /** Submits the records that a user hands back. They go together, since ops depend on others. */
+  public Future<List<Outcome>> handBack(Address caller, List<SignedRecord> records) {
+    if (inFlight >= maxInFlight) {
+      return Future.failedFuture(Refusal.OVERLOADED.toException("the writer's queue is full"));
+    }
+    inFlight += records.size();
+    return vertx
+        .eventBus()
+        .<Outcomes>request(address, new Submission(records, Source.DEVICE, false, caller), timeout)
+        .map(answer -> answer.body().outcomes())
+        .andThen(answered -> inFlight -= records.size());
   }
 
   /** Completes when the records whose outcomes have arrived so far are durable. */

@@ -27,7 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A record as one line of an export file. The fields have the names of the HTTP API. */
-final class RecordLine {
+public final class RecordLine {
 
   static final String TYPE = "type";
 
@@ -92,6 +92,15 @@ final class RecordLine {
 
   private static JsonWriter write(JsonWriter json, ReadMark mark) {
     return json.field("chat_id", mark.chat()).name("position").decimal(mark.position());
+  }
+
+  /**
+   * Reads a record as the HTTP API lists it. That is its line without the type.
+   *
+   * @throws Malformed if its sizes or ids are wrong. The signature is not checked
+   */
+  public static SignedRecord decode(Domain domain, byte[] json) {
+    return decode(domain.kind(), Fields.parse(json));
   }
 
   /** Reads a record and checks its sizes and ids, but not its signature. */

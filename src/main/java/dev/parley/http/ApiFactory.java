@@ -9,10 +9,12 @@ import dev.parley.bus.Submission.Source;
 import dev.parley.bus.WriterClient;
 import dev.parley.bus.files.FilesClient;
 import dev.parley.crypto.Signatures;
+import dev.parley.http.api.CompareApi;
 import dev.parley.http.api.FileRecordsApi;
 import dev.parley.http.api.GroupKindCache;
 import dev.parley.http.api.GroupOpsApi;
 import dev.parley.http.api.GroupsApi;
+import dev.parley.http.api.HandBackApi;
 import dev.parley.http.api.MessagesApi;
 import dev.parley.http.api.NodeApi;
 import dev.parley.http.api.OpsBody;
@@ -29,6 +31,7 @@ import dev.parley.http.api.Successors;
 import dev.parley.http.api.UsersApi;
 import dev.parley.http.events.EventStreams;
 import dev.parley.http.events.EventsApi;
+import dev.parley.http.events.NodeStatus;
 import dev.parley.http.events.StreamMetrics;
 import dev.parley.http.events.StreamQuota;
 import dev.parley.http.monitor.HealthMonitor;
@@ -269,6 +272,10 @@ final class ApiFactory {
         limitsPerLoop.memoryBytes(),
         streamQuota,
         streamMetrics,
+        new NodeStatus.Source(
+            node,
+            new ReaderClient(vertx, addresses, MAX_MONITORING_QUERIES),
+            new NetworkClient(vertx, addresses, System::nanoTime)),
         user -> push.subscriptions().seen(user, clock.millis()));
   }
 
@@ -402,13 +409,12 @@ final class ApiFactory {
     } else {
       NetworkApi.addAbsentTo(actions, authenticator);
     }
-    new PiecesApi(
-            authenticator,
-            reader,
-            new FilesClient(vertx, addresses, inFlight),
-            options.pool().isOn())
-        .addTo(actions);
-    new RecordsApi(authenticator, reader).addTo(actions);
+    FilesClient files = new FilesClient(vertx, addresses, inFlight);
+    new PiecesApi(authenticator, reader, files, options.pool().isOn()).addTo(actions);
+    new RecordsApi(authenticator, reader, files).addTo(actions);
+    new CompareApi(authenticator, reader, node.id()).addTo(actions);
+    WriterClient handingBack = new WriterClient(vertx, addresses, Source.DEVICE, opRecords);
+    new HandBackApi(vertx.getOrCreateContext(), authenticator, handingBack, replays).addTo(actions);
     new UsersApi(authenticator, reader, network, submitter).addTo(actions);
   }
 

@@ -43,7 +43,8 @@ final class ArrivalReads {
     Map<Hash, SignedRecord> records = new LinkedHashMap<>();
     int last = 0;
     for (long bytes = 0; last + 1 < arrivals.size() && bytes < MAX_CONTENT_BYTES_A_PAGE; ) {
-      SignedRecord record = record(arrivals.get(++last));
+      Arrival arrival = arrivals.get(++last);
+      SignedRecord record = arrival.isRestamping() ? null : record(arrival);
       if (record != null) {
         bytes += record.contentBytes();
         if (!purged.hides(record)) {

@@ -92,6 +92,15 @@ final class ClientLimits {
 
   /** Why a client's record is refused; null if it is not. */
   Refusal check(SignedRecord record) throws RocksDBException {
+    return check(record, null);
+  }
+
+  /**
+   * The same for a record that may be another user's.
+   *
+   * @param sender whose daily allowances pay for it; null for those of its author
+   */
+  Refusal check(SignedRecord record, Address sender) throws RocksDBException {
     Roster network = roster.current();
     long fileBytes = 0;
     if (record instanceof FileRecord file) {
@@ -116,7 +125,7 @@ final class ClientLimits {
       // In the roster only admins, links and leaves write, and a lock-out must always work.
       if (op.chat().equals(network.id()) || takesNoSpace(op)) {
         return null;
-      } else if (!opAllowances.tryTake(allowanceOf(op), bytes, clock.nowMs())) {
+      } else if (!opAllowances.tryTake(allowanceOf(op, sender), bytes, clock.nowMs())) {
         return Refusal.TOO_MANY_OPS;
       } else if (op.type() == OpType.REMOVE) {
         return null;
@@ -128,19 +137,21 @@ final class ClientLimits {
     if (isLarge) {
       return isOver ? Refusal.QUOTA_EXCEEDED : Refusal.DISK_LOW;
     }
-    return allowances.tryTake(payer, bytes, clock.nowMs()) ? null : Refusal.TOO_FAST_ABOVE_QUOTA;
+    return allowances.tryTake(sender == null ? payer : sender, bytes, clock.nowMs())
+        ? null
+        : Refusal.TOO_FAST_ABOVE_QUOTA;
   }
 
-  /** Call it after a client's op was applied or refused. */
-  void chargeWork(MemberOp op, long scannedRows) {
+  /** Call it after a client's op was applied or refused. The sender is as in {@link #check}. */
+  void chargeWork(MemberOp op, Address sender, long scannedRows) {
     if (rosterRows.id() != null && !op.chat().equals(rosterRows.id())) {
       int bytes = (int) Math.min(MAX_OP_BYTES_A_DAY, scannedRows * BYTES_A_ROW);
-      opAllowances.takeInAdvance(allowanceOf(op), bytes, clock.nowMs());
+      opAllowances.takeInAdvance(allowanceOf(op, sender), bytes, clock.nowMs());
     }
   }
 
-  private OpAllowance allowanceOf(MemberOp op) {
-    return new OpAllowance(payer(op), op.type() == OpType.REMOVE);
+  private OpAllowance allowanceOf(MemberOp op, Address sender) {
+    return new OpAllowance(sender == null ? payer(op) : sender, op.type() == OpType.REMOVE);
   }
 
   /** The author, but for a join the newcomer: links cost nothing, and each would have a quota. */

@@ -39,6 +39,11 @@ final class FileReads {
     return first != null && isLive(first) && mayRead(asked.reader(), first) ? live(first) : null;
   }
 
+  /** Whether the node has no record of a file, and no purge says that it must not have one. */
+  boolean lacksRecord(FileRef ref) {
+    return files.first(ref) == null && !purged.takesFile(ref);
+  }
+
   LiveFile.Page page(Query.LiveFiles asked) {
     List<LiveFile> page = new ArrayList<>();
     FileRef last = asked.after();

@@ -3,6 +3,7 @@ package dev.parley.store;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Identity;
 import dev.parley.protocol.RecordCodec;
@@ -47,7 +48,9 @@ final class IdentityWrites {
     batch.put(Column.IDENTITY, identity.author().view(), encoded);
     batch.index(stamped, identity.author().view(), Fingerprint.ofEncoded(encoded));
     if (held == null || !held.digest().equals(identity.digest())) {
-      batch.arrived(stamped, Tag.user(identity.author()), Tag.identity(identity.author()));
+      Hash network = database.options().network();
+      long others = network == null ? Tag.identity(identity.author()) : Tag.group(network);
+      batch.arrived(stamped, Tag.user(identity.author()), others);
     }
     return Outcome.stored(identity.key(), stamped.hlc());
   }

@@ -29,7 +29,7 @@ import org.rocksdb.RocksIterator;
 final class MessageReads {
 
   /** The most rows to read for a page, since messages of non-members are skipped. */
-  private static final int MAX_SCANNED = 5_000;
+  static final int MAX_SCANNED = 5_000;
 
   /** A page ends at this size, so that hundreds of large messages don't fill the memory. */
   private static final int MAX_BYTES = 512 << 10;
@@ -37,6 +37,15 @@ final class MessageReads {
   /** Reads the message of a row; null if the list leaves it out. */
   private interface RowReader {
     Message read(byte[] key, byte[] value);
+  }
+
+  /** Gets the rows of one page. */
+  interface Page {
+    /** Whether it takes no more. */
+    boolean isFull();
+
+    /** Takes the row at the iterator, unless the list leaves it out. */
+    void add(byte[] key);
   }
 
   private final Database database;
@@ -86,58 +95,83 @@ final class MessageReads {
    */
   private MessagesPage page(
       RocksIterator rows, byte[] place, MessageRange range, RowReader reader, ReadPosition read) {
-    byte[] low = low(place, range);
-    byte[] high = high(place, range);
-    if (Arrays.compareUnsigned(low, high) >= 0) {
-      return new MessagesPage(List.of(), null, read);
-    }
-    List<Message> page = new ArrayList<>();
-    seek(rows, range, low, high);
-    byte[] last = null;
-    int scanned = 0;
-    int bytes = 0;
-    for (byte[] key = keyWithin(rows, low, high); key != null; key = keyWithin(rows, low, high)) {
-      boolean full = page.size() >= range.limit() || scanned >= MAX_SCANNED || bytes >= MAX_BYTES;
-      if (full && !hasCursorOf(key, last)) {
-        return new MessagesPage(page, cursor(last), read);
-      }
-      Message message = reader.read(key, rows.value());
-      if (message != null) {
-        page.add(message);
-        bytes += message.contentBytes();
-      }
-      last = key;
-      scanned++;
-      if (range.ascending()) {
-        rows.next();
+    List<Message> messages = new ArrayList<>();
+    Page page =
+        new Page() {
+          private int bytes;
+
+          @Override
+          public boolean isFull() {
+            return messages.size() >= range.limit() || bytes >= MAX_BYTES;
+          }
+
+          @Override
+          public void add(byte[] key) {
+            Message message = reader.read(key, rows.value());
+            if (message != null) {
+              messages.add(message);
+              bytes += message.contentBytes();
+            }
+          }
+        };
+    Bytes next = new Walk(rows, place, range).fill(page);
+    return new MessagesPage(messages, next, read);
+  }
+
+  /** Walks through a range of a chat, page by page. The caller owns the iterator. */
+  static final class Walk {
+    private final RocksIterator rows;
+    private final boolean ascending;
+    private final byte[] low;
+    private final byte[] high;
+
+    Walk(RocksIterator rows, byte[] place, MessageRange range) {
+      this.rows = rows;
+      this.ascending = range.ascending();
+      this.low = low(place, range);
+      this.high = high(place, range);
+      if (ascending) {
+        rows.seek(low);
       } else {
-        rows.prev();
+        rows.seekForPrev(high);
       }
     }
-    return new MessagesPage(page, null, read);
+
+    /** Fills the next page, and returns its cursor; null if the range ends with it. */
+    Bytes fill(Page page) {
+      byte[] last = null;
+      int scanned = 0;
+      for (byte[] key = key(); key != null; key = key()) {
+        if ((page.isFull() || scanned >= MAX_SCANNED) && !hasCursorOf(key, last)) {
+          return cursor(last);
+        }
+        page.add(key);
+        last = key;
+        scanned++;
+        if (ascending) {
+          rows.next();
+        } else {
+          rows.prev();
+        }
+      }
+      return null;
+    }
+
+    /** The key of the current row, null after the end of the range. */
+    private byte[] key() {
+      if (!rows.isValid()) {
+        return null;
+      }
+      byte[] key = rows.key();
+      boolean within =
+          Arrays.compareUnsigned(key, low) >= 0 && Arrays.compareUnsigned(key, high) < 0;
+      return within ? key : null;
+    }
   }
 
   /** Messages with crafted ids may share a cursor, so no page ends between them. */
   private static boolean hasCursorOf(byte[] key, byte[] last) {
     return last != null && cursor(key).equals(cursor(last));
-  }
-
-  private static void seek(RocksIterator rows, MessageRange range, byte[] low, byte[] high) {
-    if (range.ascending()) {
-      rows.seek(low);
-    } else {
-      rows.seekForPrev(high);
-    }
-  }
-
-  /** The key of the current row, null after the end of the range. */
-  private static byte[] keyWithin(RocksIterator rows, byte[] low, byte[] high) {
-    if (!rows.isValid()) {
-      return null;
-    }
-    byte[] key = rows.key();
-    boolean within = Arrays.compareUnsigned(key, low) >= 0 && Arrays.compareUnsigned(key, high) < 0;
-    return within ? key : null;
   }
 
   /** The first key of the range. */

@@ -31,6 +31,11 @@ import org.rocksdb.RocksDBException;
  */
 final class MessageWrites {
 
+  /** Adds a row to the arrival log. */
+  private interface Log {
+    void add(Message message, long tag, long other) throws RocksDBException;
+  }
+
   private final Database database;
   private final Batch batch;
   private final HybridClock clock;
@@ -77,7 +82,7 @@ final class MessageWrites {
       erase(id, message);
     }
     Outcome stored = store(message);
-    announce(message, visible);
+    announce(message, visible, batch::arrived);
     return stored;
   }
 
@@ -94,20 +99,18 @@ final class MessageWrites {
     }
   }
 
-  private void announce(Message message, boolean visible) throws RocksDBException {
+  private static void announce(Message message, boolean visible, Log log) throws RocksDBException {
     List<Address> to = message.directive().to();
     if (!to.isEmpty()) {
       // An arrival has room for two tags.
       for (int i = 0; i < to.size(); i += 2) {
-        batch.arrived(
+        log.add(
             message, Tag.user(to.get(i)), i + 1 < to.size() ? Tag.user(to.get(i + 1)) : Tag.NONE);
       }
     } else if (message.kind() == ChatKind.DM) {
-      batch.arrived(message, Tag.user(message.author()), Tag.user(message.peer()));
-    } else if (visible) {
-      batch.arrived(message, Tag.group(message.chat()), Tag.NONE);
+      log.add(message, Tag.user(message.author()), Tag.user(message.peer()));
     } else {
-      batch.arrived(message);
+      log.add(message, visible ? Tag.group(message.chat()) : Tag.NONE, Tag.NONE);
     }
   }
 
@@ -131,8 +134,13 @@ final class MessageWrites {
       return Outcome.known(message.key(), seen.hlc());
     }
     batch.write();
+    boolean visible = isVisible(message);
     new StoredMessage(held, seen).delete(batch, inbox);
-    return store(message);
+    Outcome stored = store(message);
+    if (message.hlc() < held.hlc()) {
+      announce(message, visible, batch::restamped);
+    }
+    return stored;
   }
 
   private Outcome store(Message message) throws RocksDBException {

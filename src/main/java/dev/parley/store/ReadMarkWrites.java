@@ -62,7 +62,7 @@ final class ReadMarkWrites {
       return Outcome.known(mark.key(), held.hlc());
     }
     if (source == Source.LOCAL && !mayRead(mark)) {
-      return Outcome.refused(mark.key(), Refusal.NOT_MEMBER);
+      return Outcome.refused(mark.key(), groups.notMember(mark.chat(), mark.author()));
     }
     inbox.accept(mark);
     if (held != null) {

@@ -4,10 +4,12 @@ import dev.parley.bus.FilesChanged;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.Refusal;
 import dev.parley.bus.Submission.Source;
+import dev.parley.protocol.Address;
 import dev.parley.protocol.Admission;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.FileRecord;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.HybridClock;
 import dev.parley.protocol.Limits;
 import dev.parley.protocol.MemberOp;
@@ -29,6 +31,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
 /** Applies records of all kinds to the store: each is stored, already known, or refused. */
@@ -108,12 +111,41 @@ public final class RecordWrites implements AutoCloseable {
     long scanned = members.scannedRows();
     Outcome outcome = writers.get(record.domain()).apply(record, source);
     if (source != Source.REPLICA && record instanceof MemberOp op) {
-      limits.chargeWork(op, members.scannedRows() - scanned);
+      limits.chargeWork(op, null, members.scannedRows() - scanned);
     }
     if (outcome.status() == Outcome.Status.STORED) {
       retention.stored(record, outcome.hlc());
     }
     return outcome;
+  }
+
+  /**
+   * Applies the records that a user hands back, and returns their outcomes.
+   *
+   * @param fits whether the disk has room for a record
+   */
+  List<Outcome> handBack(Address caller, List<SignedRecord> records, Predicate<SignedRecord> fits)
+      throws RocksDBException {
+    return new HandBack(this, database, batch, limits, caller, fits).apply(records);
+  }
+
+  /** Why the node takes a record with its stamp from no client; null if it may take it. */
+  Refusal refusalOfStamped(SignedRecord record) throws RocksDBException {
+    if (isPurged(record)) {
+      return Refusal.PURGED;
+    }
+    if (record instanceof Message message
+        && (retention.hasDisappeared(message)
+            || message.signed().originTs() < clock.nowMs() - HandBack.MAX_AGE_MS)) {
+      return Refusal.EXPIRED;
+    }
+    return switch (Admission.of(record, clock.nowMs(), retention.cutoffMs(record.domain()))) {
+      case RESTAMPED, NOT_YET_READ -> Refusal.INVALID;
+      case AGED -> Refusal.EXPIRED;
+      case TOO_NEW -> Refusal.STALE;
+      // A peer may be a little ahead. A client could keep the node's clock ahead in that way.
+      case ACCEPTABLE -> Hlc.physicalMs(record.hlc()) > clock.nextMs() ? Refusal.STALE : null;
+    };
   }
 
   /** Whether this node has the ops that a stored record needs to be shown or applied. */

@@ -1,17 +1,20 @@
 package dev.parley.store;
 
 import dev.parley.base.Malformed;
+import dev.parley.bus.Compare;
 import dev.parley.bus.Conditions;
 import dev.parley.bus.GroupOpsPage;
 import dev.parley.bus.MembersPage;
 import dev.parley.bus.MessagesPage;
 import dev.parley.bus.OptionalAnswer;
 import dev.parley.bus.Query;
+import dev.parley.bus.Refusal;
 import dev.parley.bus.RosterQuery;
 import dev.parley.bus.Standing;
 import dev.parley.bus.StoreStats;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Identity;
@@ -20,6 +23,7 @@ import dev.parley.protocol.Message;
 import dev.parley.protocol.ReadPosition;
 import dev.parley.protocol.RecordCodec;
 import dev.parley.store.db.Database;
+import dev.parley.store.db.RefusedQuery;
 import dev.parley.store.db.StoreHealth;
 import dev.parley.store.group.Invitations;
 import dev.parley.store.group.RosterHistory;
@@ -32,6 +36,7 @@ import dev.parley.store.rows.Column;
 import dev.parley.store.rows.GroupKeys;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
+import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.Keys;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.MerkleTrees;
@@ -45,6 +50,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -112,10 +118,31 @@ public final class StoreReads {
   }
 
   public Object answer(Query query) {
+    try {
+      return read(query);
+    } catch (RefusedQuery refused) {
+      // A purged group has no rows left that say who was in it.
+      if (query instanceof Query.ForMembers asked && purged.takesChat(asked.chat())) {
+        throw new RefusedQuery(Refusal.REMOVED, "the group was purged");
+      }
+      throw refused;
+    }
+  }
+
+  private Object read(Query query) {
     if (query instanceof Query.Messages asked) {
       return withoutPurged(messages.page(asked));
     } else if (query instanceof Conditions.Check asked) {
       return conditions.check(asked);
+    } else if (query instanceof Compare asked) {
+      return new CompareReads(database, opCursors, purged).answer(asked);
+    } else if (query instanceof Query.MissingRecords asked) {
+      return missing(asked);
+    } else if (query instanceof Query.IsFormerPerson asked) {
+      return rosterRows.standing(asked.key()) == Standing.FORMER
+          && !rosterRows.isFormerLinkOrNode(asked.key());
+    } else if (query instanceof Query.NewestMessage) {
+      return Keys.newest(database, Domain.MESSAGES, Long.MAX_VALUE);
     } else if (query instanceof Query.Conversations asked) {
       return inbox.page(asked);
     } else if (query instanceof Query.ShouldNotify asked) {
@@ -174,6 +201,27 @@ public final class StoreReads {
                     ? groups.place(op.chat(), op.key()) != null
                     : stored.author().equals(user)
                         && Query.Write.of(stored).version() >= write.version());
+  }
+
+  private Query.MissingRecords missing(Query.MissingRecords asked) {
+    Address user = asked.user();
+    List<FileRef> refs = asked.files().stream().map(id -> new FileRef(user, id)).toList();
+    return new Query.MissingRecords(
+        user,
+        asked.messages().stream().filter(id -> !isMessageOf(user, id)).toList(),
+        asked.ops().stream()
+            .filter(id -> database.get(Column.SEEN_MEMBER, id.view()) == null)
+            .toList(),
+        refs.stream().filter(files::lacksRecord).map(FileRef::id).toList(),
+        refs.stream()
+            .map(ref -> files.file(new Query.FileOf(ref, user)))
+            .filter(Objects::nonNull)
+            .toList());
+  }
+
+  private boolean isMessageOf(Address author, Hash id) {
+    byte[] seen = database.get(Column.SEEN_MSG, id.view());
+    return seen != null && IndexEntry.of(seen).author().equals(author);
   }
 
   private MessagesPage withoutPurged(MessagesPage page) {

@@ -188,17 +188,24 @@ final class WriterVerticle extends VerticleBase {
   }
 
   private Outcomes apply(Submission submission) throws RocksDBException {
+    if (submission.source().isClient()) {
+      submission.records().forEach(record -> stamped.add(record.key()));
+    }
+    if (submission.source() == Submission.Source.DEVICE) {
+      return new Outcomes(writes.handBack(submission.caller(), submission.records(), this::fits));
+    }
     List<Outcome> outcomes = new ArrayList<>(submission.records().size());
     for (SignedRecord record : submission.records()) {
-      if (submission.source().isClient()) {
-        stamped.add(record.key());
-      }
       outcomes.add(
-          disk.isFull() && !reserve.admits(record)
-              ? Outcome.refused(record.key(), Refusal.UNAVAILABLE)
-              : writes.apply(record, submission.source()));
+          fits(record)
+              ? writes.apply(record, submission.source())
+              : Outcome.refused(record.key(), Refusal.DISK_FULL));
     }
     return new Outcomes(outcomes);
+  }
+
+  private boolean fits(SignedRecord record) {
+    return !disk.isFull() || reserve.admits(record);
   }
 
   private static boolean anyDurable(List<Message<Submission>> taken) {
@@ -217,7 +224,7 @@ final class WriterVerticle extends VerticleBase {
   private void reply(Message<Submission> request, Outcomes outcomes) {
     if (disk.isFull()
         && request.body().source() == Submission.Source.REPLICA
-        && outcomes.outcomes().stream().anyMatch(one -> one.refusal() == Refusal.UNAVAILABLE)) {
+        && outcomes.outcomes().stream().anyMatch(one -> one.refusal() == Refusal.DISK_FULL)) {
       queue.refuseAll(List.of(request));
     } else {
       request.reply(outcomes);

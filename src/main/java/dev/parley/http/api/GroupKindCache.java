@@ -109,7 +109,9 @@ public final class GroupKindCache {
         reader.kindOf(new Query.KindOf(chat)),
         found -> {
           if (found == null) {
-            throw HttpError.by(Refusal.NOT_MEMBER);
+            // The store knows whether the group was purged.
+            refuse(call, chat, HttpError.by(Refusal.NOT_MEMBER));
+            return;
           }
           known.put(chat, found);
           next.accept(found);

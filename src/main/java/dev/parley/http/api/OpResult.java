@@ -81,7 +81,7 @@ public record OpResult(MemberOp op, Outcome outcome, HttpError error) {
       json.object().field("op_id", result.op.key());
       if (result.error != null) {
         json.field("status", "rejected").field("code", result.error.code().toString());
-        result.error.writeList(json);
+        result.error.writeDetails(json);
       } else {
         json.name("hlc").decimal(result.outcome.hlc());
         json.field("status", result.status(wait, confirmed).word());

@@ -6,6 +6,9 @@ import dev.parley.bus.WriterClient;
 import dev.parley.protocol.MemberOp;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Submits ops, and holds back the outcome of one whose group is being replayed. It polls the writer
@@ -30,31 +33,50 @@ public final class ReplayWaiter {
   }
 
   public Future<Outcome> submit(WriterClient writer, MemberOp op, boolean untilDurable) {
-    return writer
-        .submit(op, untilDurable)
+    return submit(() -> writer.submit(op, untilDurable).map(List::of))
+        .map(outcomes -> outcomes.get(0));
+  }
+
+  /** Submits records together, and all of them again while one of them waits for a replay. */
+  Future<List<Outcome>> submit(Supplier<Future<List<Outcome>>> submit) {
+    return submit
+        .get()
         .compose(
             first -> {
-              if (first.refusal() != Refusal.GROUP_BUSY || waiting >= maxWaiting) {
+              if (!isBusy(first) || waiting >= maxWaiting) {
                 return Future.succeededFuture(first);
               }
               waiting++;
-              return poll(writer, op, untilDurable, FIRST_PAUSE_MS).andThen(done -> waiting--);
+              return poll(submit, first, FIRST_PAUSE_MS).andThen(done -> waiting--);
             });
   }
 
-  private Future<Outcome> poll(
-      WriterClient writer, MemberOp op, boolean untilDurable, long pauseMs) {
+  private Future<List<Outcome>> poll(
+      Supplier<Future<List<Outcome>>> submit, List<Outcome> before, long pauseMs) {
     return vertx
         .timer(pauseMs)
-        .compose(paused -> writer.submit(op, untilDurable))
+        .compose(paused -> submit.get())
+        .map(
+            now ->
+                IntStream.range(0, now.size())
+                    .mapToObj(i -> merge(before.get(i), now.get(i)))
+                    .toList())
         .compose(
-            outcome -> {
-              if (outcome.refusal() == Refusal.GROUP_BUSY && pauseMs < LAST_PAUSE_MS) {
-                return poll(writer, op, untilDurable, 2 * pauseMs);
-              }
-              // The writer knows the op from the first attempt, but for the client it is new.
-              return Future.succeededFuture(
-                  outcome.refusal() == null ? Outcome.stored(op.key(), outcome.hlc()) : outcome);
-            });
+            outcomes ->
+                isBusy(outcomes) && pauseMs < LAST_PAUSE_MS
+                    ? poll(submit, outcomes, 2 * pauseMs)
+                    : Future.succeededFuture(outcomes));
+  }
+
+  private static Outcome merge(Outcome before, Outcome now) {
+    if (before.refusal() == null) {
+      return before;
+    }
+    // The writer knows the op from the first attempt, but for the client it is new.
+    return now.refusal() == null ? Outcome.stored(now.key(), now.hlc()) : now;
+  }
+
+  private static boolean isBusy(List<Outcome> outcomes) {
+    return outcomes.stream().anyMatch(outcome -> outcome.refusal() == Refusal.GROUP_BUSY);
   }
 }

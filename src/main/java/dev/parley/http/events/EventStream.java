@@ -45,6 +45,11 @@ final class EventStream {
   /** Whether the client has been sent the {@code ready} event: it has missed nothing. */
   private boolean ready;
 
+  /** What the client was last told of the node, and how many ticks ago. */
+  private NodeStatus told;
+
+  private int ticksSinceTold;
+
   /**
    * @param cursor the client's last position; null to begin with the next event
    */
@@ -84,6 +89,10 @@ final class EventStream {
     place = taken;
   }
 
+  boolean hasBegun() {
+    return response.hasBegun();
+  }
+
   boolean isReading() {
     return state == State.READING;
   }
@@ -120,7 +129,8 @@ final class EventStream {
     if (!response.hasBegun()) {
       putHeaders(exchange.response());
       response.begin();
-      out.retry();
+      told = streams.status();
+      out.retry().node(told);
     }
     cursor = page.cursor();
     if (page.resync() != null) {
@@ -132,7 +142,7 @@ final class EventStream {
     streams.metrics().sent(page.events().size());
     if (page.live() && !ready) {
       ready = true;
-      out.ready(cursor);
+      out.ready(cursor, streams.peerId());
     }
     state = page.live() ? State.LIVE : State.DRAINING;
     Buffer text = out.toBuffer();
@@ -187,6 +197,22 @@ final class EventStream {
       end(End.SLOW);
     } else if (response.isQuiet(maxQuiet)) {
       response.write(new EventWriter().heartbeat(cursor).toBuffer());
+    }
+  }
+
+  /**
+   * Counts a tick, and tells the client if the state of the node has changed.
+   *
+   * @param minTicks between two such events, unless the change is urgent
+   */
+  void tell(NodeStatus status, int minTicks) {
+    ticksSinceTold = Math.min(ticksSinceTold + 1, minTicks);
+    if (isLive()
+        && response.isFlushed()
+        && (status.isUrgentAfter(told) || ticksSinceTold == minTicks && !status.equals(told))) {
+      told = status;
+      ticksSinceTold = 0;
+      response.write(new EventWriter().node(status).toBuffer());
     }
   }
 

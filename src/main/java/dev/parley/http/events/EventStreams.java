@@ -41,6 +41,7 @@ public final class EventStreams {
   private final EventsClient feed;
   private final StreamQuota quota;
   private final StreamMetrics metrics;
+  private final NodeStatus.Source node;
   private final Consumer<Address> visits;
   private final long maxUnsent;
   private final long tickMs;
@@ -57,6 +58,9 @@ public final class EventStreams {
 
   /** Streams whose last read failed. They are retried at the next tick. */
   private final List<EventStream> failed = new ArrayList<>();
+
+  /** Null until the first stream is read. */
+  private NodeStatus status;
 
   private long lastNumber;
   private int reads;
@@ -85,12 +89,14 @@ public final class EventStreams {
       long memoryBytes,
       StreamQuota quota,
       StreamMetrics metrics,
+      NodeStatus.Source node,
       Consumer<Address> visits) {
     this.vertx = vertx;
     this.context = vertx.getOrCreateContext();
     this.feed = new EventsClient(vertx, addresses);
     this.quota = quota;
     this.metrics = metrics;
+    this.node = node;
     this.visits = visits;
     this.fanOut = new FanOut(vertx, open);
     this.maxUnsent = memoryBytes / 4;
@@ -135,6 +141,18 @@ public final class EventStreams {
     } else {
       read(stream);
     }
+  }
+
+  String peerId() {
+    return node.peerId();
+  }
+
+  NodeStatus status() {
+    return status;
+  }
+
+  private Future<NodeStatus> refreshStatus() {
+    return node.latest().map(latest -> status = latest);
   }
 
   StreamMetrics metrics() {
@@ -201,7 +219,10 @@ public final class EventStreams {
   private void ask(EventStream stream) {
     reads++;
     long number = stream.number();
-    feed.read(number, stream.user(), stream.cursor())
+    // The first page begins with the state of the node.
+    Future<?> prepared = stream.hasBegun() ? Future.succeededFuture() : refreshStatus();
+    prepared
+        .compose(known -> feed.read(number, stream.user(), stream.cursor()))
         .onComplete(
             answer -> {
               reads--;
@@ -260,7 +281,11 @@ public final class EventStreams {
     failed.clear();
     for (EventStream stream : all()) {
       int spread = (int) (stream.number() % SPREAD_TICKS);
+      stream.tell(status, HEARTBEAT_TICKS);
       stream.tick(HEARTBEAT_TICKS - 1 - spread, stallTicks);
+    }
+    if (!open.isEmpty()) {
+      refreshStatus();
     }
     serve();
   }

@@ -42,8 +42,13 @@ final class EventWriter {
   }
 
   /** Tells the client that it has received all missed events. */
-  EventWriter ready(String cursor) {
-    return write(cursor, "ready", new JsonWriter(2).object().end());
+  EventWriter ready(String cursor, String node) {
+    return write(cursor, "ready", new JsonWriter(80).object().field("node", node).end());
+  }
+
+  /** The state of the node. It has no cursor, since each stream begins with the present one. */
+  EventWriter node(NodeStatus status) {
+    return write("node", status.toJson());
   }
 
   /** Says that the client must read its lists again. */

@@ -118,15 +118,17 @@ public final class JoinApi {
             } else if (standing == Standing.NODE && body.group() == null) {
               answer();
             } else {
-              refuseOutsider();
+              refuseOutsider(standing);
             }
           });
     }
 
-    private void refuseOutsider() {
+    private void refuseOutsider(Standing standing) {
       if (body.roster() != null) {
-        throw HttpError.because(
-            ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
+        HttpError error =
+            HttpError.because(
+                ErrorCode.NOT_INVITED, "you are not in the network, although this join is stored");
+        throw standing == Standing.FORMER ? error.withReason("removed") : error;
       }
       Invitation link = offer.group().invitation();
       LinkRefusal ended = LinkRefusal.of(link.state().refusal());

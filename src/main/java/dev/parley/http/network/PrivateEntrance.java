@@ -162,27 +162,32 @@ public final class PrivateEntrance implements Entrance {
         call.endpoint() == Endpoint.INVITATION
             || call.endpoint() == Endpoint.JOIN
             || call.endpoint() == Endpoint.SUCCEED;
-    if (!members.hasNode()) {
-      throw checksLink ? nodeRemoved() : notInvited();
+    if (checksLink && !members.hasNode()) {
+      throw nodeRemoved();
     }
     if (checksLink) {
       endpoint.accept(call);
-    } else if (!guests.serve(call)) {
+    } else if (!members.hasNode() || !guests.serve(call)) {
       refuseOutsider(call);
     }
   }
 
-  /** The holder of a retired key learns why it is refused. The signature has been verified. */
+  /** The holder of a key that was in learns why it is refused. The signature has been verified. */
   private void refuseOutsider(HttpCall call) {
+    Address user = call.credentials().user();
     call.then(
-        reader.rosterOps(new RosterQuery.Retiring(call.credentials().user())),
+        reader.rosterOps(new RosterQuery.Retiring(user)),
         retiring -> {
-          if (retiring.isEmpty()) {
-            throw notInvited();
+          if (!retiring.isEmpty()) {
+            throw HttpError.because(
+                    ErrorCode.NOT_INVITED, "a new key has taken the place of this one")
+                .withReason("replaced");
           }
-          HttpError error =
-              HttpError.because(ErrorCode.NOT_INVITED, "a new key has taken the place of this one");
-          call.refuse(error, error.open().field("reason", "replaced").end());
+          call.then(
+              reader.isFormerPerson(user),
+              wasIn -> {
+                throw wasIn ? notInvited().withReason("removed") : notInvited();
+              });
         });
   }
 

@@ -155,12 +155,15 @@ public final class PushVerticle extends VerticleBase {
   }
 
   private void arrived(Address user, Event event) {
+    if (event.isSilent()) {
+      return;
+    }
     if (event.record().author().equals(user)) {
       if (event.record() instanceof ReadMark read) {
         push.subscriptions().news(user).markRead(read.chat(), read.position());
       }
     } else if (event.record() instanceof Message message) {
-      if (!event.isResponse() && !message.directive().isAddressed()) {
+      if (!message.directive().isAddressed()) {
         takeMessage(user, message);
       }
     } else if (event.record() instanceof MemberOp op && invites(user, op) && !isThere.test(user)) {

@@ -6,6 +6,7 @@ import dev.parley.protocol.SignedRecord;
 import dev.parley.protocol.SigningString;
 import dev.parley.protocol.signal.Signal;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
 /** Verifies signatures, then applies the rate limit of the user. */
@@ -155,6 +156,23 @@ public final class Authenticator {
     }
   }
 
+  /**
+   * Charges a verified request for the most work that it may cause, even if that leaves a debt. It
+   * pays in advance, or any number of such requests could run at once.
+   *
+   * @return gives back the tokens that it has not used
+   */
+  public IntConsumer chargeWork(HttpCall call, int tokens) {
+    Object ip = clientIp.of(call.request());
+    Object user = keyOfUser(call);
+    perIp.overdraw(ip, tokens);
+    perAddress.overdraw(user, tokens);
+    return unused -> {
+      perIp.giveBack(ip, unused);
+      perAddress.giveBack(user, unused);
+    };
+  }
+
   /** Takes tokens from the IP address of a call that was refused, even if it has too few. */
   public void penalize(HttpCall call, int tokens) {
     perIp.overdraw(clientIp.of(call.request()), tokens);
@@ -166,8 +184,12 @@ public final class Authenticator {
     if (isPrivate && isMember.test(user)) {
       OpenConnections.usedBy(call.request().connection(), user);
     }
-    Object key = isPrivate ? new UserAtIp(user, clientIp.of(call.request())) : user;
-    perAddress.charge(key, tokens, "address", call.response());
+    perAddress.charge(keyOfUser(call), tokens, "address", call.response());
+  }
+
+  private Object keyOfUser(HttpCall call) {
+    Address user = call.credentials().user();
+    return isPrivate ? new UserAtIp(user, clientIp.of(call.request())) : user;
   }
 
   public boolean isSigned(SignedRecord record) {

@@ -23,6 +23,9 @@ public final class BodyReader {
   /** Each time this many bytes have arrived, it counts as progress of the sender. */
   private static final int PROGRESS_BYTES = 16 * 1024;
 
+  /** The largest message fits, even if JSON escapes each of its characters. */
+  private static final int MAX_HAND_BACK_BYTES = 512 * 1024;
+
   private final Vertx vertx;
   private final int maxJsonBytes;
   private final long timeoutMs;
@@ -35,6 +38,9 @@ public final class BodyReader {
 
   /** A full list is as long as a full piece. */
   private int maxBytes(Endpoint endpoint) {
+    if (endpoint == Endpoint.HAND_BACK) {
+      return MAX_HAND_BACK_BYTES;
+    }
     return endpoint.takesBytes() ? Pieces.PIECE_BYTES : maxJsonBytes;
   }
 
@@ -166,7 +172,7 @@ public final class BodyReader {
         maxBytes = (int) expectedLength(exchange.request(), endpoint);
         binary = new byte[maxBytes];
       } else {
-        maxBytes = maxJsonBytes;
+        maxBytes = maxBytes(endpoint);
       }
     }
 

@@ -34,6 +34,9 @@ public enum Endpoint {
   PUBLISH_IDENTITY(HttpMethod.PUT, "/identity", Access.RECORD, "wait"),
   IDENTITY(HttpMethod.GET, "/identity/{address}", Access.REQUEST),
   IDENTITIES(HttpMethod.POST, "/identities", Access.REQUEST),
+  COMPARE(HttpMethod.POST, "/compare", Access.REQUEST),
+  HAND_BACK(HttpMethod.POST, "/records", Access.REQUEST),
+  MISSING_RECORDS(HttpMethod.POST, "/records/missing", Access.REQUEST),
   RECORD(HttpMethod.GET, "/records/{record_id}", Access.REQUEST),
   EVENTS(HttpMethod.GET, "/events", Access.REQUEST, "after"),
   SUBSCRIPTIONS(HttpMethod.GET, "/push", Access.REQUEST),
@@ -155,7 +158,7 @@ public enum Endpoint {
   }
 
   boolean storesRecords() {
-    return query.contains("wait");
+    return query.contains("wait") || this == HAND_BACK;
   }
 
   boolean isHealth() {

@@ -23,8 +23,11 @@ public final class HttpError extends RuntimeException {
 
   private final transient List<String> list;
 
+  /** Tells the cases of a code apart; null if there is nothing more to say. */
+  private final String reason;
+
   private HttpError(ErrorCode code, String field, String detail, int retryAfterSeconds) {
-    this(code, field, detail, retryAfterSeconds, null, List.of());
+    this(code, field, detail, retryAfterSeconds, null, List.of(), null);
   }
 
   private HttpError(
@@ -33,13 +36,20 @@ public final class HttpError extends RuntimeException {
       String detail,
       int retryAfterSeconds,
       String listName,
-      List<String> list) {
+      List<String> list,
+      String reason) {
     super(detail, null, false, false);
     this.code = code;
     this.field = field;
     this.retryAfterSeconds = retryAfterSeconds;
     this.listName = listName;
     this.list = list;
+    this.reason = reason;
+  }
+
+  /** This error with a {@code reason}, a word by which programs tell the cases of a code apart. */
+  public HttpError withReason(String word) {
+    return new HttpError(code, field, getMessage(), retryAfterSeconds, listName, list, word);
   }
 
   public static HttpError because(ErrorCode code, String detail) {
@@ -97,7 +107,8 @@ public final class HttpError extends RuntimeException {
         detail,
         0,
         "unseen",
-        refused.unseen().stream().map(Hash::toHex).toList());
+        refused.unseen().stream().map(Hash::toHex).toList(),
+        null);
   }
 
   /** The error for a message whose conditions do not hold. */
@@ -109,7 +120,8 @@ public final class HttpError extends RuntimeException {
         detail,
         0,
         "changed",
-        changed.stream().map(Object::toString).toList());
+        changed.stream().map(Object::toString).toList(),
+        null);
   }
 
   /** The error for a refusal by the store. */
@@ -133,6 +145,8 @@ public final class HttpError extends RuntimeException {
               "the change is not applied, as the group has more ops than fit in this node's memory:"
                   + " create the group again, or tell the node's operator");
       case NOT_MEMBER -> because(ErrorCode.NOT_MEMBER, "you are not a member of this group");
+      case REMOVED ->
+          because(ErrorCode.NOT_MEMBER, "you are not a member of this group").withReason("removed");
       case NOT_ADMIN ->
           because(ErrorCode.NOT_ADMIN, "you are not an admin of this group, or not senior enough");
       case NOT_FOUND -> because(ErrorCode.NOT_FOUND, "it does not exist");
@@ -185,6 +199,8 @@ public final class HttpError extends RuntimeException {
               ErrorCode.DISK_LOW,
               "this node has little free disk space, so it takes only short texts: tell its"
                   + " operator");
+      case DISK_FULL ->
+          because(ErrorCode.UNAVAILABLE, "the disk is nearly full").withReason("disk_full");
       case FILE_TOO_LARGE ->
           because(
               ErrorCode.FILE_TOO_LARGE,
@@ -263,11 +279,14 @@ public final class HttpError extends RuntimeException {
       json.name("errors").array().object().field("field", field).field("message", getMessage());
       json.end().endArray();
     }
-    return writeList(json);
+    return writeDetails(json);
   }
 
-  /** Adds the field {@code unseen} or {@code changed}, if the error has one. */
-  public JsonWriter writeList(JsonWriter json) {
+  /** Adds those of the fields {@code reason}, {@code unseen} and {@code changed} that it has. */
+  public JsonWriter writeDetails(JsonWriter json) {
+    if (reason != null) {
+      json.field("reason", reason);
+    }
     if (!list.isEmpty()) {
       json.name(listName).array();
       list.forEach(json::string);

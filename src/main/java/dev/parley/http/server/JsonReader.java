@@ -122,6 +122,21 @@ public final class JsonReader implements AutoCloseable {
     return items;
   }
 
+  /** Passes over the value of the current field. */
+  public void skip() {
+    next();
+    try {
+      parser.skipChildren();
+    } catch (IOException e) {
+      throw notJson();
+    }
+  }
+
+  /** Where in the body the token begins that was read last. */
+  public int offset() {
+    return (int) parser.currentTokenLocation().getByteOffset();
+  }
+
   public boolean bool() {
     JsonToken token = next();
     if (token != JsonToken.VALUE_TRUE && token != JsonToken.VALUE_FALSE) {

@@ -27,13 +27,13 @@ public final class MessageCursor {
    *
    * @param ascending whether an hlc alone means the end of its messages, and not their beginning
    */
-  static Bytes parse(String text, boolean ascending) {
+  public static Bytes parse(String field, String text, boolean ascending) {
     if (text == null) {
       return null;
     }
     int dash = text.indexOf('-');
     try {
-      long hlc = Hlc.parse(dash < 0 ? text : text.substring(0, dash), "after");
+      long hlc = Hlc.parse(dash < 0 ? text : text.substring(0, dash), field);
       int id = ascending ? -1 : 0;
       if (dash >= 0) {
         byte[] digits = HexFormat.of().parseHex(text, dash + 1, text.length());
@@ -45,7 +45,7 @@ public final class MessageCursor {
       ByteBuffer bytes = ByteBuffer.allocate(MessageRange.CURSOR_LENGTH).putLong(hlc).putInt(id);
       return Bytes.of(bytes.array());
     } catch (Malformed | IllegalArgumentException notCursor) {
-      throw HttpError.invalid("after", "must be the next of the previous page, or an hlc");
+      throw HttpError.invalid(field, "must be the next of the previous page, or an hlc");
     }
   }
 }

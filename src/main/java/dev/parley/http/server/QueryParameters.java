@@ -154,7 +154,7 @@ public final class QueryParameters {
 
   public MessageRange range() {
     boolean ascending = ascending();
-    Bytes after = MessageCursor.parse(values.get("after"), ascending);
+    Bytes after = MessageCursor.parse("after", values.get("after"), ascending);
     long from = number("from_ts", 0, 0, MAX_MS);
     long to = number("to_ts", MAX_MS, 0, MAX_MS);
     // In descending order, the next page has earlier messages.

@@ -78,7 +78,7 @@ public final class RateLimiter {
     }
   }
 
-  /** Returns tokens that {@link #take} has taken. */
+  /** Returns tokens that were taken. */
   void giveBack(Object key, int tokens) {
     AtomicLong bucket = fullAt.getIfPresent(key);
     if (bucket != null) {

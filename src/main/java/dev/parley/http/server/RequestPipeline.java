@@ -247,8 +247,7 @@ public final class RequestPipeline {
           endpoint,
           ip,
           claimed.user(),
-          BODY_COPIES * length
-              + (endpoint == Endpoint.IDENTITIES ? IdentitiesSize.longestResponse(length) : 0),
+          BODY_COPIES * length + responseBytes(endpoint, length),
           () ->
               bodies.read(
                   exchange,
@@ -273,6 +272,15 @@ public final class RequestPipeline {
             perform(call);
           }
         });
+  }
+
+  /** Most responses to a body are shorter than the body. */
+  private static long responseBytes(Endpoint endpoint, long bodyBytes) {
+    return switch (endpoint) {
+      case IDENTITIES -> IdentitiesSize.longestResponse(bodyBytes);
+      case COMPARE -> SHORT_RESPONSE_BYTES;
+      default -> 0;
+    };
   }
 
   private static long responseBytes(Endpoint endpoint) {

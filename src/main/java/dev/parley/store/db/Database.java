@@ -67,6 +67,7 @@ public final class Database implements AutoCloseable {
   private HighWaterMark mark;
 
   private boolean lacksWrites;
+  private int epoch;
 
   /**
    * @param recovery the logs of the last process; null to read only
@@ -148,6 +149,7 @@ public final class Database implements AutoCloseable {
     if (lacksWrites) {
       damage.setMissing(0);
     }
+    epoch = Epoch.of(directory, lacksWrites || recovery.hasDamagedLogs());
     mark = HighWaterMark.open(directory, new Mark(newest(), 0));
   }
 
@@ -236,6 +238,11 @@ public final class Database implements AutoCloseable {
   /** Whether acknowledged writes of the last process are missing. */
   public boolean lacksWrites() {
     return lacksWrites;
+  }
+
+  /** A number that changes after a restore, a repair, and any other way to lose writes. */
+  public int epoch() {
+    return epoch;
   }
 
   /** The column family with this number; null for RocksDB's default one. */

@@ -164,7 +164,7 @@ public final class HighWaterMark implements AutoCloseable {
   }
 
   /** A number that changes with each boot of the machine; 0 if the system has none. */
-  private static long bootOfMachine() {
+  static long bootOfMachine() {
     try {
       return Arrays.hashCode(Files.readAllBytes(BOOT)) | 1L << 32;
     } catch (IOException e) {

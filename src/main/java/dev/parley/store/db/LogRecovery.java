@@ -113,6 +113,11 @@ public final class LogRecovery {
     return logs;
   }
 
+  /** Whether logs were damaged before their end, and are not recovered yet. */
+  boolean hasDamagedLogs() {
+    return Files.exists(unread);
+  }
+
   /** What the database must contain after the start. */
   public Mark acknowledged() {
     return acknowledged;

@@ -71,15 +71,17 @@ public final class StoreHealth {
     return fullDisk == null;
   }
 
-  /**
-   * Why writes are refused, without the paths that the operator sees. The web client recognizes a
-   * full disk by this wording.
-   */
+  /** Whether a full disk is the only reason why writes are refused. */
+  boolean lacksOnlySpace() {
+    return fullDisk != null && failure == null && missingFiles == null;
+  }
+
+  /** Why writes are refused, without the paths that the operator sees. */
   String reasonForClients() {
     if (missingFiles != null) {
       return "the database's files were moved, deleted or replaced";
     }
-    return fullDisk != null && failure == null
+    return lacksOnlySpace()
         ? "the disk is nearly full"
         : "the store cannot write; the node's log says why";
   }

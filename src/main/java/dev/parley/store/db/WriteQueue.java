@@ -127,9 +127,13 @@ public final class WriteQueue<T> {
     return stopped;
   }
 
-  /** Refuses all requests as unavailable. This has no effect on requests that were answered. */
+  /**
+   * Refuses all requests, since nothing can be written. This has no effect on requests that were
+   * answered.
+   */
   public void refuseAll(List<Message<T>> requests) {
-    requests.forEach(request -> refuse(request, Refusal.UNAVAILABLE, health.reasonForClients()));
+    Refusal refusal = health.lacksOnlySpace() ? Refusal.DISK_FULL : Refusal.UNAVAILABLE;
+    requests.forEach(request -> refuse(request, refusal, health.reasonForClients()));
   }
 
   public static void refuse(Message<?> request, Refusal refusal, String detail) {

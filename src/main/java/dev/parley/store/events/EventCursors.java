@@ -1,8 +1,12 @@
 package dev.parley.store.events;
 
+import dev.parley.store.db.Database;
 import dev.parley.store.rows.Arrival;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -11,6 +15,10 @@ import java.util.stream.Stream;
  * {@code 4711-96a649ec_Ab3xYz.4690-0c1d2e3f_Qr7sTu}. Each part is a position in the arrival log of
  * the node that it names, up to which the client has missed nothing. So any of these nodes can
  * continue the stream, even if all others are gone.
+ *
+ * <p>The hex digits of a position are mixed with the {@linkplain Database#epoch epoch} of its
+ * node's database. So a node that has lost records knows none of its earlier cursors, and all its
+ * clients compare.
  */
 final class EventCursors {
 
@@ -23,15 +31,28 @@ final class EventCursors {
   /** A part ends with so many characters from the end of its node's peer id. */
   private static final int TAG_LENGTH = 6;
 
+  private static final Pattern POSITION = Pattern.compile("(\\d+-)([0-9a-f]{8})");
+
   private final String tag;
+  private final int epoch;
 
   /** The siblings' parts, the most recently confirmed first. */
   private final List<String> parts = new ArrayList<>();
 
   private String siblings = "";
 
-  EventCursors(String peerId) {
-    tag = tagOf(peerId);
+  EventCursors(String peerId, int epoch) {
+    this.tag = tagOf(peerId);
+    this.epoch = epoch;
+  }
+
+  /** Turns an {@link Arrival#cursor} into the position that others get, and that back. */
+  String mixed(String position) {
+    Matcher parts = POSITION.matcher(position);
+    return parts.matches()
+        ? parts.group(1)
+            + HexFormat.of().toHexDigits(HexFormat.fromHexDigits(parts.group(2)) ^ epoch)
+        : position;
   }
 
   private static String tagOf(String peerId) {
@@ -41,7 +62,7 @@ final class EventCursors {
   /**
    * Notes that this node has all that a sibling had at a position. It holds for later cursors.
    *
-   * @param position an {@link Arrival#cursor} of the sibling
+   * @param position as the sibling has {@link #mixed} it
    */
   void confirm(String peerId, String position) {
     String its = tagOf(peerId);
@@ -55,7 +76,7 @@ final class EventCursors {
 
   /** The cursor of a live stream that has reached an {@link Arrival#cursor} of this node. */
   String live(String position) {
-    return shortened(position + tag + siblings);
+    return shortened(mixed(position) + tag + siblings);
   }
 
   /**
@@ -64,7 +85,8 @@ final class EventCursors {
    */
   String behind(String position, String cameWith) {
     return shortened(
-        Stream.concat(Stream.of(position + tag), split(cameWith).filter(part -> !isOwn(part)))
+        Stream.concat(
+                Stream.of(mixed(position) + tag), split(cameWith).filter(part -> !isOwn(part)))
             .collect(Collectors.joining(".")));
   }
 
@@ -72,14 +94,13 @@ final class EventCursors {
   String positionIn(String cursor) {
     return split(cursor)
         .filter(this::isOwn)
-        .map(part -> part.replace(tag, ""))
+        .map(part -> mixed(part.replace(tag, "")))
         .findFirst()
         .orElse(null);
   }
 
-  /** A part without a name is from an earlier version of this node. */
   private boolean isOwn(String part) {
-    return part.endsWith(tag) || !part.contains("_");
+    return part.endsWith(tag);
   }
 
   private static Stream<String> split(String cursor) {

@@ -8,16 +8,19 @@ import dev.parley.bus.EventQuery;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
+import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.ReadMark;
 import dev.parley.protocol.Role;
 import dev.parley.protocol.signal.Signal;
 import dev.parley.store.db.Database;
 import dev.parley.store.db.StoreException;
+import dev.parley.store.inbox.FellowMembers;
 import dev.parley.store.inbox.InboxChats;
 import dev.parley.store.inbox.InboxKeys;
 import dev.parley.store.rows.Arrival;
 import dev.parley.store.rows.ArrivalLog;
+import dev.parley.store.rows.GroupRows;
 import dev.parley.store.rows.Tag;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,10 +49,13 @@ final class EventFeed {
   private static final int CHUNK = 1_000;
 
   /**
-   * The rate limit for inbox rows that are read to find the dialog partners of users who change
-   * their identity.
+   * The rate limit for rows that are read to find the dialog partners and fellow members of users
+   * who change their identity.
    */
   private static final int PARTNERS_PER_SECOND = 100_000;
+
+  /** What it takes to check whether a subscriber has accepted a group. */
+  private static final int ROWS_A_FELLOW = 3;
 
   private final Database database;
   private final EventCursors cursors;
@@ -57,6 +63,7 @@ final class EventFeed {
   private final TokenBucket partners;
   private final EventReads reads;
   private final InboxChats chats;
+  private final FellowMembers fellowMembers;
   private final ArrivalIndex index;
   private final SubscriberRegistry registry;
   private final MissedEvents missed;
@@ -66,6 +73,9 @@ final class EventFeed {
 
   /** The newest arrival that was processed for live streams. */
   private Arrival newest;
+
+  /** The number of the newest identity that is not found by the tag of a roster. */
+  private long newestIdentity;
 
   /**
    * Reads all arrivals that are kept, which takes about a second for a million.
@@ -86,6 +96,7 @@ final class EventFeed {
     partners = new TokenBucket(PARTNERS_PER_SECOND, PARTNERS_PER_SECOND, clock.getAsLong());
     reads = new EventReads(database);
     chats = new InboxChats(database);
+    fellowMembers = new FellowMembers(database, new GroupRows(database));
     index = new ArrivalIndex(random.nextLong());
     registry = new SubscriberRegistry(wire, random, maxMemberships);
     missed = new MissedEvents(database, index, reads, registry);
@@ -103,7 +114,7 @@ final class EventFeed {
     while (advance()) {}
     Listener listener = registry.touchListener(query.listener(), clock.getAsLong());
     registry.close(listener, query.stream());
-    Subscriber subscriber = new Subscriber(query.user(), chats.groups(query.user()));
+    Subscriber subscriber = reads.subscriber(query.user());
     if (query.after() == null) {
       return live(query, listener, subscriber, List.of(), null);
     }
@@ -112,7 +123,10 @@ final class EventFeed {
     if (resync != null) {
       return live(query, listener, subscriber, List.of(), resync);
     }
-    MissedEvents.Page page = missed.after(Arrival.numberIn(position), subscriber, query.maxBytes());
+    long number = Arrival.numberIn(position);
+    Set<Address> fellows =
+        newestIdentity > number ? fellowMembers.inGroups(query.user()) : Set.of();
+    MissedEvents.Page page = missed.after(number, subscriber, fellows, query.maxBytes());
     if (page == null) {
       return live(query, listener, subscriber, List.of(), Resync.TOO_MUCH);
     }
@@ -128,7 +142,7 @@ final class EventFeed {
   private static Event withCursor(Event event, UnaryOperator<String> cursorAt) {
     String cursor = cursorAt.apply(event.cursor());
     return new Event(
-        cursor, event.record(), event.kind(), event.peer(), event.standing(), event.isResponse());
+        cursor, event.record(), event.kind(), event.peer(), event.standing(), event.isSilent());
   }
 
   /** Why a stream cannot be resumed at a cursor, null if it can. */
@@ -193,6 +207,14 @@ final class EventFeed {
   private void follow(Arrival arrival) {
     index.add(arrival);
     newest = arrival;
+    if (isIdentityOutsideRoster(arrival)) {
+      newestIdentity = arrival.number();
+    }
+  }
+
+  /** At a private node an identity has the tag of the roster, by which all its people find it. */
+  private boolean isIdentityOutsideRoster(Arrival arrival) {
+    return arrival.domain() == Domain.IDENTITY && database.options().network() == null;
   }
 
   /** Sends the next arrivals to live streams; returns whether there may be more. */
@@ -212,18 +234,19 @@ final class EventFeed {
 
   private void dispatch(Arrival arrival) {
     Set<Subscriber> candidates = find(arrival);
-    boolean isIdentity = arrival.domain() == Domain.IDENTITY;
+    boolean isIdentity = isIdentityOutsideRoster(arrival);
     Event found = candidates.isEmpty() && !isIdentity ? null : reads.event(arrival);
     if (found == null) {
       return;
     }
     Event event = withCursor(found, cursors::live);
+    Set<Subscriber> fellows = isIdentity ? fellows(event.record().author()) : Set.of();
     if (isIdentity) {
-      candidates = union(candidates, partners(event.record().author()));
+      candidates = union(union(candidates, fellows), partners(event.record().author()));
     }
     Map<Role, List<Subscriber>> told = new HashMap<>();
     for (Subscriber subscriber : candidates) {
-      if (reads.concerns(event, arrival, subscriber)) {
+      if (fellows.contains(subscriber) || reads.concerns(event, arrival, subscriber)) {
         Role role = reads.roleOf(event, subscriber);
         if (subscriber.isFirstDelivery(event, role)) {
           told.computeIfAbsent(role, absent -> new ArrayList<>()).add(subscriber);
@@ -259,6 +282,22 @@ final class EventFeed {
     Set<Subscriber> all = new HashSet<>(one);
     all.addAll(other);
     return all;
+  }
+
+  /** The subscribers who have a user as a fellow member by a group. */
+  private Set<Subscriber> fellows(Address user) {
+    Set<Subscriber> found = new HashSet<>();
+    Set<Hash> groups = partners.tryTake(1, clock.getAsLong()) ? chats.groups(user) : Set.of();
+    for (Hash chat : groups) {
+      Set<Subscriber> listening = registry.find(Tag.group(chat));
+      if (!partners.tryTake(1 + ROWS_A_FELLOW * listening.size(), clock.getAsLong())) {
+        break;
+      }
+      listening.stream()
+          .filter(one -> one.groups().contains(chat) && fellowMembers.areIn(chat, one.user()))
+          .forEach(found::add);
+    }
+    return found;
   }
 
   /** The subscribers who have a dialog with a user. */

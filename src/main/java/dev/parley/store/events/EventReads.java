@@ -1,6 +1,7 @@
 package dev.parley.store.events;
 
 import dev.parley.bus.Event;
+import dev.parley.bus.Standing;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Directive;
@@ -25,8 +26,10 @@ import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.MessageKeys;
 import dev.parley.store.rows.MessageValue;
 import dev.parley.store.rows.NodeIdCache;
+import dev.parley.store.rows.RosterRows;
 import dev.parley.store.rows.Tag;
 import dev.parley.store.rows.Visibility;
+import java.util.Set;
 import org.rocksdb.RocksIterator;
 
 /** Builds the event for an arrival from the stored record. */
@@ -34,13 +37,24 @@ final class EventReads {
 
   private final Database database;
   private final GroupRows groups;
+  private final RosterRows roster;
   private final InboxChats chats;
   private final NodeIdCache origins = new NodeIdCache();
 
   EventReads(Database database) {
     this.database = database;
     groups = new GroupRows(database);
+    roster = new RosterRows(database);
     chats = new InboxChats(database);
+  }
+
+  /** A user with the groups whose events the user gets now. */
+  Subscriber subscriber(Address user) {
+    Set<Hash> followed = chats.groups(user);
+    if (roster.standing(user).isPerson()) {
+      followed.add(roster.id());
+    }
+    return new Subscriber(user, followed);
   }
 
   /**
@@ -57,7 +71,9 @@ final class EventReads {
       case MESSAGES -> message(arrival, entry);
       case MEMBERS -> {
         MemberOp op = groups.op(Hash.of(entry.place()), arrival.key());
-        yield op == null ? null : new Event(arrival.cursor(), op, op.kind(), null, null);
+        yield op == null
+            ? null
+            : new Event(arrival.cursor(), op, op.kind(), null, null, arrival.isRestamping());
       }
       case READS -> read(arrival, entry);
       case IDENTITY -> identity(arrival, entry);
@@ -65,10 +81,16 @@ final class EventReads {
     };
   }
 
-  /** The event for one user, null if that user gets none. */
-  Event event(Arrival arrival, Subscriber subscriber) {
+  /**
+   * The event for one user, null if that user gets none.
+   *
+   * @param fellows the user's fellow members by groups
+   */
+  Event event(Arrival arrival, Subscriber subscriber, Set<Address> fellows) {
     Event event = event(arrival);
-    if (event == null || !concerns(event, arrival, subscriber)) {
+    boolean isOfFellow =
+        event != null && event.record() instanceof Identity it && fellows.contains(it.author());
+    if (event == null || !isOfFellow && !concerns(event, arrival, subscriber)) {
       return null;
     }
     Role role = roleOf(event, subscriber);
@@ -99,7 +121,9 @@ final class EventReads {
                   ? subscriber.groups().contains(((ReadMark) record).chat())
                   : user.equals(event.peer()));
       case IDENTITY ->
-          user.equals(record.author()) || chats.isAccepted(user, Ids.dmChat(user, record.author()));
+          user.equals(record.author())
+              || subscriber.groups().contains(roster.id())
+              || chats.isAccepted(user, Ids.dmChat(user, record.author()));
       case FILES -> false;
     };
   }
@@ -112,7 +136,8 @@ final class EventReads {
   static Event withRole(Event event, Role role) {
     return role == null
         ? event
-        : new Event(event.cursor(), event.record(), event.kind(), event.peer(), role);
+        : new Event(
+            event.cursor(), event.record(), event.kind(), event.peer(), role, event.isSilent());
   }
 
   private Event message(Arrival arrival, IndexEntry entry) {
@@ -125,8 +150,8 @@ final class EventReads {
     if (!isListed(message)) {
       return null;
     }
-    boolean isResponse = Visibility.isResponse(database, message);
-    return new Event(arrival.cursor(), message, message.kind(), null, null, isResponse);
+    boolean isSilent = arrival.isRestamping() || Visibility.isResponse(database, message);
+    return new Event(arrival.cursor(), message, message.kind(), null, null, isSilent);
   }
 
   private boolean isListed(Message message) {
@@ -154,7 +179,7 @@ final class EventReads {
       Address peer = peer(mark);
       return peer == null ? null : new Event(arrival.cursor(), mark, ChatKind.DM, peer, null);
     }
-    return groups.member(mark.chat(), mark.author()).isMember()
+    return group.kind() != ChatKind.NETWORK && groups.member(mark.chat(), mark.author()).isMember()
         ? new Event(arrival.cursor(), mark, group.kind(), null, null)
         : null;
   }
@@ -173,6 +198,16 @@ final class EventReads {
       return null;
     }
     Identity identity = (Identity) RecordCodec.decode(Domain.IDENTITY, encoded);
-    return arrival.isOf(identity) ? new Event(arrival.cursor(), identity, null, null, null) : null;
+    return arrival.isOf(identity) && isInNetwork(identity.author())
+        ? new Event(arrival.cursor(), identity, null, null, null)
+        : null;
+  }
+
+  /**
+   * A hostile node can store any number of strangers' identities, and all people would get them.
+   */
+  private boolean isInNetwork(Address key) {
+    Standing standing = roster.standing(key);
+    return roster.id() == null || standing.isPerson() || standing == Standing.NODE;
   }
 }

@@ -42,8 +42,8 @@ public final class EventVerticle extends VerticleBase {
   private boolean stopped;
 
   public EventVerticle(Addresses addresses, Database database, HybridClock clock) {
-    this.cursors = new EventCursors(addresses.peerId());
-    this.positions = new RecentPositions(database, clock);
+    this.cursors = new EventCursors(addresses.peerId(), database.epoch());
+    this.positions = new RecentPositions(database, cursors, clock);
     this.addresses = addresses;
     this.database = database;
     this.signals = new SignalRules(database);

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads the events that a stream has missed since its cursor, page by page. */
 final class MissedEvents {
@@ -49,9 +50,13 @@ final class MissedEvents {
     chats = new InboxChats(database);
   }
 
-  /** The first events after an arrival, null if there are too many. */
-  Page after(long number, Subscriber subscriber, int maxBytes) {
-    long[] missed = find(number, subscriber);
+  /**
+   * The first events after an arrival, null if there are too many.
+   *
+   * @param fellows the fellow members whose identities the subscriber may have missed
+   */
+  Page after(long number, Subscriber subscriber, Set<Address> fellows, int maxBytes) {
+    long[] missed = find(number, subscriber, fellows);
     if (missed == null) {
       return null;
     }
@@ -67,7 +72,7 @@ final class MissedEvents {
       if (arrival == null) {
         continue;
       }
-      Event event = reads.event(arrival, subscriber);
+      Event event = reads.event(arrival, subscriber, fellows);
       if (event != null) {
         events.add(event);
         bytes += Listener.bytes(event);
@@ -81,7 +86,7 @@ final class MissedEvents {
    * The numbers of arrivals that may concern a user, in order; null if there are too many. An
    * arrival that matches two tags appears twice.
    */
-  private long[] find(long after, Subscriber subscriber) {
+  private long[] find(long after, Subscriber subscriber, Set<Address> fellows) {
     Numbers found = new Numbers();
     index.find(Tag.user(subscriber.user()), after, MAX_MISSED + 1, found::add);
     for (Hash chat : subscriber.groups()) {
@@ -96,6 +101,7 @@ final class MissedEvents {
           index.find(Tag.identity(peer), after, 1, found::add);
           index.find(Tag.reads(chat), after, 2, found::add);
         });
+    fellows.forEach(fellow -> index.find(Tag.identity(fellow), after, 1, found::add));
     return found.inOrder();
   }
 

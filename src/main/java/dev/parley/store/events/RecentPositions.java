@@ -19,12 +19,14 @@ final class RecentPositions {
   private static final int MAX_SAMPLES = 60;
 
   private final Database database;
+  private final EventCursors cursors;
   private final HybridClock clock;
 
   /** The newest first. */
   private final Deque<EventQuery.Position> samples = new ArrayDeque<>();
 
-  RecentPositions(Database database, HybridClock clock) {
+  RecentPositions(Database database, EventCursors cursors, HybridClock clock) {
+    this.cursors = cursors;
     this.database = database;
     this.clock = clock;
   }
@@ -33,10 +35,11 @@ final class RecentPositions {
     Arrival last = ArrivalLog.last(database);
     // Read second: the clock has seen the stamp of every record that has arrived.
     long stampMs = Hlc.physicalMs(clock.last());
-    if (last == null || !samples.isEmpty() && samples.peekFirst().cursor().equals(last.cursor())) {
+    String cursor = last == null ? null : cursors.mixed(last.cursor());
+    if (cursor == null || !samples.isEmpty() && samples.peekFirst().cursor().equals(cursor)) {
       return;
     }
-    samples.addFirst(new EventQuery.Position(last.cursor(), stampMs));
+    samples.addFirst(new EventQuery.Position(cursor, stampMs));
     if (samples.size() > MAX_SAMPLES) {
       samples.removeLast();
     }

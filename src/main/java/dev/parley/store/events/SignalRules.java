@@ -39,7 +39,8 @@ final class SignalRules {
     boolean hasMessages = group != null && group.kind() != ChatKind.NETWORK;
     Role role = hasMessages ? groups.role(signal.chat(), signal.author()) : null;
     if (role == null) {
-      throw new RefusedQuery(Refusal.NOT_MEMBER, "the author is not a member");
+      throw new RefusedQuery(
+          groups.notMember(signal.chat(), signal.author()), "the author is not a member");
     }
     if (!group.mayWrite(role)) {
       throw new RefusedQuery(Refusal.NOT_ADMIN, "only admins write in a channel");

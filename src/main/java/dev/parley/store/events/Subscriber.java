@@ -19,10 +19,11 @@ final class Subscriber {
   private final Set<Hash> groups;
   private final List<Stream> streams = new ArrayList<>();
   private Hash lastOp;
+  private long lastStamp;
   private Role lastRole;
 
   /**
-   * @param groups the groups of which the user is a member
+   * @param groups the groups of which the user is a member, and the roster
    */
   Subscriber(Address user, Set<Hash> groups) {
     this.user = user;
@@ -46,8 +47,9 @@ final class Subscriber {
     if (!(event.record() instanceof MemberOp op)) {
       return true;
     }
-    boolean duplicate = op.key().equals(lastOp) && role == lastRole;
+    boolean duplicate = op.key().equals(lastOp) && op.hlc() == lastStamp && role == lastRole;
     lastOp = op.key();
+    lastStamp = op.hlc();
     lastRole = role;
     return !duplicate;
   }

@@ -1,7 +1,6 @@
 package dev.parley.store.group;
 
 import dev.parley.protocol.Address;
-import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Domain;
 import dev.parley.protocol.Group;
 import dev.parley.protocol.Hash;
@@ -59,10 +58,8 @@ final class GroupArrivals {
       throws RocksDBException {
     // A removed member gets the removal event first, and no later events of the group.
     notifyRoleChanges(batch, cause, false);
-    // Thousands of members of a roster need no event for each newcomer.
-    long toMembers = group.kind() == ChatKind.NETWORK ? Tag.NONE : Tag.group(chat);
     for (Map.Entry<Hash, Address> op : ops.entrySet()) {
-      batch.arrived(Domain.MEMBERS, op.getKey(), Tag.user(op.getValue()), toMembers);
+      batch.arrived(Domain.MEMBERS, op.getKey(), Tag.user(op.getValue()), Tag.group(chat));
     }
     notifyRoleChanges(batch, cause, true);
     // Skips users who could already write: all their messages were visible.

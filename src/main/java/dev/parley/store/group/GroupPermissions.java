@@ -71,7 +71,7 @@ final class GroupPermissions {
     }
     MemberRow author = rows.member(chat, op.author());
     if (group == null || !author.isMember()) {
-      return Refusal.NOT_MEMBER;
+      return rows.notMember(chat, op.author());
     }
     boolean leaves = op.type() == OpType.REMOVE && op.isSteppingDown();
     if (!leaves && !author.isAdmin()) {

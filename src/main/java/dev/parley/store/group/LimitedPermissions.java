@@ -46,6 +46,12 @@ final class LimitedPermissions {
         .orElse(null);
   }
 
+  /** Whether so many newcomers may still join by links. */
+  static boolean hasRoom(GroupRow group, long newcomers) {
+    return !group.group().maySend(Role.MEMBER)
+        || group.members() + newcomers <= MAX_MEMBERS_BY_LINK;
+  }
+
   /** The outcome if the op is not to be stored, otherwise null. */
   Outcome check(LimitedAdd add) {
     if (add.isRemovedBy(op)) {
@@ -86,8 +92,7 @@ final class LimitedPermissions {
     if (isRemoved(where, link)) {
       return Refusal.NEWCOMER_REMOVED;
     }
-    GroupRow group = rows.row(where);
-    if (group.group().maySend(Role.MEMBER) && group.members() >= MAX_MEMBERS_BY_LINK) {
+    if (!hasRoom(rows.row(where), 1)) {
       return Refusal.GROUP_FULL;
     }
     // Who cannot get into the link's group does not get into the network by it either.

@@ -31,6 +31,7 @@ import dev.parley.store.rows.IndexEntry;
 import dev.parley.store.rows.MemberRow;
 import dev.parley.store.rows.OpPlace;
 import dev.parley.store.rows.RosterRows;
+import dev.parley.store.rows.Tag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -172,7 +173,7 @@ public final class MemberWrites {
     }
     if (frozen.containsKey(chat)
         && !mayThaw(chat, op)
-        && (outcome == null || outcome.refusal() != Refusal.NOT_MEMBER)) {
+        && (outcome == null || outcome.refusal() != groups.notMember(chat, op.author()))) {
       return Outcome.refused(op.id(), Refusal.GROUP_FROZEN);
     }
     // The rows may lack uses of the link, or its revocation.
@@ -230,6 +231,14 @@ public final class MemberWrites {
     return before;
   }
 
+  /** Why the rows of a group may not reflect all its stored ops; null if they do. */
+  public Refusal lag(Hash chat) {
+    if (frozen.containsKey(chat)) {
+      return Refusal.GROUP_FROZEN;
+    }
+    return postponed.containsKey(chat) ? Refusal.GROUP_BUSY : null;
+  }
+
   public boolean isStored(MemberOp op) throws RocksDBException {
     batch.flushIfTouched(op.key());
     return database.get(Column.SEEN_MEMBER, op.key().view()) != null;
@@ -247,6 +256,9 @@ public final class MemberWrites {
     batch.unindex(Domain.MEMBERS, op.key(), seen);
     store(op);
     OpPlace place = groups.place(op.chat(), op.key());
+    if (place != null && op.hlc() < held.hlc()) {
+      batch.restamped(op, Tag.user(op.target()), Tag.group(op.chat()));
+    }
     boolean matters =
         place != null
             ? place.time() == held.hlc()

@@ -23,17 +23,20 @@ import org.rocksdb.RocksIterator;
  * is in, and the people of the user's private network. Channels don't count. Strangers can't make
  * it read more groups, since only the user can accept one.
  */
-final class FellowMembers {
+public final class FellowMembers {
 
   /** The most accepted groups and channels to search, the latest joined first. */
   static final int MAX_GROUPS = 256;
+
+  /** The most members that are listed for one user. */
+  private static final int MAX_LISTED = 10_000;
 
   private final Database database;
   private final GroupRows groups;
   private final InboxChats chats;
   private final Rejoining rejoining;
 
-  FellowMembers(Database database, GroupRows groups) {
+  public FellowMembers(Database database, GroupRows groups) {
     this.database = database;
     this.groups = groups;
     this.chats = new InboxChats(database);
@@ -62,15 +65,46 @@ final class FellowMembers {
             .forEach(found::add);
       }
       for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
-        Group group = groups.group(chat);
-        if (group != null
-            && group.kind() == ChatKind.GROUP
-            && !rejoining.isUnaccepted(user, chat)) {
+        if (counts(chat, user)) {
           addMembers(rows, chat, sorted, found);
         }
       }
     }
     return found;
+  }
+
+  /** The user's fellow members by groups; of very many, those of the latest joined groups. */
+  public Set<Address> inGroups(Address user) {
+    Set<Address> found = new HashSet<>();
+    int left = MAX_LISTED;
+    try (RocksIterator rows = database.within(Column.MEMBERS)) {
+      for (Hash chat : chats.acceptedGroups(user, MAX_GROUPS)) {
+        if (!counts(chat, user)) {
+          continue;
+        }
+        byte[] prefix = GroupKeys.prefix(chat, GroupKeys.MEMBER);
+        rows.seek(prefix);
+        for (; left > 0 && rows.isValid() && Keys.startsWith(rows.key(), prefix); rows.next()) {
+          left--;
+          if (MemberRow.isMember(rows.value())) {
+            found.add(GroupKeys.userOf(rows.key()));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Whether the members of a chat that the user is in are fellow members of the user. */
+  public boolean areIn(Hash chat, Address user) {
+    return chats.isAccepted(user, chat) && counts(chat, user);
+  }
+
+  private boolean counts(Hash accepted, Address user) {
+    Group group = groups.group(accepted);
+    return group != null
+        && group.kind() == ChatKind.GROUP
+        && !rejoining.isUnaccepted(user, accepted);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.parley.store.purge;
 
 import dev.parley.bus.Standing;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.FileRef;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.SignedRecord;
@@ -36,6 +37,16 @@ public final class PurgeFilter implements Purges.Context {
   /** Whether a record must not be stored. */
   public boolean takes(SignedRecord record) {
     return counting.takes(record, this);
+  }
+
+  /** Whether a purge names this chat. */
+  public boolean takesChat(Hash chat) {
+    return counting.chats().contains(chat);
+  }
+
+  /** Whether a purge names this file. */
+  public boolean takesFile(FileRef file) {
+    return counting.named().contains(file.purgeId());
   }
 
   /** Whether there are purged records that are not deleted yet. */

@@ -20,6 +20,9 @@ import java.util.HexFormat;
  */
 public record Arrival(long number, Domain domain, Hash key, long version, long tag, long other) {
 
+  /** The version of a message or op whose copy has replaced one with a higher stamp. */
+  static final long RESTAMPED = 1;
+
   private static final int LENGTH = 1 + Hash.LENGTH + 3 * Long.BYTES;
 
   /**
@@ -57,6 +60,11 @@ public record Arrival(long number, Domain domain, Hash key, long version, long t
   /** Whether {@code record}, now stored under the key, is still the version that arrived. */
   public boolean isOf(SignedRecord record) {
     return version == version(record);
+  }
+
+  /** Whether a known message or op has only got a lower stamp. */
+  public boolean isRestamping() {
+    return version == RESTAMPED && (domain == Domain.MESSAGES || domain == Domain.MEMBERS);
   }
 
   /** A value that identifies the version of a replaceable record; 0 for messages and ops. */

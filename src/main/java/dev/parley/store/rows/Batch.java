@@ -105,6 +105,11 @@ public final class Batch implements AutoCloseable {
     arrived(record, Tag.NONE, Tag.NONE);
   }
 
+  /** The same for a known message or op that has got a lower stamp. */
+  public void restamped(SignedRecord record, long tag, long other) throws RocksDBException {
+    arrivals.add(rows, record.domain(), record.key(), Arrival.RESTAMPED, tag, other);
+  }
+
   /** The same for a message or an op that is in the store. */
   public void arrived(Domain domain, Hash key, long tag, long other) throws RocksDBException {
     arrivals.add(rows, domain, key, 0, tag, other);

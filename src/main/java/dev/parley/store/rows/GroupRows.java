@@ -65,9 +65,15 @@ public final class GroupRows {
   public GroupRow requireMember(Hash chat, Address reader) {
     GroupRow group = row(chat);
     if (group == null || !member(chat, reader).isMember()) {
-      throw new RefusedQuery(Refusal.NOT_MEMBER, "not a member of this group");
+      throw new RefusedQuery(notMember(chat, reader), "not a member of this group");
     }
     return group;
+  }
+
+  /** The refusal for a user who is not in a group. It says whether the user ever was. */
+  public Refusal notMember(Hash chat, Address user) {
+    byte[] value = database.get(Column.MEMBERS, GroupKeys.member(chat, user));
+    return value == null || MemberRow.isMember(value) ? Refusal.NOT_MEMBER : Refusal.REMOVED;
   }
 
   /** Why a user lacks a permission in a chat of this kind now; null if the user has it. */
@@ -76,7 +82,7 @@ public final class GroupRows {
     Group group = group(chat);
     Role role = group == null || group.kind() != kind ? null : role(chat, user);
     if (role == null) {
-      return Refusal.NOT_MEMBER;
+      return notMember(chat, user);
     }
     return permission.test(group, role) ? null : Refusal.NOT_ADMIN;
   }

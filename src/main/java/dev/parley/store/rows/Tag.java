@@ -27,7 +27,7 @@ public final class Tag {
     return of(USER, user);
   }
 
-  /** The messages and ops of a group. */
+  /** The messages and ops of a group. For a roster: its ops, and all identities. */
   public static long group(Hash chat) {
     return of(GROUP, chat);
   }
@@ -37,7 +37,9 @@ public final class Tag {
     return of(READS, chat);
   }
 
-  /** The identity of a user, for the user's dialog partners. */
+  /**
+   * The identity of a user, for dialog partners and fellow members at a node that is not private.
+   */
   public static long identity(Address user) {
     return of(IDENTITY, user);
   }

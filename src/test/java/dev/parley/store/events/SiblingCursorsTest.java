@@ -111,7 +111,9 @@ class SiblingCursorsTest {
   void a_node_offers_only_a_position_whose_stamps_sync_compares() {
     long[] nowMs = {NOW};
     HybridClock clock = new HybridClock(() -> Instant.ofEpochMilli(nowMs[0]));
-    RecentPositions positions = new RecentPositions(second.database, clock);
+    RecentPositions positions =
+        new RecentPositions(
+            second.database, new EventCursors("16Uiu2HAmSecond", second.database.epoch()), clock);
     clock.observe(store(second).hlc());
     positions.sample();
     String old = ArrivalLog.last(second.database).cursor();

@@ -35,7 +35,7 @@ public final class TestFeed {
   }
 
   TestFeed(TestStore store, long maxMemberships, String peerId) {
-    cursors = new EventCursors(peerId);
+    cursors = new EventCursors(peerId, store.database.epoch());
     feed =
         new EventFeed(
             store.database, cursors, this::take, new Random(1), () -> nowMs, maxMemberships);
