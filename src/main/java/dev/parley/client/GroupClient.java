@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 public final class GroupClient {
 
   /** A client that encrypts adds nobody to a group of this size, and nodes let nobody join it. */
-  public static final int MAX_MEMBERS = 1_000;
+  public static final int MAX_MEMBERS = Limits.GROUP_MEMBERS;
 
   private static final int CACHED = 4_096;
   private static final int PAGE = 500;
@@ -136,6 +136,11 @@ public final class GroupClient {
     this.sender = new OpSender(requests, chat -> members(chat, 1, null), store, budget);
   }
 
+  /** Only a client that encrypts keeps ops. */
+  private boolean encrypts() {
+    return store != null;
+  }
+
   /** Sends the ops that this class has no method for. */
   @Internal
   public OpSender sender() {
@@ -165,11 +170,10 @@ public final class GroupClient {
   /** The readers of an encrypted channel must be able to ask for keys, so it takes responses. */
   private Future<Receipt> create(
       ChatKind kind, String title, Map<Address, Role> members, Terms given) {
-    boolean encrypts = store != null;
-    if (encrypts && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
+    if (encrypts() && kind != ChatKind.NETWORK && members.size() >= MAX_MEMBERS) {
       return Future.failedFuture(full());
     }
-    Terms terms = encrypts && kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
+    Terms terms = encrypts() && kind == ChatKind.CHANNEL ? given.with(Term.RESPONSES) : given;
     byte[] random = new byte[Limits.NONCE_BYTES];
     SharedRandom.INSTANCE.nextBytes(random);
     Bytes nonce = Bytes.of(random);
@@ -198,10 +202,10 @@ public final class GroupClient {
    */
   public Future<Receipt> add(Hash chat, Address target, Role role) {
     Future<?> checked =
-        store == null
-            ? Future.succeededFuture()
-            : ops(chat)
-                .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)));
+        encrypts()
+            ? ops(chat)
+                .compose(ops -> requests.compute(() -> requireRoom(GroupState.of(ops), target)))
+            : Future.succeededFuture();
     return checked
         .compose(room -> sender.send(chat, Change.add(target, role)))
         .compose(receipt -> added(chat, target).map(receipt));

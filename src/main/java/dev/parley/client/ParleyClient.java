@@ -1,5 +1,6 @@
 package dev.parley.client;
 
+import dev.parley.base.Chunks;
 import dev.parley.base.Internal;
 import dev.parley.base.Malformed;
 import dev.parley.base.Stable;
@@ -374,8 +375,7 @@ public final class ParleyClient {
     List<Address> all = List.copyOf(new TreeSet<>(users));
     Map<Address, Identity> found = new TreeMap<>();
     Future<?> done = Future.succeededFuture();
-    for (int from = 0; from < all.size(); from += IDENTITIES_PER_REQUEST) {
-      List<Address> some = all.subList(from, Math.min(all.size(), from + IDENTITIES_PER_REQUEST));
+    for (List<Address> some : Chunks.of(all, IDENTITIES_PER_REQUEST)) {
       done =
           done.compose(before -> identityBatch(some, versions))
               .map(

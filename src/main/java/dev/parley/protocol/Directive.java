@@ -100,17 +100,22 @@ public record Directive(List<Address> to, List<Hash> erases, long until) {
   /** The end of the message's signed content; empty for {@link #NONE}. */
   @Internal
   public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(encodedLength());
     if (until != 0) {
-      return ByteBuffer.allocate(1 + Long.BYTES).put(UNTIL).putLong(until).array();
+      out.put(UNTIL).putLong(until);
+    } else if (!isNone()) {
+      List<? extends Bytes> entries = isAddressed() ? to : erases;
+      out.put(isAddressed() ? TO : ERASES).put((byte) entries.size());
+      entries.forEach(entry -> out.put(entry.view()));
     }
-    List<? extends Bytes> entries = isAddressed() ? to : erases;
-    if (entries.isEmpty()) {
-      return new byte[0];
-    }
-    ByteBuffer out = ByteBuffer.allocate(2 + entries.size() * entries.get(0).length());
-    out.put(isAddressed() ? TO : ERASES).put((byte) entries.size());
-    entries.forEach(entry -> out.put(entry.view()));
     return out.array();
+  }
+
+  int encodedLength() {
+    if (until != 0) {
+      return 1 + Long.BYTES;
+    }
+    return isNone() ? 0 : 2 + to.size() * Address.LENGTH + erases.size() * Hash.LENGTH;
   }
 
   /** Reads what {@link #encode} has written. */

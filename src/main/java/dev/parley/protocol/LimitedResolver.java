@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Chunks;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -45,9 +46,7 @@ final class LimitedResolver {
       index(op);
     }
     List<Integer> ends = byAdmins.stream().filter(op -> !endedBy(op).isEmpty()).boxed().toList();
-    for (int from = 0; from < ends.size(); from += Pasts.AT_ONCE) {
-      end(ends.subList(from, Math.min(ends.size(), from + Pasts.AT_ONCE)));
-    }
+    Chunks.of(ends, Pasts.AT_ONCE).forEach(this::end);
     count();
   }
 

@@ -29,6 +29,9 @@ public final class Limits {
 
   public static final int NONCE_BYTES = 16;
 
+  /** The most members of a group whose messages can be encrypted. No link lets more in. */
+  public static final int GROUP_MEMBERS = 1_000;
+
   /** How many ops a membership op may name. */
   public static final int PREV_OPS = 16;
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -139,6 +140,11 @@ public record Membership(List<Grant> grants) {
       then = standing.from() <= time ? standing.role() : then;
     }
     return then;
+  }
+
+  /** Whether the user has such a role now, or had it at a given time. */
+  public boolean hasOrHad(Predicate<Role> role, long time) {
+    return role.test(role()) || role.test(roleAt(time));
   }
 
   private static Role higher(Role one, Role other) {

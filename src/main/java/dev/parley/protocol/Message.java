@@ -225,7 +225,7 @@ public final class Message implements SignedRecord {
 
   @Override
   public int contentBytes() {
-    return text.length + control.length() + directive.encode().length;
+    return text.length + control.length() + directive.encodedLength();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.parley.protocol;
 
+import dev.parley.base.Chunks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -85,9 +86,7 @@ final class Revocations {
   void find(BitSet adds, Rule rule) {
     List<Integer> some =
         adds.stream().filter(add -> byTarget.containsKey(target(add))).boxed().toList();
-    for (int from = 0; from < some.size(); from += Pasts.AT_ONCE) {
-      find(some.subList(from, Math.min(some.size(), from + Pasts.AT_ONCE)), rule);
-    }
+    Chunks.of(some, Pasts.AT_ONCE).forEach(chunk -> find(chunk, rule));
   }
 
   private void find(List<Integer> adds, Rule rule) {

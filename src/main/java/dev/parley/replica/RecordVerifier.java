@@ -1,5 +1,6 @@
 package dev.parley.replica;
 
+import dev.parley.base.Chunks;
 import dev.parley.base.Malformed;
 import dev.parley.bus.Outcome;
 import dev.parley.bus.PeerClocks;
@@ -204,8 +205,7 @@ public final class RecordVerifier implements Replica {
       List<byte[]> records,
       Function<List<Verified>, Future<List<Outcome>>> storing) {
     List<Future<List<Verified>>> chunks = new ArrayList<>(1 + records.size() / CHUNK);
-    for (int from = 0; from < records.size(); from += CHUNK) {
-      List<byte[]> chunk = records.subList(from, Math.min(records.size(), from + CHUNK));
+    for (List<byte[]> chunk : Chunks.of(records, CHUNK)) {
       chunks.add(workers.run(() -> chunk.stream().map(one -> verify(domain, one)).toList()));
     }
     return Future.all(chunks)

@@ -11,8 +11,6 @@ import java.util.HexFormat;
 /** Converts a chat key, with what the device knows about it, from and to an archive's JSON. */
 final class ArchivedKey {
 
-  private static final int MAX_AWAITED = 8;
-
   private ArchivedKey() {}
 
   static StoredKeys.Key read(JsonObject json) {
@@ -23,7 +21,9 @@ final class ArchivedKey {
         Fields.addresses(json, "readers", Integer.MAX_VALUE),
         Fields.addresses(json, "writers", Integer.MAX_VALUE),
         json.containsKey("awaits")
-            ? Fields.items(json, "awaits", MAX_AWAITED).map(id -> Hash.parse((String) id)).toList()
+            ? Fields.items(json, "awaits", StoredKeys.MAX_AWAITED)
+                .map(id -> Hash.parse((String) id))
+                .toList()
             : null);
   }
 

@@ -224,23 +224,23 @@ final class ChatWriter {
 
   Future<Sent> delete(Recipient chat, Collection<Hash> ids) {
     List<Hash> targets = ids.stream().distinct().toList();
-    List<Attachment> own = new ArrayList<>();
-    List<MessageState> states = new ArrayList<>();
+    List<ChatMessage> found = new ArrayList<>();
     Future<Content> checked = client.plain().compute(() -> new Content.Delete(targets));
     for (Hash id : targets) {
       checked =
           checked.compose(
               delete ->
                   target(chat, id, Actions::delete, "you cannot delete this message")
-                      .map(
-                          target ->
-                              states.add(target.state())
-                                  && target.own()
-                                  && own.addAll(target.files()))
+                      .map(found::add)
                       .map(delete));
     }
     return checked.compose(
-        delete -> withdraw(chat, own).compose(done -> change(chat, delete, states)));
+        delete -> {
+          List<Attachment> own =
+              found.stream().filter(ChatMessage::own).flatMap(one -> one.files().stream()).toList();
+          List<MessageState> states = found.stream().map(ChatMessage::state).toList();
+          return withdraw(chat, own).compose(done -> change(chat, delete, states));
+        });
   }
 
   /** Call it before the delete, which erases the ids of the files. */

@@ -2,8 +2,6 @@ package dev.parley.client.conversation;
 
 import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupState;
-import dev.parley.protocol.Membership;
-import dev.parley.protocol.Role;
 import java.util.function.Predicate;
 
 /**
@@ -47,17 +45,14 @@ public record ChatFacts(Address self, Address peer, GroupState group, Predicate<
   boolean mayWrite(Address user, long hlc) {
     return group == null
         ? peer == null || isInDialog(user)
-        : hadRole(user, hlc, group.group()::mayWrite);
+        : group.membership(user).hasOrHad(group.group()::mayWrite, hlc);
   }
 
   /** The same for reactions, which the readers of a channel may send too. */
   boolean mayRespond(Address user, long hlc) {
-    return group == null ? mayWrite(user, hlc) : hadRole(user, hlc, group.group()::maySend);
-  }
-
-  private boolean hadRole(Address user, long hlc, Predicate<Role> role) {
-    Membership membership = group.membership(user);
-    return role.test(membership.role()) || role.test(membership.roleAt(hlc));
+    return group == null
+        ? mayWrite(user, hlc)
+        : group.membership(user).hasOrHad(group.group()::maySend, hlc);
   }
 
   /** Blocking hides what a user writes in groups. A dialog keeps what it has. */

@@ -92,7 +92,7 @@ final class KeyExchange {
                     : Future.succeededFuture());
   }
 
-  private boolean isOwnDialog(Recipient chat) {
+  boolean isOwnDialog(Recipient chat) {
     return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
   }
 

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
 import dev.parley.client.Draft;
 import dev.parley.client.MessageFilter;
 import dev.parley.client.ParleyClient;
@@ -245,7 +246,7 @@ final class KeyGiver {
         .compose(
             keys -> {
               Future<Void> done = Future.succeededFuture();
-              for (List<ChatKey> some : KeyMaker.split(keys, KeyGrant.MAX_KEYS)) {
+              for (List<ChatKey> some : Chunks.of(keys, KeyGrant.MAX_KEYS)) {
                 done = done.compose(before -> grant(to, user, publicKey, some));
               }
               return done;

@@ -1,6 +1,7 @@
 package dev.parley.client.e2ee;
 
 import dev.parley.base.BoundedMap;
+import dev.parley.base.Chunks;
 import dev.parley.client.Draft;
 import dev.parley.client.ParleyClient;
 import dev.parley.client.Recipient;
@@ -10,7 +11,6 @@ import dev.parley.protocol.Bytes;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Limits;
 import io.vertx.core.Future;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -94,7 +94,8 @@ final class KeyMaker {
     List<Address> left =
         publicKeys.keySet().stream().filter(user -> !making.granted.contains(user)).toList();
     Future<?> done = Future.succeededFuture();
-    for (List<List<Address>> some : split(split(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
+    for (List<List<Address>> some :
+        Chunks.of(Chunks.of(left, Limits.DIRECTIVE_ENTRIES), GRANTS_AT_ONCE)) {
       done =
           done.compose(
               before ->
@@ -157,13 +158,5 @@ final class KeyMaker {
             })
         .keys
         .get(id);
-  }
-
-  static <T> List<List<T>> split(List<T> all, int size) {
-    List<List<T>> parts = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += size) {
-      parts.add(all.subList(from, Math.min(all.size(), from + size)));
-    }
-    return parts;
   }
 }

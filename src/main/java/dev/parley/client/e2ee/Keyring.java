@@ -26,8 +26,6 @@ final class Keyring {
   /** Honest members make some hundred keys a year, but anybody in the chat can grant more. */
   static final int MAX_KEYS = 8_192;
 
-  static final int MAX_AWAITED = 8;
-
   private static final long MAX_AHEAD_MS = Duration.ofMinutes(2).toMillis();
   private static final long MAX_AGE_MS = Duration.ofDays(30).toMillis();
   private static final long GIVEN_MS = Duration.ofHours(1).toMillis();
@@ -105,7 +103,8 @@ final class Keyring {
               return added;
             });
     if (awaits != null
-        && awaits.size() <= (stored.awaits == null ? MAX_AWAITED : stored.awaits.size() - 1)) {
+        && awaits.size()
+            <= (stored.awaits == null ? StoredKeys.MAX_AWAITED : stored.awaits.size() - 1)) {
       stored.awaits = awaits;
     }
     return stored;

@@ -103,7 +103,7 @@ final class MessageSender {
                     content ->
                         keyFor(to, isShared(content, to.audience()), delivery.concern())
                             .compose(stored -> post(to, content, stored)));
-      } else if (isOwnDialog(to.to()) || to.audience().fits(key)) {
+      } else if (exchange.isOwnDialog(to.to()) || to.audience().fits(key)) {
         posted = client.sendAgain(lost, to.to(), sealed, delivery.concern(), to.conditions());
       } else {
         posted = Future.failedFuture(new Malformed("the readers have changed"));
@@ -172,13 +172,9 @@ final class MessageSender {
     }
   }
 
-  private boolean isOwnDialog(Recipient chat) {
-    return chat instanceof Recipient.Peer peer && peer.address().equals(client.address());
-  }
-
   private Future<StoredKey> keyFor(
       Audiences.Destination to, boolean isShared, WriteConcern concern) {
-    if (isOwnDialog(to.to())) {
+    if (exchange.isOwnDialog(to.to())) {
       return client.compute(
           () ->
               exchange

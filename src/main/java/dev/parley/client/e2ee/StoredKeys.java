@@ -14,6 +14,9 @@ import java.util.Map;
  */
 public final class StoredKeys {
 
+  /** How many unknown ops a key may wait for. */
+  public static final int MAX_AWAITED = 8;
+
   /** The newest identity of a user that the device has seen. */
   public record Person(Address address, Bytes blob, long ts) {}
 

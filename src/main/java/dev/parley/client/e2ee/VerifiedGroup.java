@@ -14,7 +14,6 @@ import dev.parley.protocol.Membership;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
 import dev.parley.protocol.ReadPosition;
-import dev.parley.protocol.Role;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,19 +118,14 @@ record VerifiedGroup(GroupState state, History history) {
     }
   }
 
-  /** Whether a user has such a role now, or had it at a stamp. */
-  private boolean had(Address user, long hlc, Predicate<Role> role) {
-    Membership membership = state.membership(user);
-    return role.test(membership.role()) || role.test(membership.roleAt(hlc));
-  }
-
   /** Whether readers take a message at all: its author may write, or respond in a channel. */
   boolean takes(Message message) {
-    return message.kind() == kind() && had(message.author(), message.hlc(), state.group()::maySend);
+    return message.kind() == kind()
+        && state.membership(message.author()).hasOrHad(state.group()::maySend, message.hlc());
   }
 
   /** Whether an author is a member (in a channel: an admin) now, or was one at a stamp. */
   boolean allows(ChatKind kind, Address author, long hlc) {
-    return kind == kind() && had(author, hlc, state.group()::mayWrite);
+    return kind == kind() && state.membership(author).hasOrHad(state.group()::mayWrite, hlc);
   }
 }

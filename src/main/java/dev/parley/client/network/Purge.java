@@ -1,5 +1,6 @@
 package dev.parley.client.network;
 
+import dev.parley.base.Chunks;
 import dev.parley.base.Stable;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -62,8 +63,6 @@ public record Purge(
 
   private static void split(Term term, List<? extends Bytes> all, List<Terms> ops) {
     int each = (Limits.TERMS_BYTES - TERM_HEAD) / term.length();
-    for (int from = 0; from < all.size(); from += each) {
-      ops.add(Terms.NONE.with(term, all.subList(from, Math.min(all.size(), from + each))));
-    }
+    Chunks.of(all, each).forEach(some -> ops.add(Terms.NONE.with(term, some)));
   }
 }

@@ -113,7 +113,8 @@ final class GroupArrivals {
   }
 
   private static boolean mayHaveWritten(Group group, MemberRow author, long hlc) {
-    return group.maySend(author.role())
-        || author.membership() != null && group.maySend(author.membership().roleAt(hlc));
+    return author.membership() == null
+        ? group.maySend(author.role())
+        : author.membership().hasOrHad(group::maySend, hlc);
   }
 }

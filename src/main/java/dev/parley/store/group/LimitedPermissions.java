@@ -7,6 +7,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
@@ -18,9 +19,6 @@ import java.util.Objects;
  * uses and the other limits are checked only here: ops from other nodes are always stored.
  */
 final class LimitedPermissions {
-
-  /** The most members of a group whose messages can be encrypted. */
-  private static final int MAX_MEMBERS_BY_LINK = 1_000;
 
   private final GroupRows rows;
   private final Invitations invitations;
@@ -87,7 +85,7 @@ final class LimitedPermissions {
       return Refusal.NEWCOMER_REMOVED;
     }
     GroupRow group = rows.row(where);
-    if (group.group().maySend(Role.MEMBER) && group.members() >= MAX_MEMBERS_BY_LINK) {
+    if (group.group().maySend(Role.MEMBER) && group.members() >= Limits.GROUP_MEMBERS) {
       return Refusal.GROUP_FULL;
     }
     // Who cannot get into the link's group does not get into the network by it either.
