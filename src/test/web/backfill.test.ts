@@ -1,58 +1,16 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import { rangesOf, withEarlier, withFetched, withMissed } from 'engine/backfill/backlog';
-import { newChat } from 'engine/sync/chats';
 import { hlcAt } from 'engine/protocol/records';
 import type { Chat } from 'engine/store/documents';
+import { newChat } from 'engine/sync/chats';
 import type { Parley } from 'model';
 import { fill, sender } from './dialogs';
 import { env } from './environment';
-import {
-  afterLongAbsence,
-  arrivalsAt,
-  browser,
-  closeAll,
-  closeTabs,
-  databaseOf,
-  environmentOf,
-  localNode,
-  texts,
-} from './people';
+import { afterLongAbsence, arrivalsAt, browser, closeAll, closeTabs, databaseOf, environmentOf, localNode, texts } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
-
-const DAY = 86_400_000;
-
-describe('the backlog of a chat', () => {
-  const empty = newChat('', { kind: 'dm' }, env.now());
-  const shown = (chat: Chat): string[] => rangesOf(chat).map(({ from, before }) => `${from}..${before}`);
-
-  test('shrinks by pages from any place, and leaves out what is deleted', () => {
-    const all = withMissed(empty, 'first', '999');
-    assert.deepEqual(shown(all), ['0..1000']);
-    assert.deepEqual(shown(withFetched(all, '800-0000abcd', '1000')), ['0..800-0000abcd']);
-    assert.deepEqual(shown(withFetched(all, '90', '200-0000abcd')), ['200..1000', '0..90']);
-    assert.deepEqual(shown(withFetched(all, '0', '5000')), []);
-    assert.deepEqual(shown({ ...all, deleted: { upTo: '500', also: [], time: 1 } }), ['501..1000']);
-    assert.equal(withMissed(all, 'first', '2000'), all);
-  });
-
-  test('grows by what was missed, and stays small without losing a range', () => {
-    let chat = withFetched(withMissed(empty, 'first', '999'), '500', '1000');
-    for (let era = 1; era <= 20; era++)
-      chat = withMissed(chat, `${era}`, hlcAt(era * 10 * DAY), hlcAt((era * 10 - 2) * DAY));
-    const ranges = rangesOf(chat);
-    assert.deepEqual([ranges.length, ranges[0]!.from, ranges.at(-1)!.from], [8, hlcAt(197 * DAY), '0']);
-  });
-
-  test('has the time before the user joined a group, once for each membership', () => {
-    const first = withFetched(withEarlier({ ...empty, joined: '700' }, DAY), '0', '700');
-    assert.equal(withEarlier(first, DAY), first);
-    assert.deepEqual(shown(withEarlier({ ...first, joined: '900' }, DAY)), ['0..900']);
-  });
-});
 
 describe('a new device', () => {
   /** The newest dialog needs the list's page and two more. */

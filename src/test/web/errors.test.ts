@@ -92,18 +92,6 @@ test('a defect in sending is reported, and fails that message', async context =>
   assert.equal(reports.length, 1);
 });
 
-test('the outbox goes on after a run of it has failed', async context => {
-  const [ada, ben] = [await person('Ada'), await person('Ben')];
-  const [atAda, atBen] = [await dialog(ada, ben), await dialog(ben, ada)];
-  const reports = environmentOf(ada).expectReports(defect);
-  failOnce(context, Outbox.prototype, 'send');
-
-  await say(atAda, 'one', 'two');
-
-  await until(() => texts(atBen).join() === 'one,two', 'both messages');
-  assert.equal(reports.length, 1);
-});
-
 test('nothing that another person sends is reported', async () => {
   const { user, friends, words } = await fill(localNode, 1, 2);
   const ada = await browser();

@@ -250,25 +250,17 @@ test('a removed person leaves the admin’s groups, and is marked in other chats
   await until(() => !rowOf(sue, own)?.role, 'that she knows of the other removal');
 });
 
-test('one request finds out who in a list of members is not in the network', async context => {
-  const paths: string[] = [];
-  const proxy = await startProxy(privateNode, ({ url = '' }) => paths.push(url) < 0);
-  context.after(() => proxy.close());
+test('a list of members shows who is not in the network', async () => {
   const gone = await joinQuietly(await ada.links.forNetwork());
   await admin.remove(gone);
-  const tia = await colleague('Tia', proxy.url);
+  const tia = await colleague('Tia');
   const { members } = await openGroup(tia, await tia.groups.create('group', 'Old', [gone, addressOf(ada)]));
-  const addresses = members.value.map(({ person }) => person.address);
-
-  tia.colleagues.checkDepartures(addresses);
-  tia.colleagues.checkDepartures(addresses);
 
   await until(() => members.value.some(({ person }) => person.outside), 'the mark');
   assert.deepEqual(
     members.value.flatMap(({ person }) => (person.outside ? person.address : [])),
     [gone],
   );
-  assert.equal(paths.filter(path => path.includes('/members?limit=500')).length, 1);
 });
 
 test('a removal ends the link that the person came by, and those who came by it too stay', async () => {

@@ -31,7 +31,7 @@ async function fill(count: number): Promise<void> {
   const store = new Store(env, await Database.open(env, 'parley', () => undefined), new Tabs<WriteNotice>('filling'));
   await store.load();
   const session = { self, env, store } as Session;
-  const messages = new Messages(session, new Groups(session), async () => undefined);
+  const messages = new Messages(session);
   for (const name of ['Plain', 'Changed']) {
     const peer = `0x${hex(env.random(20))}`;
     const id = dialogId(self, peer);
@@ -42,11 +42,11 @@ async function fill(count: number): Promise<void> {
     const changes = changed.map((text, i) => message(text.author, text.ts + 1, changeOf(text, i)));
     const last = texts.at(-1)!;
     const chat = { ...newChat(id, { kind: 'dm', peer }, env.now()), accepted: true, position: last.hlc };
-    await store.tables.chat.change(id, () => ({ ...chat, complete: { era: '', from: null } }));
+    await store.tables.chat.change(id, () => ({ ...chat, synced: { round: 'undefined 0', from: '0' } }));
     const number = store.tables.chat.numberOf(id)!;
     await store.db.withRows(number, rows => Promise.all(texts.map(text => rows.put(text, undefined))));
     await messages.add(id, changes);
-    await messages.changeChat(id, old => ({ ...old, last: messages.previewOf(id, last) }));
+    await messages.rederive(id);
   }
 }
 

@@ -267,7 +267,6 @@ export function sampleNetwork({ called, begin }: Account): SampleNetwork {
         return { colleagues: all.slice(0, limit), total: all.length };
       },
       report: async (_, message) => called('report', message),
-      checkDepartures: () => undefined,
       dismissNotice: () => update({ shortened: undefined }),
     },
   };

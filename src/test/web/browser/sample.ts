@@ -218,6 +218,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       const muted = until > Date.now();
       change(id, { muted, mutedUntil: muted ? until : undefined });
     },
+    unseen: signal([]),
+    markSeen: ids => called('markSeen', ids),
     markRead: id => {
       called('markRead', id);
       change(id, { unread: 0, mentioned: false });

@@ -19,9 +19,6 @@ import java.util.Objects;
  */
 final class LimitedPermissions {
 
-  /** The most members of a group whose messages can be encrypted. */
-  private static final int MAX_MEMBERS_BY_LINK = 1_000;
-
   private final GroupRows rows;
   private final Invitations invitations;
   private final RosterRows roster;
@@ -49,7 +46,7 @@ final class LimitedPermissions {
   /** Whether so many newcomers may still join by links. */
   static boolean hasRoom(GroupRow group, long newcomers) {
     return !group.group().maySend(Role.MEMBER)
-        || group.members() + newcomers <= MAX_MEMBERS_BY_LINK;
+        || group.members() + newcomers <= Limits.GROUP_MEMBERS;
   }
 
   /** The outcome if the op is not to be stored, otherwise null. */
