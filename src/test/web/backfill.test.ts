@@ -1,13 +1,19 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import { signal } from '@preact/signals';
-import { hlcAt } from 'engine/protocol/records';
-import type { Chat } from 'engine/store/documents';
-import { newChat } from 'engine/sync/chats';
 import type { Parley } from 'model';
 import { fill, sender } from './dialogs';
-import { env } from './environment';
-import { afterLongAbsence, arrivalsAt, browser, closeAll, closeTabs, databaseOf, environmentOf, localNode, texts } from './people';
+import {
+  afterLongAbsence,
+  arrivalsAt,
+  browser,
+  closeAll,
+  closeTabs,
+  databaseOf,
+  environmentOf,
+  localNode,
+  texts,
+} from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);

@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
 import { afterEach, test, type TestContext } from 'node:test';
-import { Tabs } from 'engine/store/tabs';
 import { fromJson, unbase64, unhex } from 'engine/base/bytes';
-import { Sealer } from 'engine/sync/e2ee/sealer';
 import { isExpected } from 'engine/base/errors';
-import { Outbox } from 'engine/sync/outbox';
 import { keepValid } from 'engine/base/pace';
 import { Database } from 'engine/store/database';
-import { Refusal } from 'model';
+import { Tabs } from 'engine/store/tabs';
+import { Sealer } from 'engine/sync/e2ee/sealer';
 import { jsonOf, Unreachable } from 'engine/sync/node/api';
+import { Refusal } from 'model';
 import { fill, sender } from './dialogs';
 import { TestEnvironment } from './environment';
 import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, say, texts } from './people';

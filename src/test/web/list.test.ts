@@ -43,7 +43,8 @@ async function newDevice(context: TestContext, dialogs: number, messages: number
     conversations: () => user().conversations,
     signIn: () => new AccountActions(device).startWithWords(filled.words),
     listed: () => until(() => device.store.tables.node.get('current')?.listed, 'the whole list'),
-    fetched: () => until(() => device.store.tables.node.get('current')?.listed && !user().progress.fetching.value, 'all messages'),
+    fetched: () =>
+      until(() => device.store.tables.node.get('current')?.listed && !user().progress.fetching.value, 'all messages'),
     live: () => deviceConnected(device),
     close() {
       user().stop();

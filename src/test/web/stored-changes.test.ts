@@ -8,7 +8,6 @@ import { Eraser } from 'engine/features/eraser';
 import { HeldFiles } from 'engine/features/files/held-files';
 import { type Content, DELETE, EDIT, encodeContent, MAX_TARGETS, REACTION, TEXT } from 'engine/protocol/content';
 import { LAST, orderOf } from 'engine/protocol/cursors';
-import type { GroupState } from 'engine/protocol/group';
 import { hlcAt } from 'engine/protocol/records';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
@@ -17,6 +16,7 @@ import { newOutgoing } from 'engine/store/messages/outgoing';
 import { textIn, viewOf } from 'engine/store/messages/stored';
 import { Store, type WriteNotice } from 'engine/store/store';
 import { Tabs } from 'engine/store/tabs';
+import { upgradeRows } from 'engine/store/upgrade';
 import { lockedVault, newVaultKey } from 'engine/store/vault';
 import { newChat } from 'engine/sync/chats';
 import type { Groups } from 'engine/sync/groups';
@@ -48,8 +48,24 @@ async function device(context: TestContext, { isGroup = false, name = randomUUID
   await store.load();
   const chat = newChat(CHAT, isGroup ? { kind: 'group' } : { kind: 'dm', peer: BEN }, env.now());
   await store.tables.chat.change(CHAT, old => old ?? chat);
-  const create = { op: 'create', op_id: '1'.repeat(64), author: BEN, target: BEN, role: 'admin', kind: 'group', ts: 0, hlc: '0' } as const;
-  const add = { ...create, op: 'add', op_id: '2'.repeat(64), target: ADA, role: 'member', prev: [create.op_id] } as const;
+  const create = {
+    op: 'create',
+    op_id: '1'.repeat(64),
+    author: BEN,
+    target: BEN,
+    role: 'admin',
+    kind: 'group',
+    ts: 0,
+    hlc: '0',
+  } as const;
+  const add = {
+    ...create,
+    op: 'add',
+    op_id: '2'.repeat(64),
+    target: ADA,
+    role: 'member',
+    prev: [create.op_id],
+  } as const;
   if (isGroup) await store.tables.group.change(CHAT, () => ({ ops: [create, add], cursor: '', withheld: false }));
   const groups = { current: async () => undefined } as unknown as Groups;
   const session = { self: ADA, env, store, background: () => undefined } as unknown as Session;
@@ -135,48 +151,14 @@ test("an admin's delete erases after 7 days, once the node has confirmed who is 
   );
 });
 
-test('the database of an earlier version keeps its messages, and the changes and timers in it take effect', async context => {
-  const name = randomUUID();
-  const [kept, deleted] = [message(BEN, { type: TEXT, text: 'kept' }), message(BEN, { type: TEXT, text: 'deleted' })];
-  const all = [
-    message(BEN, { type: TEXT, text: 'gone', timer: 1 }, env.now() - DAY),
-    kept,
-    deleted,
-    message(BEN, { type: DELETE, targets: [deleted.id] }),
-  ];
-  const old = await openDB(name, 2, {
-    upgrade(db) {
-      const documents = db.createObjectStore('documents', { keyPath: 'number', autoIncrement: true });
-      const messages = db.createObjectStore('messages', { keyPath: ['chat', 'order'] });
-      const files = db.createObjectStore('files', { keyPath: 'number', autoIncrement: true });
-      for (const store of [documents, messages, files]) store.createIndex('tag', 'tag', { unique: true });
-      documents.createIndex('type', 'type');
-      messages.createIndex('closed', 'closed');
-      db.createObjectStore('lock');
-    },
-  });
-  const data = [CHAT, newChat(CHAT, { kind: 'dm', peer: BEN }, env.now())];
-  const chat = await old.put('documents', { type: 'chat', tag: `chat ${CHAT}`, data });
-  for (const one of all) await old.put('messages', { chat, order: orderOf(one), tag: `message ${one.id}`, data: one });
-  old.close();
-
-  const { db, rows, eraser } = await device(context, { name });
-  await eraser.start();
-
-  assert.deepEqual(
-    (await rows()).map(({ text }) => text),
-    ['kept', ''],
-  );
-  assert.equal(await db.hasOldMessages(), false);
-  assert.ok((await copyOf(name)).rows.every(({ data }) => data instanceof Uint8Array));
-});
-
-test('the database of version 4 keeps its rows and their keys, and gets the stores for files', async context => {
+test('the database of version 5 keeps its messages, which get the present sort positions', async context => {
   const [first, name] = [await device(context), randomUUID()];
-  await first.messages.add(CHAT, [message(BEN, { type: TEXT, text: 'kept' })]);
+  const kept = message(BEN, { type: TEXT, text: 'kept' });
+  await first.messages.add(CHAT, [kept]);
+  await first.store.tables.account.change('me', () => ({ address: ADA }) as never);
   const now = await openDB(first.name);
-  const stores = [...now.objectStoreNames].filter(store => !['held', 'pieces'].includes(store));
-  const old = await openDB(name, 4, {
+  const stores = [...now.objectStoreNames].filter(store => !['inventory', 'signed'].includes(store));
+  const old = await openDB(name, 5, {
     upgrade(db) {
       for (const from of stores.map(store => now.transaction(store).store)) {
         const to = db.createObjectStore(from.name, { keyPath: from.keyPath, autoIncrement: from.autoIncrement });
@@ -185,14 +167,25 @@ test('the database of version 4 keeps its rows and their keys, and gets the stor
     },
   });
   for (const store of stores)
-    for (const key of await now.getAllKeys(store))
-      await old.put(store, await now.get(store, key), store.startsWith('key') ? key : undefined);
+    for (const key of await now.getAllKeys(store)) {
+      const row = await now.get(store, key);
+      await old.put(
+        store,
+        row.order ? { ...row, order: row.order.slice(0, -8) } : row,
+        store.startsWith('key') ? key : undefined,
+      );
+    }
   [now, old].forEach(db => db.close());
+  const { db, number, store, rows } = await device(context, { name });
 
-  const { rows } = await device(context, { name });
+  await upgradeRows(store);
 
-  assert.equal((await rows())[0]!.text, 'kept');
-  assert.deepEqual(await heldBy(name), NOTHING_HELD);
+  assert.deepEqual(
+    (await rows()).map(({ text }) => text),
+    ['kept'],
+  );
+  assert.deepEqual(await db.messagesBefore(number, orderOf(kept), 1), []);
+  assert.deepEqual([await db.needsUpgrade(), store.tables.chat.get(CHAT)!.unread], [false, 1]);
 });
 
 /** What the keys of now open of rows that a browser has left behind in its files. */

@@ -1,16 +1,15 @@
 /** Fills this browser with two long dialogs through the engine's own storage code, and then starts the real page. */
-import { Tabs } from 'engine/store/tabs';
 import { base64, hex } from 'engine/base/bytes';
-import { newChat } from 'engine/sync/chats';
-import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/protocol/content';
-import { Groups } from 'engine/sync/groups';
 import { openParley } from 'engine/index';
-import { Messages } from 'engine/store/messages/messages';
+import { type Content, DELETE, EDIT, encodeContent, REACTION, TEXT } from 'engine/protocol/content';
 import { dialogId, hlcAt } from 'engine/protocol/records';
-import type { Session } from 'engine/sync/session';
 import { Database } from 'engine/store/database';
 import type { Message } from 'engine/store/documents';
+import { Messages } from 'engine/store/messages/messages';
 import { Store, type WriteNotice } from 'engine/store/store';
+import { Tabs } from 'engine/store/tabs';
+import { newChat } from 'engine/sync/chats';
+import type { Session } from 'engine/sync/session';
 import { pageEnvironment as env } from 'ui/shared/errors';
 
 function message(author: string, ts: number, content: Content): Message {

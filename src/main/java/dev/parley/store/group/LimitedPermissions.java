@@ -7,6 +7,7 @@ import dev.parley.protocol.Address;
 import dev.parley.protocol.GroupOp;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.LimitedAdd;
+import dev.parley.protocol.Limits;
 import dev.parley.protocol.Role;
 import dev.parley.store.rows.GroupRow;
 import dev.parley.store.rows.GroupRows;
