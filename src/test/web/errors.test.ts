@@ -10,7 +10,7 @@ import { jsonOf, Unreachable } from 'engine/sync/node/api';
 import { Refusal } from 'model';
 import { fill, sender } from './dialogs';
 import { TestEnvironment } from './environment';
-import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, say, texts } from './people';
+import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, texts } from './people';
 import { vectors } from './vectors';
 import { idle, until } from './wait.mjs';
 

@@ -218,8 +218,6 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       const muted = until > Date.now();
       change(id, { muted, mutedUntil: muted ? until : undefined });
     },
-    unseen: signal([]),
-    markSeen: ids => called('markSeen', ids),
     markRead: id => {
       called('markRead', id);
       change(id, { unread: 0, mentioned: false });
@@ -351,6 +349,8 @@ export function sample(phase: 'welcome' | 'locked' | 'ready'): Sample {
       typing: computed(() => shown.conversation.value.typing ?? []),
       typed: () => undefined,
       saveDraft: (draft, draftMentions) => change(id, { draft, draftMentions }),
+      unseen: signal([]),
+      markSeen: ids => called('markSeen', ids),
       markRead: () => scenes.get(id)!.conversation.unread > 0 && change(id, { unread: 0, mentioned: false }),
       checkCopies: async message => (called('checkCopies', message), 'unknown'),
       found: foundHere,
