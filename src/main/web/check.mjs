@@ -1,4 +1,4 @@
-// Checks the types, the lint rules and the format of the page and its tests: node check.mjs. It shows all failures.
+// Checks the types, lint rules, layers and format of the page and its tests: node check.mjs. It shows all failures.
 import { spawnSync } from 'node:child_process';
 import { delimiter } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -14,6 +14,7 @@ const CHECKS = {
   'types of the page': [tsc, '-p', PAGE],
   'types of the tests': [tsc, '-p', TESTS],
   lint: [oxlint, '--type-aware', '--deny-warnings', '--report-unused-disable-directives', PAGE, TESTS],
+  'layers of the engine': [pathOf('layers.mjs')],
   format: [pathOf('format.mjs'), '--check'],
 };
 

@@ -656,9 +656,9 @@ for (const kind of ['dialog', 'group']) {
     await until(() => chats.get(id)?.last, 'the chat');
     await ben.account.resetEncryptionKey();
     const phone = await restored(ben);
-    await ada.open(id);
+    await ada.openChat.open(id);
 
-    assert.equal(await send(ada.opened.value!, 'after'), 'sent');
+    assert.equal(await send(ada.openChat.view.value!, 'after'), 'sent');
 
     const lines = () => [...phone.conversations.value, ...phone.requests.value].map(({ last }) => last?.content);
     await until(

@@ -2,17 +2,18 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { after, test, type TestContext } from 'node:test';
+import { Device } from 'engine/device';
 import { AccountActions } from 'engine/features/actions/account';
 import { GroupActions } from 'engine/features/actions/groups';
-import { Device } from 'engine/device';
-import type { Op } from 'engine/protocol/group';
+import { AdminActions } from 'engine/features/network/admin';
 import { revokeEndedLinks } from 'engine/features/network/cleanup';
 import { JoinLink } from 'engine/features/network/link';
 import { LinkActions } from 'engine/features/network/links';
+import type { Op } from 'engine/protocol/group';
+import { hlcAt } from 'engine/protocol/records';
+import { MAX_OPS } from 'engine/protocol/rules/resolve';
 import { Api } from 'engine/sync/node/api';
 import { signOp } from 'engine/sync/op-sender';
-import { MAX_OPS } from 'engine/protocol/rules/resolve';
-import { hlcAt } from 'engine/protocol/records';
 import type { Chat, Parley } from 'model';
 import { env } from './environment';
 import {
@@ -185,7 +186,7 @@ test('an admin revokes a link an hour after it has ended, but names no more than
   assert.equal((await cleanUpIn(50)).length, 3);
   assert.deepEqual(await cleanUpIn(70), [second.id, live.id]);
   await assert.rejects(links.revoke(second), { problem: { code: 'many_joins', count: 202 } });
-  await links.revoke(second, { confirmed: true });
+  await links.revoke(second, true);
   assert.equal(tables.members.get(id)!.length, 4);
 });
 
@@ -199,7 +200,7 @@ test('a group that a link has flooded works again when the link is revoked', asy
   await tables.group.change(id, old => ({ ...old!, ops: [...ops, ...flood] }));
   await assert.rejects(user.groups.current(id), { problem: { code: 'group_too_large' } });
 
-  await links.revoke(link, { throwOut: true });
+  await new AdminActions(user).revokeLink(link, { throwOut: true });
 
   assert.equal((await user.groups.current(id)).memberships.length, 1);
 });

@@ -198,8 +198,8 @@ describe('the list of conversations', () => {
       device.conversations().requests.value.map(({ title }) => title),
       ['Harbour crew'],
     );
-    await device.engine().open(id);
-    assert.ok(device.engine().opened.value!.isTooLarge);
+    await device.engine().openChat.open(id);
+    assert.ok(device.engine().openChat.view.value!.isTooLarge);
     await assert.rejects(device.engine().groups.current(id), { problem: { code: 'group_too_large' } });
     await new GroupWriter(device.engine().session, device.engine().groups).leave(id);
     await until(() => eve.opened.value!.members.value.length === 1, 'that the user has left');

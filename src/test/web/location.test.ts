@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressIn, invitationOf } from 'engine/browser/location';
+import { addressIn, invitationOf } from 'engine/protocol/urls';
 
 const ADA = `0x${'a'.repeat(40)}`;
 const OTHER = `0x${'b'.repeat(40)}`;

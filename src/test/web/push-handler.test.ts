@@ -5,7 +5,7 @@ import { after, describe, test, type TestContext } from 'node:test';
 import { openDB } from 'idb';
 import { unhex } from 'engine/base/bytes';
 import { Api } from 'engine/sync/node/api';
-import type { WireNews } from 'engine/features/push/news';
+import type { WireNews } from 'engine/views/push/news';
 import { keySigner } from 'engine/protocol/signing';
 import type { Account } from 'engine/store/documents';
 import type { WireMessage } from 'engine/protocol/wire';

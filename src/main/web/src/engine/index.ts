@@ -4,17 +4,17 @@ import { pageBase, scopedName } from '../base-url';
 import type { Arrival, Connection, Parley } from '../model';
 import type { Environment } from './base/environment';
 import { activeUser } from './base/errors';
-import { originOf } from './browser/location';
+import { originOf } from './protocol/urls';
 import { installWorker } from './browser/offline';
-import { DEFAULT_SETTINGS } from './default-settings';
+import { DEFAULT_SETTINGS } from './store/default-settings';
 import { Device } from './device';
 import { AccountActions } from './features/actions/account';
 import { ChatActions } from './features/actions/chats';
 import { PeopleActions } from './features/actions/people';
-import { Search } from './features/actions/search';
+import { Search } from './views/search';
 import { moveIn, removeWhenMoved } from './features/devices/moving';
 import { endTransfer, transfersIn } from './features/devices/transfers';
-import { networkParts } from './features/network';
+import { networkParts } from './network-parts';
 import { PendingLink } from './features/network/pending-link';
 import { MAX_FILE_BYTES } from './protocol/files/item';
 import { CONNECTING } from './store/status';
@@ -44,7 +44,7 @@ export async function openParley(
     ...status.value.problems,
     ...(user()?.room.isFull.value ? [{ code: 'storage_full' } as const] : []),
     ...(user()?.stores.value === false ? [{ code: 'storage_failed' } as const] : []),
-    ...(user()?.opened.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
+    ...(user()?.openChat.view.value?.isTooLarge ? [{ code: 'group_too_large' } as const] : []),
   ]);
 
   return {
@@ -71,7 +71,7 @@ export async function openParley(
         : [];
     }),
     hidden: computed(() => user()?.conversations.hidden.value ?? []),
-    opened: computed(() => user()?.opened.value),
+    opened: computed(() => user()?.openChat.view.value),
     found: search.found,
     settings: computed(() => ({ ...DEFAULT_SETTINGS, ...tables.settings.get('settings') })),
     backfill: {
@@ -114,10 +114,10 @@ export async function openParley(
       leave: async (...args) => (await groups()).leave(...args),
       recreate: async (...args) => (await groups()).recreate(...args),
     },
-    ...networkParts(device, account, link),
+    ...networkParts(device, link),
     operate: async () => (await import('./features/operator')).operatorOf(activeUser(user()).session.api),
-    open: async id => user()?.open(id),
-    close: () => user()?.close(),
+    open: async id => user()?.openChat.open(id),
+    close: () => user()?.openChat.close(),
     search: (text, filter) => search.search(text, filter),
     change: settings => void tables.settings.change('settings', old => ({ ...DEFAULT_SETTINGS, ...old, ...settings })),
     setPush: async on =>

@@ -1,12 +1,18 @@
 /** What the engine gets from outside. Each engine has its own, so a test can give every device another clock. */
 import type { Time } from '../../model';
-import type { BoxToSeal } from '../protocol/e2ee/hpke';
 
 /** Stops a timer. Does nothing if the timer has ended. */
 export type Cancel = () => void;
 
 /** Returns random bytes that are fit for keys. */
 export type Random = (length: number) => Uint8Array;
+
+export interface BoxToSeal {
+  /** It must pass `isUsable`. */
+  readonly publicKey: Uint8Array;
+  readonly info: Uint8Array;
+  readonly content: Uint8Array;
+}
 
 export interface Environment {
   /** The wall clock. It may be wrong, and may jump. */

@@ -64,3 +64,12 @@ export function isSignedBy(user: Address, text: string, { sig, sig_version }: Si
     }
   });
 }
+
+/** A signed write. It is idempotent: if it is sent again, the node stores it only once. */
+export interface SignedWrite extends Signature {
+  readonly method: 'POST' | 'PUT' | 'DELETE';
+  readonly path: string;
+  readonly body: string;
+  readonly ts: number;
+  readonly node: string;
+}

@@ -14,16 +14,18 @@ import type {
   TransferOutcome,
 } from '../../model';
 import type { Network } from '../../network';
-import type { Offer } from '../features/network/offer';
 import type { Attempt, Content, Markup, Previous } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
+import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem, OldFile } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
+import type { Offer } from '../protocol/offer';
 import type { Kind } from '../protocol/records';
+import type { Succession } from '../protocol/rules/key-changes';
 import type { Entry } from '../protocol/shared-entries';
-import type { WireOp } from '../protocol/wire';
-import type { NodeAddress, SignedWrite } from '../sync/node/api';
+import type { SignedWrite } from '../protocol/signing';
+import type { WireMessage, WireOp } from '../protocol/wire';
 
 /** The document types; the comment on each names its id. */
 export interface Documents {
@@ -272,20 +274,6 @@ export interface Chat {
   readonly unfetched?: readonly MessageId[] | undefined;
 }
 
-/** A chat key. */
-export interface StoredKey {
-  readonly id: string;
-  readonly key: string;
-  /** About when its newest message was written, or when it arrived. */
-  readonly used: Time;
-  /** The grant that has brought it, or the last one that the user posted for it. Without one it is not written with. */
-  readonly grant?: MessageId | undefined;
-  /** The authors of the messages that it has opened, and the user who has made it or written with it. Never empty. */
-  readonly writers?: readonly Address[] | undefined;
-  /** The ops that its grant names and this device did not know. Absent if they were many. */
-  readonly awaits?: readonly string[] | undefined;
-}
-
 export interface StandingRequest extends KeyRequest, Pick<Message, 'id' | 'author' | 'ts' | 'hlc'> {
   /** This device has answered it, or has seen that enough others have. */
   readonly isAnswered?: boolean | undefined;
@@ -499,17 +487,6 @@ export interface TransferCursor {
   readonly message?: string;
 }
 
-export interface Succession {
-  /** Absent if no claim is believed. */
-  readonly next?: Address | undefined;
-  /** The admin who says so. Otherwise it is only the word of the old key. */
-  readonly confirmedBy?: Address | undefined;
-  /** The other keys that have claimed the place, and their successors. */
-  readonly rivals: readonly Address[];
-  /** When the old key went out of the roster. */
-  readonly time: Time;
-}
-
 export interface Group {
   /** In the order of their arrival. Those from an archive have no signature until a node lists them. */
   readonly ops: readonly (Op | WireOp)[];
@@ -575,4 +552,18 @@ export interface Signed extends SignedMessage {
   readonly keyId?: string | undefined;
   readonly timer?: number | undefined;
   readonly conditions?: Conditions | undefined;
+}
+
+/** Another node than the page's own. */
+export interface NodeAddress {
+  /** Its base URL, which ends with a slash. */
+  readonly url: string;
+  /** The peer id for which requests to it are signed, whatever it says. */
+  readonly peer: string;
+}
+
+export interface SignedCopy {
+  readonly wire: WireMessage;
+  /** Of a delete: the ids of the files that were withdrawn with it. */
+  readonly withdraws?: readonly string[] | undefined;
 }

@@ -5,11 +5,10 @@ import { hex } from '../base/bytes';
 import { filesOf, TEXT } from '../protocol/content';
 import { LAST, orderOf } from '../protocol/cursors';
 import { heldName } from '../protocol/files/item';
-import type { Change, Chat, DocumentType, Message, Outgoing } from './documents';
+import type { Change, Chat, DocumentType, Message, Outgoing, SignedCopy } from './documents';
 import { deleteNamed } from './held';
 import { OUTBOX_SLOT, type RowCipher } from './row-cipher';
-import type { StoredChanges, StoredDocument, StoredMessage, Write, WriteTransaction } from './schema';
-import { signedRow } from './signed';
+import type { StoredChanges, StoredDocument, StoredMessage, StoredSigned, Write, WriteTransaction } from './schema';
 
 /** How far back to look for a message to show in the list. */
 const LOOK_BACK = 1_000;
@@ -48,6 +47,13 @@ const waitingRow = (cipher: RowCipher, chat: number, waiting: Waiting, due: Time
   ...(due !== undefined && { due }),
   tag: waitingTag(cipher, chat, waiting.target),
   ...cipher.seal(cipher.slotOf(waiting.target), waiting),
+});
+
+/** A signed copy has the slot of its message, since the keys on this device open it. */
+export const signedRow = (cipher: RowCipher, copy: SignedCopy): StoredSigned => ({
+  tag: cipher.tag('message', copy.wire.msg_id),
+  ts: copy.wire.ts,
+  ...cipher.seal(cipher.slotOf(copy.wire.msg_id), copy),
 });
 
 /** The id is stored inside, because the tag may be a hash. Only chats, their keys and the outbox reveal messages. */

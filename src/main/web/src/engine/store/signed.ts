@@ -2,28 +2,15 @@
 import type { MessageId, Time } from '../../model';
 import { chunks } from '../base/lists';
 import { DAY } from '../base/time';
-import type { WireMessage } from '../protocol/wire';
 import type { Database } from './database';
-import type { RowCipher } from './row-cipher';
-import type { StoredSigned, Write } from './schema';
+import type { SignedCopy } from './documents';
+import { signedRow } from './rows';
+import type { Write } from './schema';
 
 /** A node takes a message back for so long after it was signed. */
 export const HAND_BACK_MS = 30 * DAY;
 
 const PAGE = 100;
-
-export interface SignedCopy {
-  readonly wire: WireMessage;
-  /** Of a delete: the ids of the files that were withdrawn with it. */
-  readonly withdraws?: readonly string[] | undefined;
-}
-
-/** A copy has the slot of its message, since the keys on this device open it. */
-export const signedRow = (cipher: RowCipher, copy: SignedCopy): StoredSigned => ({
-  tag: cipher.tag('message', copy.wire.msg_id),
-  ts: copy.wire.ts,
-  ...cipher.seal(cipher.slotOf(copy.wire.msg_id), copy),
-});
 
 /** A copy that is stored already gets the new stamp. */
 export async function putSigned({ tx, cipher }: Write, copy: SignedCopy): Promise<void> {

@@ -1,7 +1,5 @@
 /** The list of conversations, with their details, newest messages and read positions. */
-import type { Edit } from '../store/database';
 import type { Address, ChatId, Time } from '../../model';
-import { isFormerDialog } from '../features/succession/successors';
 import {
   entryOf,
   type GroupState,
@@ -18,12 +16,13 @@ import { compareHlc, dialogId, isLimited, laterHlc, pathOf, readContent, timeOf 
 import { resolved } from '../protocol/rules/resolve';
 import { isAddress, isHash, isHlc, require, type WireRead, type WireReading } from '../protocol/wire';
 import { accepts, backInList, IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
+import type { Edit } from '../store/database';
 import type { Chat, OpCounts } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from './groups';
 import { ApiError } from './node/api';
 import { isRetryable } from './node/problems';
-import type { Session } from './session';
+import { isFormerDialog, type Session } from './session';
 
 /** The maximum number of read positions kept for a group. */
 const MAX_READINGS = 256;

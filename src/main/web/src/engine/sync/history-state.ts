@@ -6,11 +6,10 @@
  */
 import type { Time } from '../../model';
 import { DAY } from '../base/time';
-import { isFormerDialog } from '../features/succession/successors';
 import { hlcOf, isBefore } from '../protocol/cursors';
 import { hlcAt, laterHlc, timeOf } from '../protocol/records';
 import type { Chat } from '../store/documents';
-import type { Session } from './session';
+import { isFormerDialog, type Session } from './session';
 
 /** A new round begins with each epoch, and whenever something else may have changed what the node lists. */
 export const roundOf = ({ store }: Session, chat: Pick<Chat, 'rechecks'>): string =>

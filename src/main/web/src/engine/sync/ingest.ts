@@ -2,8 +2,6 @@
  * The one way in for messages. Whether they come from the event stream, from a page of a list or from the outbox, they
  * are verified, decrypted and stored here. Taking a message twice changes nothing.
  */
-import { mayRespond } from '../protocol/group';
-import type { Reader } from './reader';
 import type { ChatId, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
 import { chunks } from '../base/lists';
@@ -11,17 +9,19 @@ import { pacer } from '../base/pace';
 import { SHARED } from '../protocol/content';
 import { orderOf } from '../protocol/cursors';
 import { KEY_REQUEST } from '../protocol/e2ee/key-request';
+import { mayRespond } from '../protocol/group';
 import { isHash, isHlc, signedMessageOf, type WireMessage } from '../protocol/wire';
-import type { Chat, Message, Outgoing } from '../store/documents';
+import type { Chat, Message, Outgoing, SignedCopy } from '../store/documents';
 import { knownAmong, type Listing } from '../store/inventory';
 import type { Along, Messages } from '../store/messages/messages';
-import { HAND_BACK_MS, type SignedCopy } from '../store/signed';
+import { HAND_BACK_MS } from '../store/signed';
 import type { GrantReader } from './e2ee/grant-reader';
 import type { KeyStore } from './e2ee/key-store';
 import type { Opener } from './e2ee/opener';
 import { takeKeyRequests } from './e2ee/standing-requests';
 import { Undecrypted } from './e2ee/undecrypted';
 import type { Groups } from './groups';
+import type { Reader } from './reader';
 import type { Session } from './session';
 
 /** How many stored messages are decrypted in one transaction. */

@@ -8,9 +8,6 @@ import type { ListedRoster } from '../store/documents';
 import type { NodeInfo } from './node/api';
 import type { Session } from './session';
 
-/** How long nodes keep messages unless their private network says otherwise. */
-const USUAL_DAYS = 30;
-export const FOR_EVER_DAYS = 36_500;
 export interface WireNode {
   readonly address: Address;
   readonly peer_id?: string | null;
@@ -46,18 +43,6 @@ export interface WireColleague {
   readonly added_by: Address;
   /** The maker of the link, if `added_by` is a link. */
   readonly inviter?: Address | null;
-}
-
-/** For how many days a node may still deliver a message. No node can make this device assume less than is usual. */
-export function keptDays({ store }: Session): number {
-  const days = store.tables.network.at('current').peek()?.roster?.settings.messageDays ?? USUAL_DAYS;
-  return Math.min(FOR_EVER_DAYS, Math.max(USUAL_DAYS, days || Infinity));
-}
-
-/** After how long nodes delete a message, as far as this device knows. */
-export function expiryMs({ store }: Session): number {
-  const days = store.tables.network.at('current').peek()?.roster?.settings.messageDays ?? USUAL_DAYS;
-  return (days || Infinity) * 86_400_000;
 }
 
 /** The notice that messages are kept for a shorter time than the user knows. */

@@ -1,9 +1,10 @@
 import type { Address } from '../../model';
 import { Activity } from '../base/activity';
 import type { Environment } from '../base/environment';
-import type { Api } from './node/api';
-import type { Person } from '../store/documents';
+import { dialogId } from '../protocol/records';
+import type { Chat, Person } from '../store/documents';
 import type { Store } from '../store/store';
+import type { Api } from './node/api';
 
 /** Whether a key was the user's before a device was locked out. The roster's ops must agree that it is out. */
 export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.formerSelf && person.out);
@@ -11,6 +12,10 @@ export const wasOwn = (person: Person | undefined): boolean => Boolean(person?.f
 /** Whether an address is the user's, or was. Only `self` has any rights. */
 export const isOwn = ({ self, store }: Session, address: Address): boolean =>
   address === self || wasOwn(store.tables.person.at(address).peek());
+
+/** Whether a dialog was that of a former key of the user. Nodes serve nothing of it to the present key. */
+export const isFormerDialog = ({ id, peer }: Pick<Chat, 'id' | 'peer'>, { self }: Session): boolean =>
+  peer !== undefined && dialogId(self, peer) !== id;
 
 /** The context that all parts of the engine share once the user's keys are loaded. */
 export interface Session {

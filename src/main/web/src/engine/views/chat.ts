@@ -21,7 +21,6 @@ import { Cache } from '../base/cache';
 import { tolerate } from '../base/errors';
 import { computedList } from '../base/signals';
 import type { MessageActions, Target } from '../features/actions/messages';
-import type { Search } from '../features/actions/search';
 import type { Files } from '../features/files/files';
 import type { Typing } from '../features/typing';
 import { DELETE, MAX_TEXT, TEXT } from '../protocol/content';
@@ -36,12 +35,12 @@ import type { Chat as StoredChat, Message as Stored, Outgoing } from '../store/d
 import type { Messages } from '../store/messages/messages';
 import { filesToSend, markupOf, newOutgoing } from '../store/messages/outgoing';
 import { idOf } from '../store/messages/stored';
+import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
 import type { Written } from '../store/store';
 import type { Chats } from '../sync/chats';
 import type { History } from '../sync/history';
 import { withShown } from '../sync/history-state';
-import { expiryMs } from '../sync/network';
 import { changesOf, discard } from '../sync/outbox';
 import type { People } from '../sync/people';
 import { copiesOf } from '../sync/replication';
@@ -51,6 +50,7 @@ import type { Contents } from './contents';
 import { isUndelivered, nodesWith, progressOf, readingOf, storedOn } from './delivery';
 import { Gaps } from './gaps';
 import type { GroupView } from './group';
+import type { Search } from './search';
 import { STEP, Window } from './window';
 
 /** After this time a missing key is unlikely to come. */
@@ -71,6 +71,7 @@ export interface Parts {
   readonly typing: Typing;
   readonly conversation: ReadonlySignal<Conversation>;
   readonly group: GroupView | undefined;
+  readonly finder: Search;
 }
 
 const missingBefore = ({ id, author, own, time }: Message): Message => ({
@@ -165,14 +166,13 @@ export class ChatView implements Chat {
 
   constructor(
     readonly id: string,
-    private readonly finder: Search,
-    private readonly parts: Parts,
+    protected readonly parts: Parts,
   ) {
     this.window = new Window(parts.session, parts.history, id);
     this.gaps = new Gaps(id, this.window.messages, parts);
     this.stopFollowing = parts.session.store.onMessages(written => written.chat === id && this.follow(written));
     this.conversation = parts.conversation;
-    this.found = finder.found;
+    this.found = parts.finder.found;
     this.members = parts.group?.members ?? signal([]);
     this.replacements = parts.group?.replacements ?? signal([]);
     this.earlier = this.window.earlier;
@@ -200,7 +200,7 @@ export class ChatView implements Chat {
   }
 
   close(): void {
-    this.finder.search('');
+    this.parts.finder.search('');
     this.window.close();
     this.gaps.close();
     this.stopFollowing();
@@ -316,7 +316,7 @@ export class ChatView implements Chat {
     if (isUndelivered(this.chats.get(this.id)!, message)) return { state: 'lost' };
     const nodes = Math.max(nodesWith(message.hlc, status.value), this.replicated.value.has(message.id) ? 2 : 1);
     const { group } = this.parts.messages.facts(this.id);
-    const read = readingOf(this.chats.get(this.id)!, message, group, people, expiryMs(this.parts.session));
+    const read = readingOf(this.chats.get(this.id)!, message, group, people, expiryMs(this.parts.session.store));
     return read ? { ...read, nodes } : storedOn(nodes);
   }
 
@@ -486,7 +486,7 @@ export class ChatView implements Chat {
   }
 
   search(text: string, filter?: SearchFilter): void {
-    this.finder.search(text, filter);
+    this.parts.finder.search(text, filter);
   }
 
   excess(text: string): number {

@@ -25,8 +25,8 @@ import {
 import type { Chat, Outgoing } from '../store/documents';
 import { timerOf } from '../store/messages/outgoing';
 import { MAX_UNREAD } from '../store/messages/summary';
+import { expiryMs } from '../store/retention';
 import type { Status } from '../store/status';
-import { expiryMs } from '../sync/network';
 import { identityOf, type People } from '../sync/people';
 import { isOwn, type Session } from '../sync/session';
 import type { Clock } from './clock';
@@ -230,7 +230,7 @@ export class Conversations {
         !last.deleted && {
           delivery:
             (isUndelivered(chat, last) ? ({ state: 'lost' } as const) : undefined) ??
-            readingOf(chat, last, this.stateOf(id), this.people, expiryMs(this.session)) ??
+            readingOf(chat, last, this.stateOf(id), this.people, expiryMs(this.session.store)) ??
             storedOn(this.nodesWithLast(id).value),
         }),
     };

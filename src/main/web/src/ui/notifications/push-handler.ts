@@ -2,7 +2,7 @@
 import { LANGUAGE_KEY, notificationIcons, pushCache, scopedName } from '../../base-url';
 import { type Environment, timeoutSignal } from '../../engine/base/environment';
 import { reportIfUnexpected, tolerate } from '../../engine/base/errors';
-import { NewsReader, type WireNews } from '../../engine/features/push/news';
+import { NewsReader, type WireNews } from '../../engine/views/push/news';
 import { preferred, setLanguage, t } from '../shared/texts';
 import { wordingOf } from './wording';
 

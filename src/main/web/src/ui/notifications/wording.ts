@@ -1,6 +1,6 @@
 /** What a notification says, whether the page or the service worker shows it. */
 import { clean } from '../../engine/protocol/names';
-import type { News } from '../../engine/features/push/news';
+import type { News } from '../../engine/views/push/news';
 import { line } from '../shared/descriptions';
 import { nameOf, titleOf } from '../shared/person';
 import { t } from '../shared/texts';

@@ -1,21 +1,13 @@
-import { activeUser } from '../../base/errors';
 import type { Account } from '../../../model';
-import { Refusal } from '../../../model';
-import { hex } from '../../base/bytes';
-import type { Device } from '../../device';
+import { activeUser } from '../../base/errors';
 import { clean } from '../../protocol/names';
-import { addressOf } from '../../protocol/signing';
-import type { Account as Stored } from '../../store/documents';
-
-/** Imported keys. */
-export interface Keys {
-  readonly key: Uint8Array;
-  readonly secret?: Uint8Array | undefined;
-}
+import type { Host } from '../host';
+import { createAccount } from '../keys/new-account';
+import type { KeyParts } from './keys';
 
 /** Creates and locks the user's keys. */
 export class AccountActions implements Account {
-  constructor(private readonly device: Device) {}
+  constructor(private readonly device: Host<KeyParts> & Pick<Account, 'lock' | 'unlock' | 'remove'>) {}
 
   readonly hasWallet = 'ethereum' in globalThis;
 
@@ -35,39 +27,11 @@ export class AccountActions implements Account {
 
   /** Loaded lazily: users who already have an account rarely import or export keys. */
   private async keys() {
-    return new (await import('./keys')).KeyActions(this.device, this);
+    return new (await import('./keys')).KeyActions(this.device);
   }
 
-  async start(name: string, chosen?: Uint8Array): Promise<void> {
-    await this.create({ name: clean(name) }, chosen);
-  }
-
-  /** Makes both keys from recovery words, and keeps these until the user has written them down. */
-  async create(about: Partial<Stored>, chosen?: Uint8Array): Promise<void> {
-    const { newEntropy, secretOf, signingKey } = await import('../keys/words');
-    const entropy = chosen ?? newEntropy(this.device.env.random);
-    await this.begin(
-      { key: await signingKey(entropy), secret: secretOf(entropy) },
-      { entropy: hex(entropy), madeHere: true, ...about },
-    );
-  }
-
-  /** Stores the first keys of this browser, unless another tab was faster. */
-  async begin({ key, secret }: Keys, about: Partial<Stored> = {}): Promise<void> {
-    const address = addressOf(key);
-    const account: Stored = {
-      address,
-      key: hex(key),
-      wallet: false,
-      madeHere: false,
-      secret: secret && hex(secret),
-      identityTs: 0,
-      ...about,
-    };
-    const kept = await this.device.store.tables.account.change('me', old => old ?? account);
-    if (kept!.address !== address && !about.madeHere) throw new Refusal({ code: 'other_user', address: kept!.address });
-    await this.device.start();
-    void globalThis.navigator?.storage?.persist?.().catch(() => false);
+  start(name: string, chosen?: Uint8Array): Promise<void> {
+    return createAccount(this.device, { name: clean(name) }, chosen);
   }
 
   async rename(name: string): Promise<void> {

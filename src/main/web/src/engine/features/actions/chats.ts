@@ -1,26 +1,33 @@
+import type { ChatId, Chats as Model, Deletion, ExportWords, Time } from '../../../model';
 import { activeUser } from '../../base/errors';
-import type { ChatId, Chats, Deletion, ExportWords, Time } from '../../../model';
 import { laterHlc } from '../../protocol/records';
 import type { Chat } from '../../store/documents';
-import type { User } from '../../user';
+import type { Chats } from '../../sync/chats';
+import type { ExportParts } from '../archive/chat-export';
+import type { Deletions } from '../deletions';
+
+interface ChatParts extends ExportParts {
+  readonly chats: Chats;
+  readonly deletions: Deletions;
+}
 
 /** The user's actions on the list of conversations. The map takes them to the other devices. */
-export class ChatActions implements Chats {
+export class ChatActions implements Model {
   /** Keeps the order of pins that are made in the same millisecond. */
   private lastPin: Time = 0;
 
-  constructor(private readonly user: () => User | undefined) {}
+  constructor(private readonly parts: () => ChatParts | undefined) {}
 
   async exportPage(id: ChatId, words: ExportWords): Promise<Blob> {
-    return (await import('../archive/chat-export')).exportPage(activeUser(this.user()), id, words);
+    return (await import('../archive/chat-export')).exportPage(activeUser(this.parts()), id, words);
   }
 
   async exportJson(id: ChatId): Promise<Blob> {
-    return (await import('../archive/chat-export')).exportJson(activeUser(this.user()), id);
+    return (await import('../archive/chat-export')).exportJson(activeUser(this.parts()), id);
   }
 
   pin(id: ChatId, pinned: boolean): void {
-    const time = (this.lastPin = Math.max(activeUser(this.user()).session.env.now(), this.lastPin + 1));
+    const time = (this.lastPin = Math.max(activeUser(this.parts()).session.env.now(), this.lastPin + 1));
     this.change(id, old =>
       pinned ? { pinned: old.pinned ?? time, archived: false, archivedUpTo: undefined } : { pinned: undefined },
     );
@@ -45,7 +52,7 @@ export class ChatActions implements Chats {
 
   /** This does not accept a chat, so one that the user has never opened gets no read receipt. */
   markRead(id: ChatId): void {
-    const { session, chats, messages, successors } = activeUser(this.user());
+    const { session, chats, messages, successors } = activeUser(this.parts());
     for (const earlier of successors.earlier(id).peek()) this.markRead(earlier);
     const marked = messages.rederive(id, old => {
       const position = laterHlc(old.position, old.last?.hlc ?? '0');
@@ -56,7 +63,7 @@ export class ChatActions implements Chats {
   }
 
   delete(id: ChatId): Deletion {
-    const { deletions, successors } = activeUser(this.user());
+    const { deletions, successors } = activeUser(this.parts());
     const all = [id, ...successors.earlier(id).peek()].map(one => deletions.begin(one));
     return {
       undo: () => all.forEach(one => one.undo()),
@@ -65,7 +72,7 @@ export class ChatActions implements Chats {
   }
 
   private change(id: ChatId, edit: (old: Chat) => Partial<Chat>): void {
-    const { session } = activeUser(this.user());
+    const { session } = activeUser(this.parts());
     session.background(session.store.tables.chat.change(id, old => old && { ...old, ...edit(old) }));
   }
 }

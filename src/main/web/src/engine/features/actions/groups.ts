@@ -1,4 +1,12 @@
-import { type Address, type ChatId, type Groups, Refusal, type Role, type Time, type Undo } from '../../../model';
+import {
+  type Address,
+  type ChatId,
+  type Groups as Model,
+  Refusal,
+  type Role,
+  type Time,
+  type Undo,
+} from '../../../model';
 import { base64, hex, uint, unhex } from '../../base/bytes';
 import { activeUser } from '../../base/errors';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
@@ -10,10 +18,13 @@ import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
 import { MOVED } from '../../store/chat-state';
 import { newOutgoing } from '../../store/messages/outgoing';
+import type { KeyGiver } from '../../sync/e2ee/key-giver';
 import { GroupWriter } from '../../sync/group-writer';
+import type { Groups } from '../../sync/groups';
 import { problemOf } from '../../sync/node/problems';
 import type { Change } from '../../sync/op-sender';
-import type { User } from '../../user';
+import type { People } from '../../sync/people';
+import type { Session } from '../../sync/session';
 import { planUndo } from '../undo';
 
 const historyTerm = (isOn: boolean): Uint8Array => uint(Number(isOn), 1);
@@ -22,12 +33,19 @@ function requireRoom(members: Iterable<Address>): void {
   if (new Set(members).size > MAX_MEMBERS) throw new Refusal({ code: 'group_full', limit: MAX_MEMBERS });
 }
 
-/** The user's actions in groups and channels. The node checks the permissions. */
-export class GroupActions implements Groups {
-  constructor(private readonly user: () => User | undefined) {}
+export interface GroupParts {
+  readonly session: Session;
+  readonly groups: Groups;
+  readonly people: People;
+  readonly keyGiver: KeyGiver;
+}
 
-  private get present(): User {
-    return activeUser(this.user());
+/** The user's actions in groups and channels. The node checks the permissions. */
+export class GroupActions implements Model {
+  constructor(private readonly parts: () => GroupParts | undefined) {}
+
+  private get present(): GroupParts {
+    return activeUser(this.parts());
   }
 
   private get writer(): GroupWriter {

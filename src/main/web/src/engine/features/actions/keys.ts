@@ -1,35 +1,42 @@
-import type { Copy, DeviceOffer, Time, UnsavedWords } from '../../../model';
-import { Refusal } from '../../../model';
-import { Merge } from '../archive/merge';
+import type { ReadonlySignal } from '@preact/signals';
+import { type Copy, type DeviceOffer, type Me, Refusal, type Time, type UnsavedWords } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
-import type { Device } from '../../device';
 import { activeUser, tolerate } from '../../base/errors';
 import { keyOf, NO_IDENTITY } from '../../protocol/identity';
+import { clean } from '../../protocol/names';
+import { addressOf } from '../../protocol/signing';
+import { originOf } from '../../protocol/urls';
+import type { Account as Stored, Transfer } from '../../store/documents';
 import { isSecretOf } from '../../sync/e2ee/own-key';
+import type { OwnIdentity } from '../../sync/own-identity';
+import { identityOf, type People } from '../../sync/people';
+import type { ArchiveParts } from '../archive/contents';
+import type { RestoreParts } from '../archive/index';
+import { Merge } from '../archive/merge';
+import { type Host, startAndPersist } from '../host';
 import { readCopy } from '../keys/copy';
 import { parseCode } from '../keys/device-code';
 import { join, Offer } from '../keys/link';
+import { beginAccount, createAccount } from '../keys/new-account';
 import { requireAccount } from '../keys/recover';
 import { askWallet } from '../keys/wallet';
 import { entropyOf, newEntropy, newPassphrase, secretOf, signingKey, wordsOf } from '../keys/words';
-import { clean } from '../../protocol/names';
-import { identityOf } from '../../sync/people';
-import { originOf } from '../../browser/location';
-import { addressOf } from '../../protocol/signing';
-import type { Account as Stored, Transfer } from '../../store/documents';
-import type { AccountActions } from './account';
 
 /** Far more than a key file has. A video that was picked by mistake is not read whole. */
 const MAX_KEY_FILE_BYTES = 64 * 1024;
 
 const ignore = (_share: number): void => undefined;
 
+export interface KeyParts extends ArchiveParts, RestoreParts {
+  readonly people: People;
+  readonly identity: OwnIdentity;
+  readonly me: ReadonlySignal<Me>;
+  readonly checkKeys: () => void;
+}
+
 /** Imports, exports and resets the user's keys. */
 export class KeyActions {
-  constructor(
-    private readonly device: Device,
-    private readonly account: AccountActions,
-  ) {}
+  constructor(private readonly device: Host<KeyParts>) {}
 
   private get stored(): Stored {
     return this.device.store.tables.account.at('me').peek()!;
@@ -42,7 +49,7 @@ export class KeyActions {
 
   async startWithWallet(name: string): Promise<void> {
     this.requireSafePage();
-    await this.account.create({ wallet: true }, await askWallet());
+    await createAccount(this.device, { wallet: true }, await askWallet());
     const { identity, me, people, session } = activeUser(this.device.user.peek());
     // A returning user already has a name.
     await people.ask(session.self, 0).catch(tolerate(session.env));
@@ -59,7 +66,7 @@ export class KeyActions {
     return {
       address,
       replaces: present !== undefined && present.address !== address,
-      use: () => this.account.begin(keys),
+      use: () => beginAccount(this.device, keys),
     };
   }
 
@@ -95,7 +102,7 @@ export class KeyActions {
     const entropy = entropyOf(words);
     const key = await signingKey(entropy);
     if (!anyway) await requireAccount(this.device.env, this.device.base, key);
-    await this.account.begin({ key, secret: secretOf(entropy) });
+    await beginAccount(this.device, { key, secret: secretOf(entropy) });
   }
 
   /** Imports the secret that another device uses now. */
@@ -162,8 +169,7 @@ export class KeyActions {
       return merge;
     });
     merged.publish();
-    await this.device.start();
-    void globalThis.navigator?.storage?.persist?.().catch(() => false);
+    await startAndPersist(this.device);
   }
 }
 

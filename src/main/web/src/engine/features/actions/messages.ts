@@ -1,8 +1,9 @@
 /** The user's changes of messages, and forwarding. All of it goes through the outbox. This module is loaded lazily. */
-import { type ChatId, type Draft, type MessageId, type NewFile, Refusal } from '../../../model';
+import type { Files } from '../files/files';
+import { type ChatId, type Conversation, type Draft, type MessageId, type NewFile, Refusal } from '../../../model';
 import { utf8 } from '../../base/bytes';
 import { chunks } from '../../base/lists';
-import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, TEXT, TIMER } from '../../protocol/content';
+import { DELETE, EDIT, MAX_TARGETS, MAX_TEXT, REACTION, type Text, TEXT, TIMER } from '../../protocol/content';
 import { isOneEmoji } from '../../protocol/conversation/emoji';
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { attachmentOf } from '../../protocol/files/item';
@@ -10,8 +11,9 @@ import { backInList } from '../../store/chat-state';
 import type { Message, Outgoing } from '../../store/documents';
 import { markupOf, newOutgoing } from '../../store/messages/outgoing';
 import { idOf } from '../../store/messages/stored';
+import type { Chats } from '../../sync/chats';
 import { changesOf, discard } from '../../sync/outbox';
-import type { User } from '../../user';
+import type { GroupParts } from './groups';
 
 /** A message on this device, or else in the outbox. */
 export type Target = Message | Outgoing;
@@ -27,24 +29,35 @@ const editsOf = ({ author, changes = [], replacedEdits = [] }: Message): Message
 /** For how many of those who have reacted the names are fetched. */
 const NAMED = 100;
 
+export interface MessageParts extends GroupParts {
+  readonly chats: Chats;
+  readonly files: Files;
+  readonly conversationOf: (chat: ChatId) => Conversation;
+  readonly contents: {
+    view(chat: ChatId, message: Message): MessageView;
+    viewOfOutgoing(outgoing: Outgoing): MessageView;
+    withNames(text: Text, forOthers: boolean): string;
+  };
+}
+
 export class MessageActions {
   constructor(
-    private readonly user: User,
+    private readonly parts: MessageParts,
     private readonly chat: ChatId,
   ) {}
 
   private get tables() {
-    return this.user.session.store.tables;
+    return this.parts.session.store.tables;
   }
 
   private async enqueue(chat: ChatId, fields: Partial<Outgoing>): Promise<void> {
-    const outgoing = newOutgoing(this.user.session.env, chat, fields);
+    const outgoing = newOutgoing(this.parts.session.env, chat, fields);
     await this.tables.outgoing.change(outgoing.id, () => outgoing);
-    await this.user.chats.accept(chat);
+    await this.parts.chats.accept(chat);
   }
 
   private viewOf(target: Target): MessageView {
-    const { contents } = this.user;
+    const { contents } = this.parts;
     return isStored(target) ? contents.view(this.chat, target) : contents.viewOfOutgoing(target);
   }
 
@@ -56,8 +69,8 @@ export class MessageActions {
 
   reactors(target: Target) {
     const { reactors } = this.viewOf(target).reactions;
-    this.user.session.background(this.user.people.askAll(reactors.slice(0, NAMED).map(({ user }) => user)));
-    return reactors.map(({ user, emoji }) => ({ person: this.user.people.at(user).peek(), emoji }));
+    this.parts.session.background(this.parts.people.askAll(reactors.slice(0, NAMED).map(({ user }) => user)));
+    return reactors.map(({ user, emoji }) => ({ person: this.parts.people.at(user).peek(), emoji }));
   }
 
   async edit(target: Target, draft: Pick<Draft, 'text' | 'markdown' | 'mentions'>): Promise<void> {
@@ -69,7 +82,7 @@ export class MessageActions {
 
   /** A message that no node can have is only taken out of the outbox. */
   async delete(targets: readonly Target[]): Promise<void> {
-    const { session } = this.user;
+    const { session } = this.parts;
     const send = (ids: readonly MessageId[]) => this.enqueue(this.chat, { type: DELETE, targets: ids });
     for (const { id } of targets.filter(one => !isStored(one))) {
       if (!(await discard(session, id, ({ signed, first, problem }) => !(signed ?? first) || problem !== undefined)))
@@ -86,36 +99,36 @@ export class MessageActions {
 
   /** They are sent before the delete, which then names the ids that they got. */
   private unsentEdits(target: MessageId): string[] {
-    return changesOf(this.user.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
+    return changesOf(this.parts.session, target).filter(id => this.tables.outgoing.at(id).peek()!.type === EDIT);
   }
 
   /** The copy has no quote and no mentions, and the timer of its chat. Its files get new keys in each chat. */
   async forward(target: Target, to: readonly ChatId[]): Promise<void> {
-    const { files, conversations } = this.user;
+    const { files, conversationOf } = this.parts;
     const { content } = this.viewOf(target);
     if (content?.type !== TEXT) return;
     const { markdown } = content;
     // The words under a mention were never shown to the user.
-    const text = this.user.contents.withNames({ ...content, markdown: false }, true);
+    const text = this.parts.contents.withNames({ ...content, markdown: false }, true);
     const [id, stored] = isStored(target) ? [idOf(target), target] : [target.id, undefined];
     const copies: NewFile[] = [];
     for (const [index, file] of (content.files ?? []).entries())
       copies.push({ ...attachmentOf(file), blob: await files.file(this.chat, id, index, stored).blob() });
     for (const chat of to) {
-      const { timer } = conversations.at(chat).peek();
+      const { timer } = conversationOf(chat);
       await files.send(
-        newOutgoing(this.user.session.env, chat, { text, markup: { markdown }, forwarded: true, timer }),
+        newOutgoing(this.parts.session.env, chat, { text, markup: { markdown }, forwarded: true, timer }),
         copies,
       );
-      await this.user.chats.accept(chat);
-      await this.tables.chat.change(chat, old => old && backInList(old, this.user.session.env.now()));
+      await this.parts.chats.accept(chat);
+      await this.tables.chat.change(chat, old => old && backInList(old, this.parts.session.env.now()));
     }
   }
 
   async setTimer(seconds: number): Promise<void> {
-    const { kind, timer } = this.user.conversations.at(this.chat).peek();
+    const { kind, timer } = this.parts.conversationOf(this.chat);
     if (seconds === timer) return;
     if (kind === 'dialog') return this.enqueue(this.chat, { type: TIMER, timer: seconds });
-    await new (await import('./groups')).GroupActions(() => this.user).setTimer(this.chat, seconds);
+    await new (await import('./groups')).GroupActions(() => this.parts).setTimer(this.chat, seconds);
   }
 }

@@ -1,27 +1,32 @@
-import type { Address, ChatId, Conversation, People, Person } from '../../../model';
+import type { Address, ChatId, Conversation, People as Model, Person } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { activeUser, tolerate } from '../../base/errors';
-import { Api } from '../../sync/node/api';
 import { safetyNumber } from '../../protocol/e2ee/safety';
 import { nameOf } from '../../protocol/identity';
 import { clean, isMisleading } from '../../protocol/names';
-import { FRESH_MS, identityOf } from '../../sync/people';
-import { addressIn } from '../../browser/location';
-import { hlcAt, laterHlc } from '../../protocol/records';
 import { keySigner, newPrivateKey } from '../../protocol/signing';
-import type { User } from '../../user';
+import { addressIn } from '../../protocol/urls';
 import { checkIdentity, type WireIdentity } from '../../protocol/wire';
+import { Api } from '../../sync/node/api';
+import { FRESH_MS, identityOf, type People } from '../../sync/people';
+import { acceptChat, acceptDialog, type AcceptParts } from './accept';
+
+interface PeopleParts extends AcceptParts {
+  readonly people: People;
+  readonly conversationOf: (chat: ChatId) => Conversation;
+  readonly contacts: { groupsWith(address: Address): ChatId[] };
+}
 
 /** The user's actions that concern other people. */
-export class PeopleActions implements People {
+export class PeopleActions implements Model {
   constructor(
     private readonly env: Environment,
-    private readonly user: () => User | undefined,
+    private readonly parts: () => PeopleParts | undefined,
     private readonly base: URL,
   ) {}
 
-  private get present(): User {
-    return activeUser(this.user());
+  private get present(): PeopleParts {
+    return activeUser(this.parts());
   }
 
   readInvitation(text: string): Address | undefined {
@@ -29,7 +34,7 @@ export class PeopleActions implements People {
   }
 
   async lookUp(address: Address): Promise<Person> {
-    if (!this.user()) return this.lookUpAnonymously(address);
+    if (!this.parts()) return this.lookUpAnonymously(address);
     await this.present.people.ask(address, FRESH_MS);
     return this.present.people.at(address).peek();
   }
@@ -47,22 +52,11 @@ export class PeopleActions implements People {
   }
 
   async dialog(address: Address): Promise<ChatId> {
-    const { id } = await this.present.chats.dialog(address);
-    await this.change(id);
-    return id;
+    return acceptDialog(this.present, address);
   }
 
-  /** Accepts a conversation by sending a read position, so that it is accepted on all devices. */
   async accept(id: ChatId): Promise<void> {
-    const { chats, session } = this.present;
-    await this.change(id);
-    const chat = session.store.tables.chat.at(id).peek();
-    await chats.moveTo(id, laterHlc(chat?.last?.hlc ?? hlcAt(session.env.now()), chat?.rejoined ?? '0'), true);
-    await chats.sendReadReceipts().catch(tolerate(session.env));
-  }
-
-  private change(id: ChatId): Promise<unknown> {
-    return this.present.session.store.tables.chat.change(id, old => old && { ...old, accepted: true, unlisted: false });
+    return acceptChat(this.present, id);
   }
 
   async block(address: Address): Promise<void> {
@@ -76,8 +70,8 @@ export class PeopleActions implements People {
   }
 
   commonGroups(address: Address): Conversation[] {
-    const { contacts, conversations } = this.present;
-    return contacts.groupsWith(address).map(id => conversations.at(id).value);
+    const { contacts, conversationOf } = this.present;
+    return contacts.groupsWith(address).map(conversationOf);
   }
 
   safetyNumber(address: Address): string {

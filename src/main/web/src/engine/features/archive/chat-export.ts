@@ -5,8 +5,11 @@ import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversatio
 import type { MessageView } from '../../protocol/conversation/message-view';
 import { isVisible } from '../../store/chat-state';
 import type { Message } from '../../store/documents';
+import type { Messages } from '../../store/messages/messages';
 import { viewOf } from '../../store/messages/stored';
-import type { User } from '../../user';
+import type { People } from '../../sync/people';
+import type { Session } from '../../sync/session';
+import type { Successors } from '../succession/successors';
 
 interface Line {
   readonly message: Message;
@@ -27,15 +30,22 @@ article{border-top:1px solid #8884;padding:.6rem 0}small{display:block;opacity:.
 p,pre,blockquote{margin:.2rem 0;white-space:pre-wrap;overflow-wrap:anywhere}
 blockquote{border-inline-start:3px solid #888;padding-inline-start:.6rem}`;
 
-/** The texts of a chat in pages, oldest first, without those that disappear. */
-async function* pagesOf(user: User, id: ChatId): AsyncGenerator<Line[]> {
-  const timeOf = (one: ChatId): number => user.session.store.tables.chat.at(one).peek()!.time;
-  // The dialogs with earlier keys are shown as a part of this one.
-  const earlier = [...user.successors.earlier(id).peek()].sort((a, b) => timeOf(a) - timeOf(b));
-  for (const one of [...earlier, id]) yield* storedPagesOf(user, one);
+export interface ExportParts {
+  readonly session: Session;
+  readonly messages: Messages;
+  readonly people: People;
+  readonly successors: Successors;
 }
 
-async function* storedPagesOf({ session, messages }: User, id: ChatId): AsyncGenerator<Line[]> {
+/** The texts of a chat in pages, oldest first, without those that disappear. */
+async function* pagesOf(parts: ExportParts, id: ChatId): AsyncGenerator<Line[]> {
+  const timeOf = (one: ChatId): number => parts.session.store.tables.chat.at(one).peek()!.time;
+  // The dialogs with earlier keys are shown as a part of this one.
+  const earlier = [...parts.successors.earlier(id).peek()].sort((a, b) => timeOf(a) - timeOf(b));
+  for (const one of [...earlier, id]) yield* storedPagesOf(parts, one);
+}
+
+async function* storedPagesOf({ session, messages }: ExportParts, id: ChatId): AsyncGenerator<Line[]> {
   const { db, tables } = session.store;
   const facts = await messages.loadFacts(id);
   for await (const page of db.allPages(tables.chat.numberOf(id)!)) {
@@ -50,8 +60,8 @@ async function* storedPagesOf({ session, messages }: User, id: ChatId): AsyncGen
   }
 }
 
-export async function exportJson(user: User, id: ChatId): Promise<Blob> {
-  const { self, store } = user.session;
+export async function exportJson(parts: ExportParts, id: ChatId): Promise<Blob> {
+  const { self, store } = parts.session;
   const { kind, peer, title } = store.tables.chat.at(id).peek()!;
   const named = new Set([self, peer ?? self]);
   const name = (address: Address): Address => (named.add(address), address);
@@ -74,24 +84,24 @@ export async function exportJson(user: User, id: ChatId): Promise<Blob> {
     kind,
     ...(peer ? { peer } : { title }),
     exported_by: self,
-    exported_ts: user.session.env.now(),
+    exported_ts: parts.session.env.now(),
   };
-  const parts: BlobPart[] = [`${JSON.stringify(head).slice(0, -1)},"messages":[`];
+  const pieces: BlobPart[] = [`${JSON.stringify(head).slice(0, -1)},"messages":[`];
   let count = 0;
-  for await (const lines of pagesOf(user, id))
-    parts.push(new Blob(lines.map(line => `${count++ > 0 ? ',' : ''}\n${JSON.stringify(jsonOf(line))}`)));
+  for await (const lines of pagesOf(parts, id))
+    pieces.push(new Blob(lines.map(line => `${count++ > 0 ? ',' : ''}\n${JSON.stringify(jsonOf(line))}`)));
   const people = [...named].map(address => {
-    const { name, tag } = user.people.show(address, true);
+    const { name, tag } = parts.people.show(address, true);
     return { address, name, tag };
   });
-  return new Blob([...parts, `\n],"people":${JSON.stringify(people)}}\n`], { type: 'application/json' });
+  return new Blob([...pieces, `\n],"people":${JSON.stringify(people)}}\n`], { type: 'application/json' });
 }
 
 const escape = (text: string): string => text.replace(/[&<>"']/g, char => `&#${char.charCodeAt(0)};`);
 
-export async function exportPage(user: User, id: ChatId, words: ExportWords): Promise<Blob> {
+export async function exportPage(parts: ExportParts, id: ChatId, words: ExportWords): Promise<Blob> {
   const nameOf = (address: Address): string => {
-    const { name, tag } = user.people.show(address, true);
+    const { name, tag } = parts.people.show(address, true);
     // People without a name differ by their addresses alone.
     const label = name ? escape(name) + (tag ? ` #${tag}` : '') : `${escape(words.unknown)} ${address}`;
     return `<bdi title="${address}">${label}</bdi>`;
@@ -122,12 +132,12 @@ export async function exportPage(user: User, id: ChatId, words: ExportWords): Pr
     ].join('');
   };
   const title = escape(words.title);
-  const parts: BlobPart[] = [
+  const pieces: BlobPart[] = [
     `<!doctype html><html lang="${escape(words.locale)}"><meta charset="utf-8">`,
     `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">`,
     `<meta name="viewport" content="width=device-width"><title>${title}</title><style>${STYLE}</style>`,
     `<h1 dir="auto">${title}</h1>\n`,
   ];
-  for await (const lines of pagesOf(user, id)) parts.push(new Blob(lines.map(article)));
-  return new Blob(parts, { type: 'text/html' });
+  for await (const lines of pagesOf(parts, id)) pieces.push(new Blob(lines.map(article)));
+  return new Blob(pieces, { type: 'text/html' });
 }

@@ -1,18 +1,22 @@
 /** What a device puts into an archive, read from its database page by page. */
 import type { ChatId, MessageId } from '../../../model';
-import { coveredPeriods } from '../../store/coverage';
 import { base64 } from '../../base/bytes';
-import { isDeleted } from '../../store/chat-state';
 import { DELETE, encodeContent, filesOf, SHARED } from '../../protocol/content';
-import { encodeEntries, inMessages } from '../../protocol/shared-entries';
 import { heldName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
-import { LINKING } from '../keys/link';
-import { viewOf } from '../../store/messages/stored';
+import { encodeEntries, inMessages } from '../../protocol/shared-entries';
+import { isDeleted } from '../../store/chat-state';
+import { coveredPeriods } from '../../store/coverage';
 import type { Database } from '../../store/database';
 import type { Change, Message } from '../../store/documents';
 import { LIST } from '../../store/held';
-import type { User } from '../../user';
+import type { Messages } from '../../store/messages/messages';
+import { viewOf } from '../../store/messages/stored';
+import type { KeyStore } from '../../sync/e2ee/key-store';
+import type { Session } from '../../sync/session';
+import type { DeviceMap } from '../devices/device-map';
+import { LINKING } from '../keys/link';
+import type { Successors } from '../succession/successors';
 import type { ArchivedKey, ArchiveRecord } from './records';
 
 /** A record takes no further item beyond so many characters, which keeps it below its limit in bytes. */
@@ -50,8 +54,20 @@ function joinDeletes(changes: readonly Change[]): Message[] {
   return [...byId.values()].map(asMessage);
 }
 
+export interface ArchiveParts {
+  readonly session: Session;
+  readonly messages: Messages;
+  readonly chatKeys: KeyStore;
+  readonly successors: Successors;
+  readonly map: () => Promise<DeviceMap>;
+}
+
 /** The stored messages of a chat that are readable. */
-export async function* messagesOf({ session, messages }: User, id: ChatId, which: Which): AsyncGenerator<Message[]> {
+export async function* messagesOf(
+  { session, messages }: ArchiveParts,
+  id: ChatId,
+  which: Which,
+): AsyncGenerator<Message[]> {
   const { db, tables } = session.store;
   const facts = await messages.loadFacts(id);
   for await (const page of db.allPages(tables.chat.numberOf(id)!))
@@ -63,13 +79,13 @@ export async function* messagesOf({ session, messages }: User, id: ChatId, which
     });
 }
 
-export function chatOf({ session }: User, id: ChatId): ArchiveRecord & { type: 'chat' } {
+export function chatOf({ session }: ArchiveParts, id: ChatId): ArchiveRecord & { type: 'chat' } {
   const chat = session.store.tables.chat.at(id).peek()!;
   return { ...chat, type: 'chat' };
 }
 
 /** The keys of a chat that have opened a message. The others are still in their grants. */
-async function keysOf({ session, chatKeys }: User, chat: ChatId): Promise<ArchivedKey[]> {
+async function keysOf({ session, chatKeys }: ArchiveParts, chat: ChatId): Promise<ArchivedKey[]> {
   const [stored = [], held] = [await session.store.tables.keys.read(chat), await chatKeys.of(chat)];
   const keys: ArchivedKey[] = [];
   for (const key of stored.filter(({ id }) => held.get(id)?.writers))
@@ -77,14 +93,14 @@ async function keysOf({ session, chatKeys }: User, chat: ChatId): Promise<Archiv
   return keys;
 }
 
-export async function* historyOf(user: User, chat: ChatId, which: Which): AsyncGenerator<ArchiveRecord> {
-  const { db, tables } = user.session.store;
-  yield chatOf(user, chat);
+export async function* historyOf(parts: ArchiveParts, chat: ChatId, which: Which): AsyncGenerator<ArchiveRecord> {
+  const { db, tables } = parts.session.store;
+  yield chatOf(parts, chat);
   for (const ops of batches((await tables.group.read(chat))?.ops ?? [])) yield { type: 'ops', chat, ops };
-  for (const keys of batches(await keysOf(user, chat))) yield { type: 'keys', chat, keys };
+  for (const keys of batches(await keysOf(parts, chat))) yield { type: 'keys', chat, keys };
   const waiting = await db.withRows(tables.chat.numberOf(chat)!, rows => rows.allWaiting());
   const deletes = waiting.flatMap(({ changes }) => changes);
-  for await (const page of messagesOf(user, chat, which)) {
+  for await (const page of messagesOf(parts, chat, which)) {
     const changes = page.flatMap(({ changes = [] }) => changes);
     deletes.push(...changes.filter(({ type }) => type === DELETE));
     const texts = page.map(({ changes: _, ...message }) => message);
@@ -107,44 +123,47 @@ export async function* piecesOf(db: Database, chat: ChatId, message: Message): A
   }
 }
 
-export function accountOf(user: User): ArchiveRecord {
-  const { tables } = user.session.store;
+export function accountOf(parts: ArchiveParts): ArchiveRecord {
+  const { tables } = parts.session.store;
   const { key, secret } = tables.account.at('me').peek()!;
-  const former = user.successors.former.peek();
+  const former = parts.successors.former.peek();
   return {
     type: 'account',
     key,
     secret,
     former,
-    saved: user.session.env.now(),
-    covered: coveredPeriods(user.session.store),
+    saved: parts.session.env.now(),
+    covered: coveredPeriods(parts.session.store),
   };
 }
 
 /** The map, and the people whom the device knows. */
-export async function* settingsOf(user: User): AsyncGenerator<ArchiveRecord> {
-  const { tables } = user.session.store;
-  for (const entries of inMessages((await user.map()).entries()))
+export async function* settingsOf(parts: ArchiveParts): AsyncGenerator<ArchiveRecord> {
+  const { tables } = parts.session.store;
+  for (const entries of inMessages((await parts.map()).entries()))
     yield { type: 'map', entries: encodeEntries(entries) };
   const known = tables.person.ids.peek().map(address => tables.person.at(address).peek()!);
   for (const people of batches(known.filter(({ ts }) => ts > 0))) yield { type: 'people', people };
 }
 
 /** @param progress gets the share of the work that is done */
-export async function* contentsOf(user: User, progress: (share: number) => void): AsyncGenerator<ArchiveRecord> {
-  const { db, tables } = user.session.store;
-  yield accountOf(user);
-  yield* settingsOf(user);
+export async function* contentsOf(
+  parts: ArchiveParts,
+  progress: (share: number) => void,
+): AsyncGenerator<ArchiveRecord> {
+  const { db, tables } = parts.session.store;
+  yield accountOf(parts);
+  yield* settingsOf(parts);
   const chats = tables.chat.ids.peek();
   const holding = new Set((await db.read(raw => raw.getAll('held'))).map(({ chat }) => chat));
   const withFiles = chats.filter(id => holding.has(tables.chat.numberOf(id)!));
   let done = 0;
   for (const id of chats) {
-    yield* historyOf(user, id, 'lasting');
+    yield* historyOf(parts, id, 'lasting');
     progress(++done / (chats.length + withFiles.length));
   }
   for (const id of withFiles) {
-    for await (const page of messagesOf(user, id, 'lasting'))
+    for await (const page of messagesOf(parts, id, 'lasting'))
       for (const message of page) yield* piecesOf(db, id, message);
     progress(++done / (chats.length + withFiles.length));
   }

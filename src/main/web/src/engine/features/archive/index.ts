@@ -1,17 +1,18 @@
 /** Saves an archive, and restores one. This folder is loaded lazily. */
+import type { Files } from '../files/files';
 import { type Address, type Copy, Refusal } from '../../../model';
 import { Malformed, unhex } from '../../base/bytes';
-import type { Device } from '../../device';
-import { decodeEntries } from '../../protocol/shared-entries';
 import { activeUser, isStorageFull } from '../../base/errors';
 import { dialogId } from '../../protocol/records';
-import { wasOwn } from '../../sync/session';
+import { decodeEntries } from '../../protocol/shared-entries';
 import { addressOf } from '../../protocol/signing';
-import { changeDocument } from '../../store/database';
-import type { User } from '../../user';
 import { require } from '../../protocol/wire';
+import { changeDocument } from '../../store/database';
+import type { Chats } from '../../sync/chats';
+import { type Session, wasOwn } from '../../sync/session';
+import { type Host, startAndPersist } from '../host';
 import { decrypt, encrypt, unlock } from './container';
-import { contentsOf } from './contents';
+import { type ArchiveParts, contentsOf } from './contents';
 import { Merge } from './merge';
 import { type ArchivedAccount, type ArchiveRecord, decodeRecords, encodeRecord } from './records';
 
@@ -19,11 +20,17 @@ export { isArchive } from './container';
 
 type Progress = (share: number) => void;
 
-export function saveArchive(user: User, passphrase: string, progress: Progress): Promise<Blob> {
+export interface RestoreParts {
+  readonly session: Session;
+  readonly chats: Chats;
+  readonly files: Files;
+}
+
+export function saveArchive(parts: ArchiveParts, passphrase: string, progress: Progress): Promise<Blob> {
   async function* content(): AsyncGenerator<Uint8Array> {
-    for await (const record of contentsOf(user, progress)) yield encodeRecord(record);
+    for await (const record of contentsOf(parts, progress)) yield encodeRecord(record);
   }
-  return encrypt(content(), passphrase, user.session.env.random).catch(explain);
+  return encrypt(content(), passphrase, parts.session.env.random).catch(explain);
 }
 
 function explain(e: unknown): never {
@@ -55,7 +62,12 @@ async function* historyIn(records: AsyncGenerator<ArchiveRecord>): AsyncGenerato
 }
 
 /** Checks a whole archive. Nothing changes before `use`. */
-export async function openArchive(device: Device, file: Blob, passphrase: string, progress: Progress): Promise<Copy> {
+export async function openArchive(
+  device: Host<RestoreParts>,
+  file: Blob,
+  passphrase: string,
+  progress: Progress,
+): Promise<Copy> {
   const fileKey = await unlock(file, passphrase).catch(explain);
   const { key, secret } = await check(decodeRecords(decrypt(file, fileKey, progress))).catch(explain);
   const address = addressOf(unhex(key));
@@ -80,8 +92,7 @@ export async function openArchive(device: Device, file: Blob, passphrase: string
       return merge;
     });
     (await merging.catch(explain)).publish();
-    await device.start();
-    void globalThis.navigator?.storage?.persist?.().catch(() => false);
+    await startAndPersist(device);
     const { chats, files, session } = activeUser(device.user.peek());
     files.afterImport();
     for (const id of tables.chat.ids.peek()) if (!tables.chat.at(id).peek()!.peer) session.background(chats.group(id));

@@ -8,17 +8,18 @@ import {
   Refusal,
   type Time,
 } from '../../../model';
-import { MAX_PERIODS } from '../../store/coverage';
 import { concat, fromJson, fromUtf8, hex, Malformed, Reader, sized, uint, unhex, utf8 } from '../../base/bytes';
 import { TEXT } from '../../protocol/content';
 import { keyId, parseKey } from '../../protocol/e2ee/chat-key';
 import { MAX_SEEN } from '../../protocol/e2ee/grant';
+import type { StoredKey } from '../../protocol/e2ee/key-rules';
 import type { Op } from '../../protocol/group';
 import { KINDS, LATEST } from '../../protocol/records';
 import { isPrivateKey } from '../../protocol/signing';
-import type { Chat, Message, Person, StoredKey } from '../../store/documents';
-import { LIST } from '../../store/held';
 import { checkedContent, isAddress, isBase64, isHash, isHlc, isText, opOf, require } from '../../protocol/wire';
+import { MAX_PERIODS } from '../../store/coverage';
+import type { Chat, Message, Person } from '../../store/documents';
+import { LIST } from '../../store/held';
 import { ByteQueue } from './byte-queue';
 
 export const MAX_RECORD_BYTES = 1024 * 1024;

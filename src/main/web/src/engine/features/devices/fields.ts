@@ -5,7 +5,7 @@ import { isDeleted, mutedUntil } from '../../store/chat-state';
 import { TIMER } from '../../protocol/content';
 import { latestTimer } from '../../protocol/conversation/chat-timer';
 import { bySignedTime } from '../../protocol/conversation/posted';
-import { DEFAULT_SETTINGS } from '../../default-settings';
+import { DEFAULT_SETTINGS } from '../../store/default-settings';
 import { clean } from '../../protocol/names';
 import { compareHlc, dialogId, laterHlc, timeOf, LATEST } from '../../protocol/records';
 import type { Chat, Deleted, Person } from '../../store/documents';

@@ -1,8 +1,7 @@
 /** What a user's devices share. This module is loaded after the first screen. */
-import type { User } from '../../user';
 import { DeviceList, newDevice } from './device-list';
 import { DeviceMap } from './device-map';
-import { Sharing } from './sharing';
+import { Sharing, type SharingParts } from './sharing';
 
 export interface Shared {
   readonly map: DeviceMap;
@@ -11,10 +10,10 @@ export interface Shared {
   lead(end: AbortSignal): void;
 }
 
-export async function loadShared(user: User): Promise<Shared> {
-  const { entry, device } = user.session.store.tables;
+export async function loadShared(parts: SharingParts): Promise<Shared> {
+  const { entry, device } = parts.session.store.tables;
   await entry.load();
-  if (!(await device.read('this'))) await device.change('this', old => old ?? newDevice(user.session.env));
-  const [map, devices] = [new DeviceMap(user.session), new DeviceList(user.session)];
-  return { map, devices, lead: end => new Sharing(user, map, devices, end).start() };
+  if (!(await device.read('this'))) await device.change('this', old => old ?? newDevice(parts.session.env));
+  const [map, devices] = [new DeviceMap(parts.session), new DeviceList(parts.session)];
+  return { map, devices, lead: end => new Sharing(parts, map, devices, end).start() };
 }

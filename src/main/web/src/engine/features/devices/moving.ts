@@ -1,9 +1,9 @@
 /** The end of a move: the page deletes itself from the browser, once nothing is left that only it has. */
 import { effect } from '@preact/signals';
-import type { Move } from '../../../model';
+import type { Move, Parley } from '../../../model';
 import { allIdle } from '../../base/activity';
-import type { Device } from '../../device';
 import type { Store } from '../../store/store';
+import type { Host } from '../host';
 
 /** After this time the user is asked first: the other page may have lost its data since it confirmed. */
 const FRESH_MS = 10 * 60_000;
@@ -24,7 +24,12 @@ export function moveIn({ tables: { transfer, account, outgoing, withdrawal } }: 
   return { id, to: transfer.get(id)!.movesTo!, step: step() };
 }
 
-export function removeWhenMoved(device: Device): void {
+interface Leaving extends Pick<Host, 'env' | 'store'> {
+  readonly phase: Parley['phase'];
+  remove(): Promise<void>;
+}
+
+export function removeWhenMoved(device: Leaving): void {
   effect(() => {
     const move = device.phase.value === 'ready' ? moveIn(device.store) : undefined;
     if (move?.step !== 'ready' || device.env.now() - device.store.tables.transfer.get(move.id)!.active > FRESH_MS)

@@ -1,5 +1,6 @@
 /** Keeps this device and the user's other devices in agreement. Only the leader tab does it. */
-import { computed, effect } from '@preact/signals';
+import type { History } from '../../sync/history';
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import type { Cancel } from '../../base/environment';
@@ -10,13 +11,15 @@ import { idOf, inMessages, Kind, MAX_AHEAD_MS } from '../../protocol/shared-entr
 import type { Edit } from '../../store/database';
 import type { StoredEntry } from '../../store/documents';
 import { inventoryOf } from '../../store/inventory';
-import { newChat } from '../../sync/chats';
+import type { Status } from '../../store/status';
+import { type Chats, newChat } from '../../sync/chats';
 import { announcedSecret, publicKeyOfSecret } from '../../sync/e2ee/own-key';
 import { isComplete } from '../../sync/history-state';
-import { newPerson } from '../../sync/people';
-import type { User } from '../../user';
+import type { Ingest } from '../../sync/ingest';
+import { newPerson, type People } from '../../sync/people';
+import { isFormerDialog, type Session } from '../../sync/session';
+import type { Deletions } from '../deletions';
 import { MuteTeller } from '../push/mutes';
-import { isFormerDialog } from '../succession/successors';
 import type { DeviceList } from './device-list';
 import type { DeviceMap } from './device-map';
 import { addressIn, CHAT_FIELDS, chatIn, PERSON_FIELDS, SETTING_FIELDS } from './fields';
@@ -31,19 +34,29 @@ const LONGEST_PAUSE_MS = 60_000;
 const SIGN_AHEAD_MS = 2_000;
 const PAGE = 500;
 
+export interface SharingParts {
+  readonly session: Session;
+  readonly status: ReadonlySignal<Status>;
+  readonly chats: Chats;
+  readonly deletions: Deletions;
+  readonly history: History;
+  readonly ingest: Ingest;
+  readonly people: People;
+}
+
 export class Sharing {
   private readonly stops: (() => void)[] = [];
   private readonly mutes: MuteTeller;
   private readonly mirrors: readonly Pick<Mirror<never>, 'revision' | 'collect' | 'apply'>[];
 
   constructor(
-    private readonly user: User,
+    private readonly parts: SharingParts,
     private readonly map: DeviceMap,
     private readonly devices: DeviceList,
     private readonly end: AbortSignal,
   ) {
-    const { store, self } = user.session;
-    this.mutes = new MuteTeller(user.session, end);
+    const { store, self } = parts.session;
+    this.mutes = new MuteTeller(parts.session, end);
     this.mirrors = [
       // Blocks come first, so that no dialog with a blocked person is listed for a moment.
       new Mirror(store, {
@@ -65,10 +78,10 @@ export class Sharing {
         idOf: key => chatIn(key, self),
         create(key) {
           const peer = addressIn(key);
-          return peer ? newChat(dialogId(self, peer), { kind: 'dm', peer }, user.session.env.now()) : undefined;
+          return peer ? newChat(dialogId(self, peer), { kind: 'dm', peer }, parts.session.env.now()) : undefined;
         },
         // The entries of a dialog of a former key belong to the dialog that continues it.
-        isUnsettled: chat => chat.deleting !== undefined || isFormerDialog(chat, user.session),
+        isUnsettled: chat => chat.deleting !== undefined || isFormerDialog(chat, parts.session),
       }),
       new Mirror(store, {
         type: 'settings',
@@ -81,7 +94,7 @@ export class Sharing {
   }
 
   private get tables() {
-    return this.user.session.store.tables;
+    return this.parts.session.store.tables;
   }
 
   /** Runs until `end`. */
@@ -92,11 +105,11 @@ export class Sharing {
     const exchange = this.job(async () => {
       await this.exchange();
       // An entry that replaces one from a faster clock waits for its time.
-      if (this.map.stored().some(({ time, sent }) => sent === 0 && time > this.user.session.env.now())) exchange();
+      if (this.map.stored().some(({ time, sent }) => sent === 0 && time > this.parts.session.env.now())) exchange();
     }, BATCH_MS);
     const entries = computed(() => entry.ids.value.map(id => entry.get(id)));
     const connection = computed(() => {
-      const { state, messageDays } = this.user.status.value;
+      const { state, messageDays } = this.parts.status.value;
       const { epoch, listed } = node.get('current') ?? {};
       return [
         state,
@@ -104,11 +117,11 @@ export class Sharing {
         epoch,
         listed,
         account.get('me')?.identityTs,
-        announcedSecret(this.user.session),
+        announcedSecret(this.parts.session),
       ].join();
     });
     this.stops.push(
-      this.user.session.env.every(CHECK_MS, () => exchange()),
+      this.parts.session.env.every(CHECK_MS, () => exchange()),
       entries.subscribe(() => exchange()),
       // A new device must not wait for its blocks and chats.
       connection.subscribe(() => exchange(0)),
@@ -130,7 +143,7 @@ export class Sharing {
       cancelTimer = undefined;
       if (this.end.aborted) return;
       const running = work();
-      this.user.session.background(running);
+      this.parts.session.background(running);
       await running.then(
         () => void (failures = 0),
         () => ask(Math.min(LONGEST_PAUSE_MS, 1_000 * 2 ** failures++)),
@@ -139,7 +152,7 @@ export class Sharing {
     const ask = (ms = delayMs): void => {
       if (this.end.aborted || (cancelTimer !== undefined && ms > 0)) return;
       cancelTimer?.();
-      cancelTimer = this.user.session.env.after(ms, () => void (last = last.then(run)));
+      cancelTimer = this.parts.session.env.after(ms, () => void (last = last.then(run)));
     };
     this.stops.push(() => cancelTimer?.());
     return ask;
@@ -147,7 +160,7 @@ export class Sharing {
 
   /** Compares documents and entries. It needs no connection, so a change that is made offline keeps its time. */
   private async compare(): Promise<void> {
-    const { chats, deletions, session } = this.user;
+    const { chats, deletions, session } = this.parts;
     for (const mirror of this.mirrors) {
       await mirror.collect();
       const applied = await mirror.apply(this.map.stored().filter(({ pending }) => pending));
@@ -158,7 +171,7 @@ export class Sharing {
   }
 
   private async exchange(): Promise<void> {
-    if (this.user.status.peek().state !== 'live' || !announcedSecret(this.user.session)) return;
+    if (this.parts.status.peek().state !== 'live' || !announcedSecret(this.parts.session)) return;
     await this.read();
     this.mutes.tell(this.map.stored());
     await this.devices.announce();
@@ -167,7 +180,7 @@ export class Sharing {
 
   /** Waits until this device has all of the user's own dialog, so that it sends nothing that is outdated. */
   private async read(): Promise<void> {
-    const { session, chats, history, ingest } = this.user;
+    const { session, chats, history, ingest } = this.parts;
     const { db, epoch } = session.store;
     const key = hex(publicKeyOfSecret(this.tables.account.at('me').peek()!.secret!).subarray(0, 16));
     const now = { epoch: epoch.peek()!, key };
@@ -185,17 +198,17 @@ export class Sharing {
 
   /** Sends what is new, or everything before the nodes delete some of it. */
   private async send(): Promise<void> {
-    const now = this.user.session.env.now();
+    const now = this.parts.session.env.now();
     // These were made while the device's clock was far ahead.
     const misdated = this.map.stored().filter(({ time, sent }) => sent === 0 && time > now + MAX_AHEAD_MS);
     await this.editAll(misdated, old => ({ ...old, time: now }));
     const all = this.map.stored().filter(({ time }) => time <= now + SIGN_AHEAD_MS);
     if (this.isAlone(all)) return;
-    const keptMs = (this.user.status.peek().messageDays || Infinity) * DAY;
+    const keptMs = (this.parts.status.peek().messageDays || Infinity) * DAY;
     const isOld = (sent: Time): boolean => sent > 0 && now - sent >= keptMs / 2;
     const due = all.some(({ sent }) => isOld(sent)) ? all : all.filter(({ sent }) => sent === 0);
     for (const entries of inMessages(due))
-      await this.map.carried(entries, await sendEntries(this.user.session, entries));
+      await this.map.carried(entries, await sendEntries(this.parts.session, entries));
   }
 
   /** A new account has no other device, and nothing yet that a later one would need. */
@@ -216,6 +229,6 @@ export class Sharing {
       .stored()
       .filter(({ kind, value }) => value && (kind === Kind.accepted || kind === Kind.blocked))
       .flatMap(({ key }) => addressIn(key) ?? []);
-    await this.user.people.askAll(named.filter(address => !this.tables.person.at(address).peek()?.asked));
+    await this.parts.people.askAll(named.filter(address => !this.tables.person.at(address).peek()?.asked));
   }
 }

@@ -2,7 +2,7 @@
 import { effect } from '@preact/signals';
 import type { HistoryTransfer } from '../../../model';
 import type { Store } from '../../store/store';
-import type { User } from '../../user';
+import type { TransferParts } from '../transfer/side';
 
 /** It is reactive. For the old device, uploading is one half of the work. */
 export const transfersIn = ({ tables: { transfer } }: Store): HistoryTransfer[] =>
@@ -19,15 +19,15 @@ export async function endTransfer({ tables }: Store, id: string): Promise<void> 
 }
 
 /** Starts the work on each transfer, also on later ones. Returns how to stop. */
-export function watchTransfers(user: User, end: AbortSignal): () => void {
+export function watchTransfers(parts: TransferParts, end: AbortSignal): () => void {
   const started = new Set<string>();
   return effect(() => {
-    if (user.status.value.state !== 'live') return;
-    for (const id of user.session.store.tables.transfer.ids.value.filter(id => !started.has(id))) {
+    if (parts.status.value.state !== 'live') return;
+    for (const id of parts.session.store.tables.transfer.ids.value.filter(id => !started.has(id))) {
       started.add(id);
-      const starting = import('../transfer').then(({ runTransfer }) => runTransfer(user, id, end));
+      const starting = import('../transfer').then(({ runTransfer }) => runTransfer(parts, id, end));
       starting.catch(() => started.delete(id));
-      user.session.background(starting);
+      parts.session.background(starting);
     }
   });
 }

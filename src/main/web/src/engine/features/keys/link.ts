@@ -8,7 +8,7 @@ import { type Address, type DeviceOffer, type OfferState, type Problem, Refusal 
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../../base/bytes';
 import { type Environment, sleep } from '../../base/environment';
 import { tolerate } from '../../base/errors';
-import { originOf } from '../../browser/location';
+import { originOf } from '../../protocol/urls';
 import { openBox, publicKeyOf, sealBox } from '../../protocol/e2ee/hpke';
 import { derive, isUsable, PUBLIC_KEY_BYTES } from '../../protocol/e2ee/keys';
 import { digitGroups } from '../../protocol/e2ee/safety';

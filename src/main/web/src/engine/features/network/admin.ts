@@ -1,9 +1,10 @@
 /** What the admins of a private network do. The node checks the permissions. */
-import { type Address, type MessageId, Refusal, type Role } from '../../../model';
+import { type Address, type ChatId, type MessageId, Refusal, type Role } from '../../../model';
 import type {
   Admin,
   Leftovers,
   Link,
+  Links,
   NetworkNode,
   NetworkSettings,
   Outsider,
@@ -12,23 +13,23 @@ import type {
   RemoveOptions,
 } from '../../../network';
 import type { LostAccount, ReplaceOptions } from '../../../succession';
-import { GroupActions } from '../actions/groups';
 import { concat, uint, unhex } from '../../base/bytes';
-import { filesOf } from '../../protocol/content';
-import { isSealed } from '../../protocol/e2ee/sealed';
 import { within } from '../../base/environment';
 import { reportIfUnexpected, tolerate } from '../../base/errors';
+import { filesOf } from '../../protocol/content';
+import { isSealed } from '../../protocol/e2ee/sealed';
 import { roleOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
-import { ApiError } from '../../sync/node/api';
-import type { Change, SendOptions } from '../../sync/op-sender';
 import { filePurgeId } from '../../protocol/records';
-import type { Chat } from '../../store/documents';
-import { describeLost, undoLost } from '../succession/lost-account';
 import type { KeyChanges } from '../../protocol/rules/key-changes';
 import { MAX_TERMS_BYTES, writeTerms } from '../../protocol/terms';
-import type { User } from '../../user';
 import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../../protocol/wire';
+import type { Chat } from '../../store/documents';
+import type { WireNode } from '../../sync/network';
+import { ApiError } from '../../sync/node/api';
+import type { Change, SendOptions } from '../../sync/op-sender';
+import { GroupActions, type GroupParts } from '../actions/groups';
+import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
 import type { WireStorage } from './colleagues';
 import { Directory } from './directory';
 import {
@@ -40,8 +41,7 @@ import {
   MAX_NAMED_UNASKED,
   type Place,
 } from './invitations';
-import { LinkActions } from './links';
-import type { WireNode } from '../../sync/network';
+import { LinkActions, type LinkParts } from './links';
 import { unusedGroupsOf } from './unused-groups';
 
 const MAX_OUTSIDERS = 100;
@@ -91,15 +91,19 @@ function nodeOf(node: WireNode, all: readonly WireNode[], { peers, strangers }: 
   };
 }
 
+export interface AdminParts extends LinkParts, GroupParts, LostAccountParts {
+  readonly isAccepted: (chat: ChatId) => boolean;
+}
+
 export class AdminActions implements Admin {
-  constructor(private readonly user: User) {}
+  constructor(private readonly parts: AdminParts) {}
 
   private get session() {
-    return this.user.session;
+    return this.parts.session;
   }
 
   private get roster(): Place {
-    const { roster } = this.user.network;
+    const { roster } = this.parts.network;
     if (!roster) throw new Refusal({ code: 'not_admin' });
     return { id: roster.id, kind: 'network' };
   }
@@ -115,14 +119,14 @@ export class AdminActions implements Admin {
   /** Runs a write, then updates what the page shows, also if only a part of it has succeeded. */
   private write<T>(work: () => Promise<T>): Promise<T> {
     return explained(this.session.env, work).finally(() => {
-      Directory.of(this.user).forget();
-      return this.user.network.refresh().catch(tolerate(this.session.env));
+      Directory.of(this.parts).forget();
+      return this.parts.network.refresh().catch(tolerate(this.session.env));
     });
   }
 
   /** Undefined if the ops cannot be read. Whoever has flooded the roster must still be removable. */
   private verifiedRoster(): Promise<KeyChanges | undefined> {
-    return this.user.roster.verify().catch(tolerate(this.session.env));
+    return this.parts.roster.verify().catch(tolerate(this.session.env));
   }
 
   overview(): Promise<Overview> {
@@ -130,7 +134,7 @@ export class AdminActions implements Admin {
       const storageOf = (standing: string) =>
         this.session.api.get<WireStorage>(`/network/storage?standing=${standing}&limit=${MAX_OUTSIDERS}`);
       const [{ nodes }, former, strangers, verified] = await Promise.all([
-        this.user.network.refresh(),
+        this.parts.network.refresh(),
         storageOf('former'),
         storageOf('stranger'),
         within(this.session.env, ROSTER_WAIT_MS, this.verifiedRoster()),
@@ -145,9 +149,9 @@ export class AdminActions implements Admin {
         .filter(({ address }) => isAddress(address))
         .sort((a, b) => b.bytes - a.bytes)
         .slice(0, MAX_OUTSIDERS);
-      await this.user.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
+      await this.parts.people.askAll(outsiders.map(({ address }) => address)).catch(tolerate(this.session.env));
       const all = outsiders.map(({ address, standing, bytes }) => ({
-        person: this.user.people.at(address).peek(),
+        person: this.parts.people.at(address).peek(),
         standing,
         stored: bytes,
       }));
@@ -174,7 +178,7 @@ export class AdminActions implements Admin {
   /** Leaves out who is in already: an add as member would demote an admin. */
   add(people: readonly Address[]): Promise<void> {
     return this.write(async () => {
-      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+      const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
       const adds = [...new Set(people)]
         .filter(target => !present.has(target))
         .map((target): RosterChange => ({ op: 'add', target, role: 'member' }));
@@ -188,18 +192,18 @@ export class AdminActions implements Admin {
 
   /** Makes admins of the newcomers to whom the user's links have promised that. */
   async promoteNewcomers(): Promise<void> {
-    const promised = (await this.user.roster.verify()).promisedBy(this.session.self);
+    const promised = (await this.parts.roster.verify()).promisedBy(this.session.self);
     if (promised.length > 0) await this.change(promised.map(target => ({ op: 'add', target, role: 'admin' })));
   }
 
   leftovers(personOrNode: Address): Promise<Leftovers> {
     return explained(this.session.env, async () => {
       const { letIn, usedLinks, links, nodes } = await this.findLeftovers(personOrNode);
-      await this.user.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
-      const actions = new LinkActions(this.user);
-      const listed = (await this.user.network.refresh()).nodes;
+      await this.parts.people.askAll(letIn.slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+      const actions = new LinkActions(this.parts);
+      const listed = (await this.parts.network.refresh()).nodes;
       return {
-        letIn: letIn.map(address => this.user.people.at(address).peek()),
+        letIn: letIn.map(address => this.parts.people.at(address).peek()),
         usedLinks: await actions.showAll(usedLinks.filter(one => !one.for_nodes)),
         links: await actions.showAll(links),
         nodes: nodes.map(address => labelOf(listed.find(one => one.address === address) ?? { address })),
@@ -210,7 +214,7 @@ export class AdminActions implements Admin {
   /** The signed ops say who came by whom. Without them, the node's lists have to do. */
   private async findLeftovers(key: Address) {
     const { session } = this;
-    const directory = Directory.of(this.user);
+    const directory = Directory.of(this.parts);
     const [verified, members, invitations] = await Promise.all([
       this.verifiedRoster(),
       directory.members(),
@@ -241,31 +245,36 @@ export class AdminActions implements Admin {
     return this.expel(removal(person), options);
   }
 
+  revokeLink(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
+    const removeAll = (key: Address) => this.remove(key, { withLetIn: true });
+    return new LinkActions(this.parts).revoke(link, confirmed, throwOut ? removeAll : undefined);
+  }
+
   removeNode(node: Address, options: RemoveOptions = {}): Promise<string[]> {
     return this.expel(removal(node, 'node'), options);
   }
 
   lostAccount(person: Address): Promise<LostAccount> {
-    return explained(this.session.env, () => describeLost(this.user, person));
+    return explained(this.session.env, () => describeLost(this.parts, person));
   }
 
   /** The lost key stays in the groups, so that their admins can put the new one in its place. */
   replace(person: Address, { remove = [], undoSince, confirmed }: ReplaceOptions = {}): Promise<Link> {
     return this.write(async () => {
       const { session, roster } = this;
-      const { returnsAsAdmin } = await describeLost(this.user, person);
+      const { returnsAsAdmin } = await describeLost(this.parts, person);
       // A thief can name another successor meanwhile.
       for (let round = 0; round < MAX_ROUNDS; round++) {
-        const { followers } = await describeLost(this.user, person);
-        const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
+        const { followers } = await describeLost(this.parts, person);
+        const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
         const keys = [person, ...followers.map(({ address }) => address), ...remove];
         const removals = keys.filter(one => present.has(one) && one !== session.self).map(one => removal(one));
         if (removals.length === 0) break;
         await changeAsAdmin(session, roster, removals, askingFirst(session, confirmed));
       }
-      if (undoSince !== undefined) await undoLost(this.user, person, undoSince);
+      if (undoSince !== undefined) await undoLost(this.parts, person, undoSince);
       await this.removeFromGroups(remove);
-      return new LinkActions(this.user).replacing(person, returnsAsAdmin);
+      return new LinkActions(this.parts).replacing(person, returnsAsAdmin);
     });
   }
 
@@ -277,8 +286,8 @@ export class AdminActions implements Admin {
       const isNode = role === 'node';
       const before = await this.findLeftovers(target);
       const links = [...(withUsedLinks || isNode ? before.usedLinks : []), ...(withLinks ? before.links : [])];
-      const actions = new LinkActions(this.user);
-      for (const link of await actions.showAll(links)) await actions.revoke(link, { confirmed });
+      const actions = new LinkActions(this.parts);
+      for (const link of await actions.showAll(links)) await actions.revoke(link, confirmed);
       // An op that is after none of the joins makes all of them void, however many they are. A few people are removed
       // one by one instead, since only that keeps them from joining again.
       const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
@@ -291,8 +300,8 @@ export class AdminActions implements Admin {
       const { letIn, nodes, followers } = await this.findLeftovers(target);
       const others = withLetIn ? [...before.letIn, ...letIn] : [];
       const people = [...new Set([...(isNode ? [] : [target, ...followers]), ...others])];
-      const present = new Set((await Directory.of(this.user).members()).map(({ address }) => address));
-      const staysNode = isNode && (await this.user.network.refresh()).nodes.some(one => one.address === target);
+      const present = new Set((await Directory.of(this.parts).members()).map(({ address }) => address));
+      const staysNode = isNode && (await this.parts.network.refresh()).nodes.some(one => one.address === target);
       const rest = [
         ...people.filter(one => present.has(one)).map(one => removal(one)),
         ...[...(staysNode ? [target] : []), ...nodes].map(one => removal(one, 'node')),
@@ -305,13 +314,13 @@ export class AdminActions implements Admin {
 
   /** Removes people from the user's groups, where the user is an admin. Returns the titles of those where one stays. */
   private async removeFromGroups(people: readonly Address[]): Promise<string[]> {
-    const { groups, conversations } = this.user;
+    const { groups, isAccepted } = this.parts;
     const { chat } = this.session.store.tables;
-    const actions = new GroupActions(() => this.user);
+    const actions = new GroupActions(() => this.parts);
     const failed = new Set<Chat>();
     for (const group of chat.ids.peek().map(id => chat.at(id).peek()!)) {
       // An op of the user would accept a request.
-      if (group.role !== 'admin' || !(group.accepted || conversations.listOf(group.id).peek() === 'accepted')) continue;
+      if (group.role !== 'admin' || !(group.accepted || isAccepted(group.id))) continue;
       const state = await groups.state(group.id).catch(tolerate(this.session.env));
       for (const person of people.filter(one => state && roleOf(state, one)))
         await actions.remove(group.id, person).catch(e => {

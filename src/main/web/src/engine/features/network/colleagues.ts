@@ -2,14 +2,14 @@
 import { fold } from '../../../fold';
 import { type Address, type ChatId, type MessageId, Refusal } from '../../../model';
 import type { Colleague, ColleagueQuery, Colleagues } from '../../../network';
-import { PeopleActions } from '../actions/people';
-import { hex } from '../../base/bytes';
 import { reportIfUnexpected } from '../../base/errors';
-import type { User } from '../../user';
 import { isAddress } from '../../protocol/wire';
-import { Directory, type Listing } from './directory';
-import { explained } from './invitations';
+import { newOutgoing } from '../../store/messages/outgoing';
 import type { WireColleague } from '../../sync/network';
+import type { People } from '../../sync/people';
+import { acceptDialog, type AcceptParts } from '../actions/accept';
+import { Directory, type DirectoryParts, type Listing } from './directory';
+import { explained } from './invitations';
 
 /** While the user types, the list is not fetched again. */
 const SEARCH_FRESH_MS = 60_000;
@@ -28,20 +28,24 @@ export interface WireStorage {
 /** The bytes of each author. It is as fresh as the listing that it belongs to. */
 const storages = new WeakMap<Listing, Promise<ReadonlyMap<Address, number>>>();
 
+interface ColleagueParts extends DirectoryParts, AcceptParts {
+  readonly people: People;
+}
+
 export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
-  constructor(private readonly user: User) {}
+  constructor(private readonly parts: ColleagueParts) {}
 
   find({ text = '', adminsOnly, order = 'name', limit }: ColleagueQuery): ReturnType<Colleagues['find']> {
-    return explained(this.user.session.env, async () => {
+    return explained(this.parts.session.env, async () => {
       const words = fold(text).split(/\s+/).filter(Boolean);
-      const listing = await Directory.of(this.user).list(pages =>
+      const listing = await Directory.of(this.parts).list(pages =>
         words.length > 0 ? SEARCH_FRESH_MS : (pages - 1) * PAGE_FRESH_MS,
       );
-      const isAdmin = this.user.network.roster?.role === 'admin';
+      const isAdmin = this.parts.network.roster?.role === 'admin';
       // People can be found without the sizes.
       const stored = isAdmin
         ? await this.storage(listing).catch(e =>
-            order === 'stored' ? Promise.reject(e) : reportIfUnexpected(this.user.session.env, e),
+            order === 'stored' ? Promise.reject(e) : reportIfUnexpected(this.parts.session.env, e),
           )
         : undefined;
       const nameOf = ({ address }: WireColleague): string => listing.names.get(address)?.folded ?? '';
@@ -66,7 +70,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
 
   private storage(listing: Listing): Promise<ReadonlyMap<Address, number>> {
     if (!storages.has(listing)) {
-      const asked = this.user.session.api.get<WireStorage>('/network/storage?limit=10000');
+      const asked = this.parts.session.api.get<WireStorage>('/network/storage?limit=10000');
       asked.catch(() => storages.delete(listing));
       storages.set(
         listing,
@@ -78,7 +82,7 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
 
   private inviterOf({ inviter, added_by: author }: WireColleague): Address | undefined {
     const by = inviter ?? author;
-    return isAddress(by) && by !== this.user.network.roster?.root ? by : undefined;
+    return isAddress(by) && by !== this.parts.network.roster?.root ? by : undefined;
   }
 
   /** Verifies the names that are shown, and for each of them one more that looks alike, so that both get a tag. */
@@ -88,23 +92,23 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
     for (const [address, { skeleton }] of names) {
       if (skeleton && !addresses.has(address) && skeletons.delete(skeleton)) addresses.add(address);
     }
-    await this.user.people.learnAll([...addresses].flatMap(address => names.get(address)?.identity ?? []));
+    await this.parts.people.learnAll([...addresses].flatMap(address => names.get(address)?.identity ?? []));
   }
 
   private show(member: WireColleague): Colleague {
     const inviter = this.inviterOf(member);
     return {
-      person: this.user.people.at(member.address).peek(),
+      person: this.parts.people.at(member.address).peek(),
       role: member.role,
       since: member.since_ts,
-      ...(inviter && { invitedBy: this.user.people.at(inviter).peek() }),
+      ...(inviter && { invitedBy: this.parts.people.at(inviter).peek() }),
     };
   }
 
   report(chat: ChatId, message: MessageId): Promise<void> {
-    return explained(this.user.session.env, async () => {
-      const { self, store, api } = this.user.session;
-      const admins = (await Directory.of(this.user).members())
+    return explained(this.parts.session.env, async () => {
+      const { self, store, api } = this.parts.session;
+      const admins = (await Directory.of(this.parts).members())
         .filter(({ role, address }) => role === 'admin' && address !== self)
         .sort((a, b) => (a.rank ?? Number.MAX_SAFE_INTEGER) - (b.rank ?? Number.MAX_SAFE_INTEGER))
         .slice(0, MAX_REPORTED_TO);
@@ -113,11 +117,9 @@ export class ColleagueActions implements Pick<Colleagues, 'find' | 'report'> {
       const quote = [...(reported?.text ?? '')].slice(0, QUOTED_CHARS).join('');
       // It has no words of its own, since the admins' language is not known.
       const text = `⚠ ${store.tables.chat.at(chat).peek()!.title}\n${quote && `“${quote}”\n`}${api.base}#purge=${reported?.id ?? message}`;
-      const people = new PeopleActions(this.user.session.env, () => this.user, new URL(api.base));
       for (const { address } of admins) {
-        const id = hex(this.user.session.env.random(32));
-        const outgoing = { id, chat: await people.dialog(address), type: 0, text, control: '' };
-        await store.tables.outgoing.change(id, () => ({ ...outgoing, time: this.user.session.env.now() }));
+        const outgoing = newOutgoing(this.parts.session.env, await acceptDialog(this.parts, address), { text });
+        await store.tables.outgoing.change(outgoing.id, () => outgoing);
       }
     });
   }

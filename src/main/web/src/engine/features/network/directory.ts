@@ -9,8 +9,8 @@ import { pacer } from '../../base/pace';
 import { nameOf, parseIdentity } from '../../protocol/identity';
 import { skeleton } from '../../protocol/names';
 import type { WireIdentity } from '../../protocol/wire';
-import { listedPeople, type WireColleague } from '../../sync/network';
-import type { User } from '../../user';
+import { listedPeople, type NetworkState, type WireColleague } from '../../sync/network';
+import type { Session } from '../../sync/session';
 
 /** The most identities that a node returns for one request. */
 const BATCH = 256;
@@ -29,7 +29,12 @@ export interface Listing {
   readonly names: ReadonlyMap<Address, Name>;
 }
 
-const directories = new WeakMap<User, Directory>();
+const directories = new WeakMap<Session, Directory>();
+
+export interface DirectoryParts {
+  readonly session: Session;
+  readonly network: NetworkState;
+}
 
 export class Directory {
   private listing: Promise<Listing> | undefined;
@@ -39,21 +44,21 @@ export class Directory {
   private names = new Map<Address, Name>();
   private named = 0;
 
-  private constructor(private readonly user: User) {}
+  private constructor(private readonly parts: DirectoryParts) {}
 
-  static of(user: User): Directory {
-    if (!directories.has(user)) directories.set(user, new Directory(user));
-    return directories.get(user)!;
+  static of(parts: DirectoryParts): Directory {
+    if (!directories.has(parts.session)) directories.set(parts.session, new Directory(parts));
+    return directories.get(parts.session)!;
   }
 
   /** The people and their names. They are fetched again if they are older than `maxAge` gives for their pages. */
   list(maxAge: (pages: number) => number): Promise<Listing> {
-    if (this.listed !== undefined && Math.abs(this.user.session.env.now() - this.listed) >= maxAge(this.pages))
+    if (this.listed !== undefined && Math.abs(this.parts.session.env.now() - this.listed) >= maxAge(this.pages))
       this.forget();
     if (this.listing) return this.listing;
     const listing = this.fetch();
     listing.then(
-      () => this.listing === listing && (this.listed = this.user.session.env.now()),
+      () => this.listing === listing && (this.listed = this.parts.session.env.now()),
       () => this.listing === listing && this.forget(),
     );
     return (this.listing = listing);
@@ -66,11 +71,11 @@ export class Directory {
 
   /** Asks the node for all people. */
   async members(): Promise<WireColleague[]> {
-    const { roster } = this.user.network;
+    const { roster } = this.parts.network;
     const all: WireColleague[] = [];
     if (!roster) return all;
     this.pages = 0;
-    for await (const page of listedPeople(this.user.session, roster.id)) {
+    for await (const page of listedPeople(this.parts.session, roster.id)) {
       all.push(...page.filter(({ address }) => address !== roster.root));
       this.pages++;
     }
@@ -80,7 +85,7 @@ export class Directory {
   /** These people without those whom the user cannot remove: the user, senior admins, and who is not in the network. */
   async removable(people: readonly Address[]): Promise<WireColleague[]> {
     const members = await this.members();
-    const own = members.find(({ address }) => address === this.user.session.self);
+    const own = members.find(({ address }) => address === this.parts.session.self);
     const wanted = new Set(people);
     return members.filter(one => wanted.has(one.address) && (one.rank ?? Infinity) > (own?.rank ?? -1) && one !== own);
   }
@@ -88,16 +93,16 @@ export class Directory {
   private async fetch(): Promise<Listing> {
     const members = await this.members();
     // Few names are cheap, so they are always fresh.
-    if (members.length <= BATCH || Math.abs(this.user.session.env.now() - this.named) > NAMES_FRESH_MS) {
+    if (members.length <= BATCH || Math.abs(this.parts.session.env.now() - this.named) > NAMES_FRESH_MS) {
       this.names = new Map();
-      this.named = this.user.session.env.now();
+      this.named = this.parts.session.env.now();
     }
     const { names } = this;
     const missing = members.map(({ address }) => address).filter(address => !names.has(address));
-    const pause = pacer(this.user.session.env);
+    const pause = pacer(this.parts.session.env);
     for (let from = 0; from < missing.length; from += BATCH) {
       const addresses = missing.slice(from, from + BATCH);
-      const answer = await this.user.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });
+      const answer = await this.parts.session.api.post<{ identities: WireIdentity[] }>('/identities', { addresses });
       for (const identity of answer.identities.slice(0, BATCH)) {
         const name = nameOf(parseIdentity(unbase64(identity.blob)));
         names.set(identity.address, { identity, folded: fold(name), skeleton: skeleton(name) });

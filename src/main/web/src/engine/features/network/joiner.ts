@@ -1,21 +1,26 @@
 /** Looks at a link, and joins by it. */
-import { type ChatId, type LinkEnd, type Person, Refusal } from '../../../model';
+import type { ReadonlySignal } from '@preact/signals';
+import { type ChatId, type LinkEnd, type Parley, type Person, Refusal } from '../../../model';
 import type { LinkPreview } from '../../../network';
 import { hex, unhex } from '../../base/bytes';
 import { activeUser, tolerate } from '../../base/errors';
-import type { Device } from '../../device';
 import { nameOf } from '../../protocol/identity';
-import { isMisleading } from '../../protocol/names';
+import { clean, isMisleading } from '../../protocol/names';
+import type { Inviter, Offer } from '../../protocol/offer';
 import { dialogId } from '../../protocol/records';
 import { keySigner } from '../../protocol/signing';
+import type { Groups } from '../../sync/groups';
+import type { NetworkState } from '../../sync/network';
 import { Api, ApiError } from '../../sync/node/api';
 import { problemOf } from '../../sync/node/problems';
-import { identityOf } from '../../sync/people';
-import type { AccountActions } from '../actions/account';
-import { PeopleActions } from '../actions/people';
+import type { Siblings } from '../../sync/node/siblings';
+import { identityOf, type People } from '../../sync/people';
+import { acceptChat, acceptDialog, type AcceptParts } from '../actions/accept';
+import type { Host } from '../host';
+import { createAccount } from '../keys/new-account';
 import { newEntropy, signingKey } from '../keys/words';
 import { JoinLink } from './link';
-import { askOffer, checkedInviter, type Inviter, type Offer, postJoin } from './offer';
+import { askOffer, checkedInviter, postJoin } from './offer';
 
 const ENDS: readonly LinkEnd[] = [
   'expired',
@@ -30,11 +35,21 @@ const ENDS: readonly LinkEnd[] = [
 const hasEnded = (e: unknown): e is ApiError => e instanceof ApiError && e.code === 'invitation_ended';
 const isUnknown = (e: unknown): boolean => e instanceof ApiError && e.code === 'not_invited';
 
+interface JoinParts extends AcceptParts {
+  readonly network: NetworkState;
+  readonly groups: Groups;
+  readonly people: People;
+  readonly isOutside: ReadonlySignal<boolean>;
+  readonly reconnect: () => void;
+}
+
+interface JoinHost extends Host<JoinParts> {
+  readonly phase: Parley['phase'];
+  readonly siblings: Siblings;
+}
+
 export class Joiner {
-  constructor(
-    private readonly device: Device,
-    private readonly account: AccountActions,
-  ) {}
+  constructor(private readonly device: JoinHost) {}
 
   private get user() {
     return this.device.user.peek();
@@ -130,7 +145,7 @@ export class Joiner {
       offer,
     }));
     const lockOut = this.replacesUser(offer.replaces) && (await import('../succession/lock-out'));
-    const plan = lockOut && (await lockOut.planByLink(user!));
+    const plan = lockOut && (await lockOut.planByLink(user!.session));
     const entropy = unhex(plan ? plan.entropy : (attempt!.entropy ?? ''));
     const api = user && !plan ? user.session.api : asLink.signedBy(keySigner(await signingKey(entropy)));
     await api.node(true);
@@ -143,23 +158,22 @@ export class Joiner {
       throw e;
     }
     if (plan) await lockOut.useNewKey(this.device.store, plan).then(() => this.device.start());
-    if (!user) await this.account.start(name, entropy);
+    if (!user) await createAccount(this.device, { name: clean(name) }, entropy);
   }
 
   /** Accepts the group or the dialog that the link leads to. */
   private async openWay(link: JoinLink, group: ChatId | undefined): Promise<ChatId | undefined> {
     const user = activeUser(this.user);
-    const people = new PeopleActions(this.device.env, () => user, this.device.base);
     await user.network.update();
     user.reconnect();
     if (group) {
       await user.groups.refresh(group);
       if (!this.tables.chat.at(group).peek()?.role) throw new Refusal({ code: 'node_withholds', chat: group });
-      await people.accept(group);
+      await acceptChat(user, group);
       return group;
     }
     const maker = `0x${link.lead}`;
-    return link.form === 'person' && maker !== user.session.self ? people.dialog(maker) : undefined;
+    return link.form === 'person' && maker !== user.session.self ? acceptDialog(user, maker) : undefined;
   }
 
   /** Whether the node is private, and this device knows that its user is not in the network. */

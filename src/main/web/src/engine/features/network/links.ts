@@ -7,8 +7,8 @@ import { DAY } from '../../base/time';
 import { writeTerms } from '../../protocol/terms';
 import { isAddress } from '../../protocol/wire';
 import type { ListedRoster } from '../../store/documents';
-import type { User } from '../../user';
-import { awaitFriend, checkLinks } from './friends';
+import type { Groups } from '../../sync/groups';
+import { awaitFriend, checkLinks, type FriendParts } from './friends';
 import {
   changeAsAdmin,
   endLink,
@@ -43,11 +43,15 @@ interface Plan {
   readonly admin?: boolean;
 }
 
-export class LinkActions implements Links {
-  constructor(private readonly user: User) {}
+export interface LinkParts extends FriendParts {
+  readonly groups: Groups;
+}
+
+export class LinkActions implements Omit<Links, 'revoke'> {
+  constructor(private readonly parts: LinkParts) {}
 
   private get session() {
-    return this.user.session;
+    return this.parts.session;
   }
 
   private derive(form: Form, to: string, expires: Time): JoinLink {
@@ -56,8 +60,8 @@ export class LinkActions implements Links {
 
   /** The roster with the user's present role; undefined if the node is not private. */
   private async freshRoster(): Promise<ListedRoster | undefined> {
-    await this.user.network.update();
-    return this.user.network.roster;
+    await this.parts.network.update();
+    return this.parts.network.roster;
   }
 
   /** The roster, if the user is one of its admins. Nobody else makes links into the network. */
@@ -84,7 +88,7 @@ export class LinkActions implements Links {
       const roster = await this.requireRoster();
       const plan = this.plan('person', this.session.self, DAYS, 1);
       await this.add(roster, plan);
-      await awaitFriend(this.user, plan.link.address);
+      await awaitFriend(this.session, plan.link.address);
       return this.made(plan);
     });
   }
@@ -153,8 +157,8 @@ export class LinkActions implements Links {
   list(chat?: ChatId): Promise<readonly Link[]> {
     return explained(this.session.env, async () => {
       if (chat) return this.showAll((await invitationsOf(this.session, chat)).map(one => ({ ...one, group: chat })));
-      const roster = this.user.network.roster ?? (await this.freshRoster());
-      return this.showAll(roster ? await checkLinks(this.user, roster.id) : []);
+      const roster = this.parts.network.roster ?? (await this.freshRoster());
+      return this.showAll(roster ? await checkLinks(this.parts, roster.id) : []);
     });
   }
 
@@ -164,20 +168,20 @@ export class LinkActions implements Links {
       .map(one => ({ ...one, joined: one.joined.slice(0, GROUP_USES).filter(isAddress) }))
       .sort((a, b) => b.created - a.created);
     const named = new Set([...all.map(({ maker }) => maker), ...all.flatMap(({ joined }) => joined)]);
-    await this.user.people.askAll([...named].slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
+    await this.parts.people.askAll([...named].slice(0, MAX_NAMES)).catch(tolerate(this.session.env));
     return all.map(one => this.show(one));
   }
 
   private show(invitation: Omit<Invitation, 'op_id' | 'author' | 'ended'>): Link {
     const { address, maker, created, expires, uses, used, group, state, joined } = invitation;
-    const person = (one: Address) => this.user.people.at(one).peek();
+    const person = (one: Address) => this.parts.people.at(one).peek();
     const title = group && this.groupAt(group) ? this.session.store.tables.chat.at(group).peek()!.title : '';
     const url = this.ownLink(invitation)?.url(this.session.api.url);
     return {
       id: address,
       leadsTo: invitation.for_nodes ? 'node' : group ? 'group' : invitation.admin ? 'admin' : 'people',
       ...(group && { group: { id: group, title } }),
-      ...(maker !== this.user.network.roster?.root && { maker: person(maker) }),
+      ...(maker !== this.parts.network.roster?.root && { maker: person(maker) }),
       created,
       expires: expires === null || expires - created > (NEVER_DAYS / 2) * DAY ? Infinity : expires,
       uses: uses ?? Infinity,
@@ -192,13 +196,14 @@ export class LinkActions implements Links {
   private ownLink(invitation: Pick<Invitation, 'address' | 'maker' | 'expires' | 'group'>): JoinLink | undefined {
     const { address, maker, expires, group } = invitation;
     if (maker !== this.session.self || !Number.isSafeInteger(expires) || expires! < 0) return undefined;
-    const leads = group ? { group } : { person: maker, network: this.user.network.roster?.id };
+    const leads = group ? { group } : { person: maker, network: this.parts.network.roster?.id };
     return Object.entries(leads)
       .flatMap(([form, to]) => (to ? this.derive(form as Form, to, expires!) : []))
       .find(link => link.address === address);
   }
 
-  revoke(link: Link, { throwOut, confirmed }: Parameters<Links['revoke']>[1] = {}): Promise<void> {
+  /** @param throwOut removes those who came by a link from the network; without it they stay everywhere */
+  revoke(link: Link, confirmed?: boolean, throwOut?: (link: Address) => Promise<unknown>): Promise<void> {
     return explained(this.session.env, async () => {
       const { session } = this;
       const roster = await this.freshRoster();
@@ -214,11 +219,10 @@ export class LinkActions implements Links {
         // A void join would not keep its key from joining the network again. But a flood is too large to be named.
         const removesEach = place.kind === 'network' && !invitation.for_nodes && invitation.used <= MAX_NAMED_UNASKED;
         if (throwOut && !removesEach) await voidLink(session, place, invitation);
-        else await endLink(session, place, link.id, confirmed || throwOut);
-        if (throwOut && removesEach)
-          await new (await import('./admin')).AdminActions(this.user).remove(link.id, { withLetIn: true });
+        else await endLink(session, place, link.id, confirmed || throwOut !== undefined);
+        if (throwOut && removesEach) await throwOut(link.id);
       }
-      if (group) await this.user.groups.refresh(group.id);
+      if (group) await this.parts.groups.refresh(group.id);
     });
   }
 }

@@ -1,36 +1,13 @@
-/** What a node says about a link. It is checked against the link, so that no node can lead its holder elsewhere. */
-import { type Address, type ChatId, Refusal, type Time } from '../../../model';
+/** Asks a node about a link. The answer is checked against the link, so that no node can lead its holder elsewhere. */
+import { Refusal, type Time } from '../../../model';
 import { isExpected } from '../../base/errors';
 import { clean } from '../../protocol/names';
+import type { Destination, Inviter, Offer } from '../../protocol/offer';
 import type { GroupKind } from '../../protocol/records';
-import { checkIdentity, isAddress, isHash, type WireIdentity } from '../../protocol/wire';
+import { checkIdentity, isAddress, isHash } from '../../protocol/wire';
 import type { Api } from '../../sync/node/api';
 import { postOps, signOp } from '../../sync/op-sender';
 import type { JoinLink } from './link';
-
-/** A chat in which the link is live. */
-export interface Destination {
-  readonly chat_id: ChatId;
-  readonly kind: GroupKind;
-  readonly title: string;
-  readonly members: number;
-  /** The add of the link, which a join names. */
-  readonly op_id: string;
-  readonly for_nodes: boolean;
-}
-
-export interface Inviter {
-  readonly address: Address;
-  readonly identity?: WireIdentity | null;
-}
-
-export interface Offer {
-  readonly network?: Destination | undefined;
-  readonly group?: Destination | undefined;
-  readonly inviter?: Inviter | undefined;
-  /** The lost key whose owner the link is for. */
-  readonly replaces?: Address | undefined;
-}
 
 const TITLE_CHARS = 256;
 

@@ -1,20 +1,29 @@
 /** What the user does about a lost device, or about the new key of somebody else. */
-import { type ChatId, Refusal } from '../../../model';
+import type { ReadonlySignal } from '@preact/signals';
+import { type ChatId, type Conversation, Refusal } from '../../../model';
 import type { LockedOut, LostDevice, Replacement } from '../../../succession';
 import { activeUser } from '../../base/errors';
-import type { Device } from '../../device';
 import { type GroupState, roleOf } from '../../protocol/group';
 import { resolved } from '../../protocol/rules/resolve';
 import { GroupWriter } from '../../sync/group-writer';
 import type { Change } from '../../sync/op-sender';
+import type { OwnIdentity } from '../../sync/own-identity';
+import type { Roster } from '../../sync/roster';
+import type { Host } from '../host';
 import { explained } from '../network/invitations';
-import { addedByFormerKeys } from './added';
+import { addedByFormerKeys, type AddedParts } from './added';
 import { acceptSuccessor } from './dialogs';
 import { lastLeave, vacanciesIn } from './groups';
-import { lockOut } from './lock-out';
+import { lockOut, type LockOutParts } from './lock-out';
+
+interface LostDeviceParts extends LockOutParts, AddedParts {
+  readonly identity: OwnIdentity;
+  readonly roster: Roster;
+  readonly conversations: { readonly accepted: ReadonlySignal<readonly Conversation[]> };
+}
 
 export class LostDeviceActions implements LostDevice {
-  constructor(private readonly device: Device) {}
+  constructor(private readonly device: Host<LostDeviceParts>) {}
 
   private get user() {
     return activeUser(this.device.user.peek());
@@ -46,7 +55,7 @@ export class LostDeviceActions implements LostDevice {
   }
 
   accept({ before, now }: Replacement): Promise<ChatId> {
-    return acceptSuccessor(this.user, before.address, now.address);
+    return acceptSuccessor(this.user.session, this.user.people, before.address, now.address);
   }
 
   replaceIn(chat: ChatId, { before, now }: Replacement): Promise<void> {

@@ -5,7 +5,11 @@ import { tolerate } from '../../base/errors';
 import type { Grant, GroupState } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
-import type { User } from '../../user';
+import type { Groups } from '../../sync/groups';
+import type { NetworkState } from '../../sync/network';
+import type { People } from '../../sync/people';
+import type { Session } from '../../sync/session';
+import type { Successors } from './successors';
 
 const RECENT_MS = 30 * 86_400_000;
 const MAX_LISTED = 256;
@@ -16,8 +20,16 @@ function grantsBy(state: GroupState, keys: readonly Address[], self: Address, no
   return toOthers.filter(({ addedBy, from }) => keys.includes(addedBy) && now - timeOf(String(from)) < RECENT_MS);
 }
 
-export async function addedByFormerKeys(user: User, chats: readonly Conversation[]): Promise<Added[]> {
-  const { session, groups, network, people, successors } = user;
+export interface AddedParts {
+  readonly session: Session;
+  readonly groups: Groups;
+  readonly network: NetworkState;
+  readonly people: People;
+  readonly successors: Successors;
+}
+
+export async function addedByFormerKeys(parts: AddedParts, chats: readonly Conversation[]): Promise<Added[]> {
+  const { session, groups, network, people, successors } = parts;
   const roster = network.roster?.id;
   if (!roster) return [];
   // Without a connection, the ops on this device are the best that it has.

@@ -1,10 +1,12 @@
 /** Begins the dialogs that continue those of replaced keys. */
 import type { Address, ChatId } from '../../../model';
-import { newChat } from '../../sync/chats';
 import { dialogId } from '../../protocol/records';
 import type { Edit } from '../../store/database';
 import type { Chat } from '../../store/documents';
-import type { User } from '../../user';
+import { newChat } from '../../sync/chats';
+import type { People } from '../../sync/people';
+import type { Session } from '../../sync/session';
+import type { Successors } from './successors';
 
 /** A dialog with the user's choices for the one that it continues. */
 const continuing = (chat: Chat, old: Chat): Chat => ({
@@ -23,7 +25,7 @@ const continuing = (chat: Chat, old: Chat): Chat => ({
   }),
 });
 
-export async function continueDialogs({ session, successors }: User): Promise<void> {
+export async function continueDialogs(session: Session, successors: Successors): Promise<void> {
   const { chat } = session.store.tables;
   const edits = new Map<ChatId, Edit<'chat'>>();
   // Of several earlier dialogs, the newest one decides.
@@ -36,7 +38,7 @@ export async function continueDialogs({ session, successors }: User): Promise<vo
 }
 
 /** Accepts that `next` is the new key of a person. Returns the dialog with it. */
-export async function acceptSuccessor({ session, people }: User, old: Address, next: Address): Promise<ChatId> {
+export async function acceptSuccessor(session: Session, people: People, old: Address, next: Address): Promise<ChatId> {
   const { chat } = session.store.tables;
   const id = dialogId(session.self, next);
   const before = chat.at(dialogId(session.self, old)).peek();

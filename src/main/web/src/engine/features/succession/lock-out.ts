@@ -2,6 +2,7 @@
  * "I lost a device": the old key hands its groups to a new one, and leaves the network. The plan is stored first, and
  * each step looks at what is left to do, so the work goes on after the page was closed.
  */
+import type { History } from '../../sync/history';
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
 import { type Environment, sleep } from '../../base/environment';
@@ -16,13 +17,14 @@ import { writeTerms } from '../../protocol/terms';
 import { isHash, type WireConversation } from '../../protocol/wire';
 import type { LockOutPlan } from '../../store/documents';
 import { GroupWriter } from '../../sync/group-writer';
+import type { Groups } from '../../sync/groups';
 import { isComplete } from '../../sync/history-state';
-import { listedPerson } from '../../sync/network';
+import { listedPerson, type NetworkState } from '../../sync/network';
 import { ApiError } from '../../sync/node/api';
 import { isTemporary } from '../../sync/node/problems';
 import { sendOps } from '../../sync/op-sender';
 import { namedBy } from '../../sync/roster';
-import type { User } from '../../user';
+import type { Session } from '../../sync/session';
 import { newEntropy, signingKey } from '../keys/words';
 import { changeAsAdmin, explained } from '../network/invitations';
 import { useNewKey } from './carry-over';
@@ -44,10 +46,10 @@ const isRefused = (e: unknown): boolean => e instanceof ApiError && e.code === '
 const mayPass = (e: unknown): boolean =>
   isTemporary(e) && !(e instanceof ApiError && e.detail.includes('used up your storage'));
 
-const planOf = async ({ session }: User) => (await session.store.db.get('account', 'me'))?.value.lockOut;
+const planOf = async (session: Session) => (await session.store.db.get('account', 'me'))?.value.lockOut;
 
 /** Stores the new key, unless an earlier attempt has: some groups may know that one already. */
-async function plan({ session }: User, byLink: boolean): Promise<LockOutPlan> {
+async function plan(session: Session, byLink: boolean): Promise<LockOutPlan> {
   const account = await session.store.tables.account.change('me', old => {
     if (old?.address !== session.self) return old;
     return { ...old, lockOut: { entropy: hex(newEntropy(session.env.random)), groups: {}, ...old.lockOut, byLink } };
@@ -56,62 +58,71 @@ async function plan({ session }: User, byLink: boolean): Promise<LockOutPlan> {
   return account.lockOut;
 }
 
-export function lockOut(user: User): Promise<void> {
-  return explained(user.session.env, async () => {
-    const known = await planOf(user);
+export interface LockOutParts {
+  readonly session: Session;
+  readonly network: NetworkState;
+  readonly groups: Groups;
+  readonly history: History;
+}
+
+export function lockOut(parts: LockOutParts): Promise<void> {
+  return explained(parts.session.env, async () => {
+    const known = await planOf(parts.session);
     if (!known || known.byLink) {
-      await requireAllowed(user);
-      await plan(user, false);
+      await requireAllowed(parts);
+      await plan(parts.session, false);
     }
-    await resume(user);
+    await resume(parts);
   });
 }
 
 /** Nothing is changed if the node would refuse the last step. */
-async function requireAllowed(user: User): Promise<void> {
-  const { api, self } = user.session;
-  await user.network.update();
-  const { roster } = user.network;
+async function requireAllowed(parts: LockOutParts): Promise<void> {
+  const { api, self } = parts.session;
+  await parts.network.update();
+  const { roster } = parts.network;
   if (!roster) throw new Refusal({ code: 'refused', detail: 'the node is not private' });
   if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-  const own = await listedPerson(user.session, roster.id, self);
-  const isRecent = own?.role === 'member' && own.inviter && user.session.env.now() - own.since_ts < DAY;
-  if (isRecent && (await namedBy(user.session, own.inviter!)).includes(self))
+  const own = await listedPerson(parts.session, roster.id, self);
+  const isRecent = own?.role === 'member' && own.inviter && parts.session.env.now() - own.since_ts < DAY;
+  if (isRecent && (await namedBy(parts.session, own.inviter!)).includes(self))
     throw new Refusal({ code: 'replaced_today' });
 }
 
-const running = new WeakMap<User, Promise<void>>();
+const running = new WeakMap<Session, Promise<void>>();
 
 /** Does what is left of a stored plan. */
-export function resume(user: User): Promise<void> {
-  if (!running.has(user))
+export function resume(parts: LockOutParts): Promise<void> {
+  if (!running.has(parts.session))
     running.set(
-      user,
-      carryOut(user).finally(() => running.delete(user)),
+      parts.session,
+      carryOut(parts).finally(() => running.delete(parts.session)),
     );
-  return running.get(user)!;
+  return running.get(parts.session)!;
 }
 
-function carryOut(user: User): Promise<void> {
-  const { store, api, self } = user.session;
+function carryOut(parts: LockOutParts): Promise<void> {
+  const { store, api, self } = parts.session;
   return store.tabs.exclusively('lock-out', async () => {
-    const stored = await planOf(user);
+    const stored = await planOf(parts.session);
     if (!stored || stored.byLink || store.tables.account.at('me').peek()?.address !== self) return;
     const next = keySigner(await signingKey(unhex(stored.entropy)));
     try {
-      await fetchDialogs(user);
-      await handOverAll(user, next.address);
-      await persistently(user.session.env, () => leaveRoster(user, next));
+      await fetchDialogs(parts);
+      await handOverAll(parts, next.address);
+      await persistently(parts.session.env, () => leaveRoster(parts, next));
     } catch (e) {
       // The leave may have been stored although its answer was lost.
       if (!isRefused(e) && !(e instanceof ApiError && e.code === 'not_member')) throw e;
     }
     try {
-      await persistently(user.session.env, () => api.signedBy(next).post('/network/successors', { predecessor: self }));
+      await persistently(parts.session.env, () =>
+        api.signedBy(next).post('/network/successors', { predecessor: self }),
+      );
     } catch (e) {
       if (!isRefused(e)) throw e;
       // Somebody else was first. The new key is kept for an admin's link.
-      await plan(user, true);
+      await plan(parts.session, true);
       throw new Refusal({ code: 'not_invited', replaced: true });
     }
     await useNewKey(store, stored);
@@ -131,7 +142,7 @@ async function persistently(env: Environment, work: () => Promise<unknown>): Pro
 }
 
 /** Nodes serve a dialog only to its two keys. The latest pages of all dialogs come first. */
-async function fetchDialogs({ session, history }: User): Promise<void> {
+async function fetchDialogs({ session, history }: LockOutParts): Promise<void> {
   const { chat } = session.store.tables;
   const until = session.env.now() + FETCH_MS;
   const isIncomplete = (id: ChatId): boolean => !isComplete(session, chat.at(id).peek()!);
@@ -153,7 +164,7 @@ async function fetchDialogs({ session, history }: User): Promise<void> {
 }
 
 /** The groups and channels that the node lists, also those that this device has not heard of yet. */
-async function groupsOf({ session }: User): Promise<ChatId[]> {
+async function groupsOf(session: Session): Promise<ChatId[]> {
   const ids: ChatId[] = [];
   for (let pages = 0, next: string | null = ''; pages < MAX_PAGES && next !== null; pages++) {
     const page: { conversations: WireConversation[]; next: string | null } = await session.api.get(
@@ -166,22 +177,22 @@ async function groupsOf({ session }: User): Promise<ChatId[]> {
 }
 
 /** The groups that the user has led for the longest time come first: no other admin may be there to help. */
-async function handOverAll(user: User, next: Address): Promise<void> {
-  const { chat } = user.session.store.tables;
+async function handOverAll(parts: LockOutParts, next: Address): Promise<void> {
+  const { chat } = parts.session.store.tables;
   const led = chat.ids
     .peek()
     .map(id => chat.at(id).peek()!)
     .filter(({ role }) => role === 'admin')
     .sort((a, b) => compareHlc(a.joined ?? '0', b.joined ?? '0'));
-  const ids = new Set([...led.map(({ id }) => id), ...(await groupsOf(user)).reverse()]);
-  const until = user.session.env.monotonic() + GROUPS_MS;
+  const ids = new Set([...led.map(({ id }) => id), ...(await groupsOf(parts.session)).reverse()]);
+  const until = parts.session.env.monotonic() + GROUPS_MS;
   for (const [done, id] of [...ids].entries()) {
-    if (done >= MIN_GROUPS && user.session.env.monotonic() > until) return;
-    await persistently(user.session.env, () => handOver(user, id, next));
+    if (done >= MIN_GROUPS && parts.session.env.monotonic() > until) return;
+    await persistently(parts.session.env, () => handOver(parts, id, next));
   }
 }
 
-async function handOver({ session, groups }: User, id: ChatId, next: Address): Promise<void> {
+async function handOver({ session, groups }: LockOutParts, id: ChatId, next: Address): Promise<void> {
   const writer = new GroupWriter(session, groups);
   try {
     const state = groups.require(id, (await groups.refresh(id)).ops);
@@ -197,15 +208,15 @@ async function handOver({ session, groups }: User, id: ChatId, next: Address): P
   }
 }
 
-async function note({ store }: User['session'], groups: LockOutPlan['groups']): Promise<void> {
+async function note({ store }: Session, groups: LockOutPlan['groups']): Promise<void> {
   await store.tables.account.change('me', old =>
     old?.lockOut ? { ...old, lockOut: { ...old.lockOut, groups: { ...old.lockOut.groups, ...groups } } } : old,
   );
 }
 
-async function leaveRoster(user: User, next: Signer): Promise<void> {
-  const { session } = user;
-  const { id, role } = await user.network.refresh();
+async function leaveRoster(parts: LockOutParts, next: Signer): Promise<void> {
+  const { session } = parts;
+  const { id, role } = await parts.network.refresh();
   const place = { id, kind: 'network' } as const;
   if (role === 'admin') await changeAsAdmin(session, place, [{ op: 'add', target: next.address, role }]);
   const { sig } = await next.sign(consentText(id, session.self, next.address));
@@ -224,9 +235,8 @@ async function leaveRoster(user: User, next: Signer): Promise<void> {
 }
 
 /** Stores the new key that an admin's link brings in, and the groups that a thief has left in the user's name. */
-export async function planByLink(user: User): Promise<LockOutPlan> {
-  const { session } = user;
-  const stored = await plan(user, true);
+export async function planByLink(session: Session): Promise<LockOutPlan> {
+  const stored = await plan(session, true);
   const { chat, group } = session.store.tables;
   const left: Record<ChatId, 'waiting'> = {};
   for (const id of chat.ids.peek().filter(id => !chat.at(id).peek()!.peer)) {

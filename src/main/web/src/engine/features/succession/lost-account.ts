@@ -2,25 +2,33 @@
 import type { Address, Time } from '../../../model';
 import type { LostAccount } from '../../../succession';
 import { tolerate } from '../../base/errors';
+import type { Groups } from '../../sync/groups';
 import { sendOps } from '../../sync/op-sender';
-import type { User } from '../../user';
-import { Directory } from '../network/directory';
+import type { People } from '../../sync/people';
+import type { Roster } from '../../sync/roster';
+import { Directory, type DirectoryParts } from '../network/directory';
 import { planUndo } from '../undo';
 
 /** The most people whose names are verified. */
 const MAX_NAMES = 256;
 
-export async function describeLost(user: User, key: Address): Promise<LostAccount> {
-  const changes = await user.roster.verify();
+export interface LostAccountParts extends DirectoryParts {
+  readonly roster: Roster;
+  readonly people: People;
+  readonly groups: Groups;
+}
+
+export async function describeLost(parts: LostAccountParts, key: Address): Promise<LostAccount> {
+  const changes = await parts.roster.verify();
   const earlier = new Set<Address>();
   for (let old = changes.predecessorOf(key); old && !earlier.has(old); old = changes.predecessorOf(old))
     earlier.add(old);
   const keys = [key, ...changes.followersOf(key)];
   const others = keys.flatMap(one => changes.letInBy(one)).filter(one => !keys.includes(one));
-  const letIn = (await Directory.of(user).removable(others)).sort((a, b) => b.since_ts - a.since_ts);
+  const letIn = (await Directory.of(parts).removable(others)).sort((a, b) => b.since_ts - a.since_ts);
   const named = [...earlier, ...keys, ...letIn.map(({ address }) => address)];
-  await user.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(user.session.env));
-  const person = (address: Address) => user.people.at(address).peek();
+  await parts.people.askAll(named.slice(0, MAX_NAMES)).catch(tolerate(parts.session.env));
+  const person = (address: Address) => parts.people.at(address).peek();
   return {
     earlier: [...earlier].map(old => ({ person: person(old), until: changes.successionOf(old)?.time ?? 0 })),
     wasAdmin: keys.some(one => changes.wasAdmin(one)),
@@ -31,10 +39,10 @@ export async function describeLost(user: User, key: Address): Promise<LostAccoun
 }
 
 /** Makes void what a key and its followers have done as admins of the network. They must be removed already. */
-export async function undoLost(user: User, key: Address, since: Time): Promise<void> {
-  const { session, groups } = user;
-  const { id } = user.network.roster!;
-  const changes = await user.roster.verify();
+export async function undoLost(parts: LostAccountParts, key: Address, since: Time): Promise<void> {
+  const { session, groups } = parts;
+  const { id } = parts.network.roster!;
+  const changes = await parts.roster.verify();
   for (const admin of [key, ...changes.followersOf(key, session.self)].filter(one => changes.wasAdmin(one))) {
     const { ops } = await groups.fetchRoster(id);
     const plan = planUndo(ops, groups.require(id, ops), session.self, admin, since, session.env.now());

@@ -7,16 +7,12 @@ import type { Address, ChatId } from '../../../model';
 import { append } from '../../base/lists';
 import { computedFor, computedList } from '../../base/signals';
 import { dialogId } from '../../protocol/records';
-import type { Chat, Succession } from '../../store/documents';
+import type { Succession } from '../../protocol/rules/key-changes';
 import { type Session, wasOwn } from '../../sync/session';
 
 /** The longest chain of replaced keys that is followed. */
 export const MAX_CHAIN = 400;
 const NONE: readonly string[] = [];
-
-/** Whether a dialog was that of a former key of the user. Nodes serve nothing of it to the present key. */
-export const isFormerDialog = ({ id, peer }: Pick<Chat, 'id' | 'peer'>, { self }: Session): boolean =>
-  peer !== undefined && dialogId(self, peer) !== id;
 
 export class Successors {
   private readonly isFormer = computedFor(address => wasOwn(this.tables.person.get(address)));

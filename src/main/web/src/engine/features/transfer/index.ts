@@ -1,25 +1,27 @@
 /** Copies the history to a device that was just linked. This folder is loaded lazily, by the leader tab. */
 import { computed } from '@preact/signals';
 import { whileDue } from '../../base/while-due';
-import type { User } from '../../user';
 import { Receiver } from './receiver';
 import { Sender } from './sender';
+import type { TransferParts } from './side';
 
 /** The pause between two looks at the other device's notes doubles each time. */
 const FIRST_PAUSE_MS = 250;
 const LONGEST_PAUSE_MS = 4_000;
 
 /** Works on a transfer whenever the device is connected and has room, until it is over or until `end`. */
-export function runTransfer(user: User, id: string, end: AbortSignal): void {
-  const transfer = user.session.store.tables.transfer.at(id);
+export function runTransfer(parts: TransferParts, id: string, end: AbortSignal): void {
+  const transfer = parts.session.store.tables.transfer.at(id);
   if (end.aborted || !transfer.peek()) return;
-  const side = transfer.peek()!.role === 'old' ? new Sender(user, id) : new Receiver(user, id);
+  const side = transfer.peek()!.role === 'old' ? new Sender(parts, id) : new Receiver(parts, id);
   const isDue = computed(() => {
     const { secret, outcome } = transfer.value ?? {};
-    return secret !== undefined && user.status.value.state === 'live' && (Boolean(outcome) || !user.room.isFull.value);
+    return (
+      secret !== undefined && parts.status.value.state === 'live' && (Boolean(outcome) || !parts.room.isFull.value)
+    );
   });
   let idle = 0;
-  const stop = whileDue(user.session, isDue, async signal => {
+  const stop = whileDue(parts.session, isDue, async signal => {
     if (!(await side.step(signal))) return Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS * 2 ** idle++);
     idle = 0;
     return true;

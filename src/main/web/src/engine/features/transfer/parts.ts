@@ -1,4 +1,5 @@
 /** A part of the history travels as files in the user's own dialog. A device has one part in memory at a time. */
+import type { Files } from '../files/files';
 import { SLICE_BYTES } from '../../../file-format';
 import type { Address } from '../../../model';
 import { concat, hex, unhex } from '../../base/bytes';
@@ -15,7 +16,7 @@ import {
 import { dialogId } from '../../protocol/records';
 import { isHash, require } from '../../protocol/wire';
 import type { ChatAddress, Part, PartFile } from '../../store/documents';
-import type { User } from '../../user';
+import type { Session } from '../../sync/session';
 import { MAX_RECORD_BYTES } from '../archive/records';
 import { MAX_BULK_REQUESTS } from '../files/connections';
 import { filePath } from '../files/file-api';
@@ -25,7 +26,12 @@ export const MAX_PART_FILES = 64;
 
 export const ownDialog = (self: Address): ChatAddress => ({ id: dialogId(self, self), kind: 'dm', peer: self });
 
-const contextOf = ({ session: { self } }: User) => ({ chat: ownDialog(self).id, author: self });
+interface Carrier {
+  readonly session: Session;
+  readonly files: Files;
+}
+
+const contextOf = ({ session: { self } }: Carrier) => ({ chat: ownDialog(self).id, author: self });
 
 export const fileIds = (parts: readonly Part[]): string[] => parts.flatMap(({ files }) => files.map(({ id }) => id));
 
@@ -47,16 +53,16 @@ const cut = (bytes: Uint8Array, size: number): Uint8Array[] =>
   Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) => bytes.subarray(at * size, (at + 1) * size));
 
 /** Encrypts a part with new keys, as files of at most `largest` bytes. */
-export const sealFiles = (user: User, part: Uint8Array, largest: number): SealedFile[] =>
+export const sealFiles = (parts: Carrier, part: Uint8Array, largest: number): SealedFile[] =>
   cut(part, largest).map(bytes => {
-    const key = hex(user.session.env.random(32));
-    const pieces = cut(bytes, SLICE_BYTES).map((slice, index) => sealPiece(key, contextOf(user), index, slice));
+    const key = hex(parts.session.env.random(32));
+    const pieces = cut(bytes, SLICE_BYTES).map((slice, index) => sealPiece(key, contextOf(parts), index, slice));
     const list = concat(...pieces.map(idOfBytes));
     return { file: { id: hex(idOfBytes(list)), key, size: bytes.length }, list, pieces };
   });
 
-export async function upload(user: User, { file, list, pieces }: SealedFile, signal: AbortSignal): Promise<void> {
-  const [{ api }, { self }] = [user.files, user.session];
+export async function upload(parts: Carrier, { file, list, pieces }: SealedFile, signal: AbortSignal): Promise<void> {
+  const [{ api }, { self }] = [parts.files, parts.session];
   const [path, how] = [filePath(self, file.id), { isUrgent: false, signal }];
   await api.record(ownDialog(self), file.id, recordSize(file.size));
   await api.put(`${path}/list`, list, unhex(file.id), how);
@@ -66,13 +72,13 @@ export async function upload(user: User, { file, list, pieces }: SealedFile, sig
 }
 
 /** The content of a part, in slices. No third device has the keys, so the cipher's tags prove the author. */
-export async function download(user: User, { files }: Part, signal: AbortSignal): Promise<Uint8Array[]> {
+export async function download(parts: Carrier, { files }: Part, signal: AbortSignal): Promise<Uint8Array[]> {
   const pieces = files.flatMap(file => indexesOf(file.size).map(index => ({ file, index })));
   const slices: Uint8Array[] = [];
   await severalAtOnce([...pieces.entries()], MAX_BULK_REQUESTS, async ([at, { file, index }]) => {
-    const path = `${filePath(user.session.self, file.id)}/pieces/${index}`;
-    const piece = await user.files.api.get(path, pieceLength(file.size, index), { isUrgent: false, signal });
-    const slice = openPiece(file, contextOf(user), index, piece);
+    const path = `${filePath(parts.session.self, file.id)}/pieces/${index}`;
+    const piece = await parts.files.api.get(path, pieceLength(file.size, index), { isUrgent: false, signal });
+    const slice = openPiece(file, contextOf(parts), index, piece);
     require(slice !== undefined, 'a piece');
     slices[at] = slice;
   });
@@ -80,6 +86,6 @@ export async function download(user: User, { files }: Part, signal: AbortSignal)
 }
 
 /** Notes that files must be withdrawn. The device does that as soon as a node answers. */
-export async function withdraw({ session: { store, self } }: User, ids: readonly string[]): Promise<void> {
+export async function withdraw({ session: { store, self } }: Carrier, ids: readonly string[]): Promise<void> {
   if (ids.length > 0) await store.tables.withdrawal.changeAll(new Map(ids.map(id => [id, () => ownDialog(self)])));
 }

@@ -35,7 +35,7 @@ export class Receiver extends Side {
     if (!part) return false;
     try {
       require(isPart(part), 'a part');
-      await this.store(part, (this.content ??= await download(this.user, part, signal)));
+      await this.store(part, (this.content ??= await download(this.parts, part, signal)));
       this.content = undefined;
       return true;
     } catch (e) {
@@ -48,12 +48,12 @@ export class Receiver extends Side {
   }
 
   private async store(part: Part, content: readonly Uint8Array[]): Promise<void> {
-    const { store, self, background } = this.user.session;
+    const { store, self, background } = this.parts.session;
     const records: ArchiveRecord[] = [];
     for await (const record of decodeRecords(content)) records.push(record);
-    const progress = { count: this.state.count + 1, share: part.share, active: this.user.session.env.now() };
+    const progress = { count: this.state.count + 1, share: part.share, active: this.parts.session.env.now() };
     const written: Written[] = [];
-    await this.user.map();
+    await this.parts.map();
     const merged = await store.db.write(async write => {
       const merge = new Merge(store, write, self, one => written.push(one));
       for (const record of records)
@@ -67,8 +67,8 @@ export class Receiver extends Side {
     });
     merged.publish();
     written.forEach(one => store.publish(one));
-    if (records.some(({ type }) => type === 'piece')) this.user.files.afterImport();
+    if (records.some(({ type }) => type === 'piece')) this.parts.files.afterImport();
     for (const id of new Set(records.flatMap(record => (record.type === 'ops' ? record.chat : []))))
-      background(this.user.chats.group(id));
+      background(this.parts.chats.group(id));
   }
 }

@@ -41,11 +41,11 @@ export class Sender extends Side {
     if (last) return this.end(last.end!, last.time);
     const stored = Math.max(0, ...notes.map(note => note.count - (count - parts.length)));
     if (stored > 0 && parts.length > 0) {
-      await withdraw(this.user, fileIds(parts.slice(0, stored)));
+      await withdraw(this.parts, fileIds(parts.slice(0, stored)));
       await this.change({
         parts: parts.slice(stored),
         storedShare: parts[stored - 1]?.share,
-        active: this.user.session.env.now(),
+        active: this.parts.session.env.now(),
       });
       return true;
     }
@@ -55,23 +55,23 @@ export class Sender extends Side {
   private async dropUnfinished(): Promise<void> {
     const { uploading } = this.state;
     if (!uploading) return;
-    await withdraw(this.user, uploading);
+    await withdraw(this.parts, uploading);
     await this.change({ uploading: undefined });
   }
 
   private async sendPart(signal: AbortSignal): Promise<boolean> {
     // Withdrawals make room, so they go first.
     if (this.window < MAX_WAITING_PARTS && this.tables.withdrawal.ids.peek().length > 0) return false;
-    const largest = (await this.user.session.api.node(true)).largest_file || PART_BYTES;
+    const largest = (await this.parts.session.api.node(true)).largest_file || PART_BYTES;
     const taken = await this.nextRecords(Math.min(this.partBytes, largest));
     const content = concat(...taken.map(({ bytes }) => bytes));
     if (content.length > MAX_PART_FILES * largest) return this.end('no_space');
-    this.estimate ??= await estimateBytes(this.user);
-    const sealed = sealFiles(this.user, content, largest);
+    this.estimate ??= await estimateBytes(this.parts);
+    const sealed = sealFiles(this.parts, content, largest);
     const files = sealed.map(({ file }) => file);
     await this.change({ uploading: files.map(({ id }) => id) });
     try {
-      for (const one of sealed) await upload(this.user, one, signal);
+      for (const one of sealed) await upload(this.parts, one, signal);
     } catch (e) {
       if (hasCode(e, 'quota_exceeded', 'disk_low')) return this.useLessRoom(taken.length, content.length);
       throw e;
@@ -79,7 +79,7 @@ export class Sender extends Side {
     const { count, parts = [], bytes: before = 0 } = this.state;
     const [next, bytes] = [this.queue[taken.length], before + content.length];
     const share = next ? Math.min(0.99, bytes / this.estimate) : 1;
-    const progress = { count: count + 1, share, bytes, cursor: next?.cursor, active: this.user.session.env.now() };
+    const progress = { count: count + 1, share, bytes, cursor: next?.cursor, active: this.parts.session.env.now() };
     await this.change({ ...progress, parts: [...parts, { files, share }], uploading: undefined });
     this.queue.splice(0, taken.length);
     return true;
@@ -105,7 +105,7 @@ export class Sender extends Side {
 
   private async readRecord(): Promise<boolean> {
     try {
-      const { value, done } = await (this.records ??= recordsFrom(this.user, this.state)).next();
+      const { value, done } = await (this.records ??= recordsFrom(this.parts, this.state)).next();
       if (!done) this.queue.push({ bytes: encodeRecord(value.record), cursor: value.cursor });
       return !done;
     } catch (e) {

@@ -1,6 +1,11 @@
+import type { Files } from '../files/files';
+import type { ReadonlySignal } from '@preact/signals';
 import type { TransferOutcome } from '../../../model';
 import type { Transfer } from '../../store/documents';
-import type { User } from '../../user';
+import type { Room } from '../../store/room';
+import type { Status } from '../../store/status';
+import type { Chats } from '../../sync/chats';
+import type { ArchiveParts } from '../archive/contents';
 import { Notes } from './notes';
 import { withdraw } from './parts';
 
@@ -9,15 +14,22 @@ const PATIENCE_MS = 7 * 86_400_000;
 
 const OUTCOMES: readonly TransferOutcome[] = ['done', 'stopped', 'no_space', 'damaged', 'expired'];
 
+export interface TransferParts extends ArchiveParts {
+  readonly status: ReadonlySignal<Status>;
+  readonly room: Room;
+  readonly chats: Chats;
+  readonly files: Files;
+}
+
 /** What both devices of a transfer do. Each step can be repeated after a failure or a crash. */
 export abstract class Side {
   protected readonly notes: Notes;
 
   constructor(
-    protected readonly user: User,
+    protected readonly parts: TransferParts,
     protected readonly id: string,
   ) {
-    this.notes = new Notes(user.session, this.state);
+    this.notes = new Notes(parts.session, this.state);
   }
 
   /** Sends or stores a part. Returns false if it has to wait. */
@@ -27,7 +39,7 @@ export abstract class Side {
   protected abstract filesLeft(): Promise<readonly string[]>;
 
   protected get tables() {
-    return this.user.session.store.tables;
+    return this.parts.session.store.tables;
   }
 
   protected get state(): Transfer {
@@ -39,7 +51,7 @@ export abstract class Side {
   }
 
   /** The first outcome stays: the user may have stopped the transfer meanwhile. */
-  protected async end(said: TransferOutcome, active = this.user.session.env.now()): Promise<true> {
+  protected async end(said: TransferOutcome, active = this.parts.session.env.now()): Promise<true> {
     const outcome = OUTCOMES.includes(said) ? said : 'damaged';
     await this.tables.transfer.change(this.id, old => (old && !old.outcome ? { ...old, outcome, active } : old));
     return true;
@@ -49,12 +61,12 @@ export abstract class Side {
   async step(signal: AbortSignal): Promise<boolean> {
     if (this.state.outcome) return this.cleanUp();
     if (await this.advance(signal)) return true;
-    return this.user.session.env.now() - this.state.active > PATIENCE_MS && this.end('expired');
+    return this.parts.session.env.now() - this.state.active > PATIENCE_MS && this.end('expired');
   }
 
   private async cleanUp(): Promise<true> {
     const { count, outcome } = this.state;
-    await withdraw(this.user, await this.filesLeft());
+    await withdraw(this.parts, await this.filesLeft());
     await this.notes.send({ count, end: outcome });
     await this.tables.transfer.change(this.id, old =>
       old && !old.dismissed ? { ...old, secret: undefined, parts: undefined } : undefined,

@@ -3,19 +3,13 @@ import { ml_kem768_x25519 } from '@noble/post-quantum/hybrid.js';
 import { AEAD_ChaCha20Poly1305, KDF_HKDF_SHA256, KEM_MLKEM768_X25519 } from '@panva/hpke-noble';
 import { CipherSuite, DecapError, OpenError } from 'hpke';
 import { concat } from '../../base/bytes';
+import type { BoxToSeal } from '../../base/environment';
 
 const ENCAPSULATION_BYTES = 1_120;
 /** How much longer a box is than its content. */
 export const BOX_OVERHEAD = ENCAPSULATION_BYTES + 16;
 
 export const suite = new CipherSuite(KEM_MLKEM768_X25519, KDF_HKDF_SHA256, AEAD_ChaCha20Poly1305);
-
-export interface BoxToSeal {
-  /** It must pass `isUsable`. */
-  readonly publicKey: Uint8Array;
-  readonly info: Uint8Array;
-  readonly content: Uint8Array;
-}
 
 export const publicKeyOf = (privateKey: Uint8Array): Uint8Array => ml_kem768_x25519.getPublicKey(privateKey);
 

@@ -1,7 +1,6 @@
 /** Which chat key a device writes with, and whom it may give one. Everything here is pure. */
-import type { Address, Time } from '../../../model';
+import type { Address, MessageId, Time } from '../../../model';
 import { DAY } from '../../base/time';
-import type { StoredKey } from '../../store/documents';
 import type { Audience } from './audience';
 import type { ChatKey } from './chat-key';
 
@@ -9,6 +8,20 @@ const MAX_AHEAD_MS = 2 * 60_000;
 const MAX_AGE_DAYS = 30;
 /** A grant expires before the last message of its key, by up to this share of the time for which nodes keep both. */
 const AGE_SHARE = 1 / 12;
+
+/** A chat key. */
+export interface StoredKey {
+  readonly id: string;
+  readonly key: string;
+  /** About when its newest message was written, or when it arrived. */
+  readonly used: Time;
+  /** The grant that has brought it, or the last one that the user posted for it. Without one it is not written with. */
+  readonly grant?: MessageId | undefined;
+  /** The authors of the messages that it has opened, and the user who has made it or written with it. Never empty. */
+  readonly writers?: readonly Address[] | undefined;
+  /** The ops that its grant names and this device did not know. Absent if they were many. */
+  readonly awaits?: readonly string[] | undefined;
+}
 
 /** A chat key, with what this device knows about it. */
 export interface HeldKey extends ChatKey, Omit<StoredKey, 'key'> {}

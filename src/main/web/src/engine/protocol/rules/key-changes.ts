@@ -5,11 +5,21 @@
 import type { Address, ChatId, Time } from '../../../model';
 import { hex } from '../../base/bytes';
 import { append } from '../../base/lists';
-import type { Succession } from '../../store/documents';
 import { type Grant, type GroupState, membershipsOf, type Op, roleOf } from '../group';
 import { isLimited, timeOf } from '../records';
 import { isSignedBy } from '../signing';
 import { readTerms, Term } from '../terms';
+
+export interface Succession {
+  /** Absent if no claim is believed. */
+  readonly next?: Address | undefined;
+  /** The admin who says so. Otherwise it is only the word of the old key. */
+  readonly confirmedBy?: Address | undefined;
+  /** The other keys that have claimed the place, and their successors. */
+  readonly rivals: readonly Address[];
+  /** When the old key went out of the roster. */
+  readonly time: Time;
+}
 
 const SIGNATURE_BYTES = 65;
 

@@ -1,19 +1,19 @@
 /** The one place where messages are written to this device. A change is stored in the row of its target. */
 import { batch } from '@preact/signals';
-import type { ChatId, MessageId } from '../../../model';
+import type { Address, ChatId, MessageId } from '../../../model';
+import type { Environment } from '../../base/environment';
 import { computedFor } from '../../base/signals';
 import { DAY } from '../../base/time';
 import { DELETE } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { resolved } from '../../protocol/rules/resolve';
-import { keptDays } from '../../sync/network';
-import type { Session } from '../../sync/session';
 import { isDeleted, isLate } from '../chat-state';
 import { changeDocument, type Found } from '../database';
-import type { Chat, Message } from '../documents';
+import type { Chat, Message, SignedCopy } from '../documents';
 import { type Listing, updateInventory } from '../inventory';
-import { putSigned, type SignedCopy } from '../signed';
-import type { Written } from '../store';
+import { keptDays } from '../retention';
+import { putSigned } from '../signed';
+import type { Store, Written } from '../store';
 import { Update } from './update';
 
 /** What is written in the same transaction as some messages. */
@@ -33,7 +33,7 @@ export class Messages {
     return ops && resolved(ops);
   });
 
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: { readonly self: Address; readonly env: Environment; readonly store: Store }) {}
 
   /** What the rules need to know about a chat. It is reactive, and has a group's state once its ops are loaded. */
   facts(id: ChatId): ChatFacts {
@@ -98,7 +98,7 @@ export class Messages {
     const facts = await this.loadFacts(id);
     const { written, chat } = await store.db.withRows(number, async rows => {
       const old = await rows.chat();
-      const update = new Update(rows, old, facts, this.session.env.now(), (keptDays(this.session) + 1) * DAY);
+      const update = new Update(rows, old, facts, this.session.env.now(), (keptDays(this.session.store) + 1) * DAY);
       await work(update);
       const written = await update.finish();
       if (update.chat !== old) await rows.putChat(update.chat);

@@ -1,13 +1,19 @@
 /** Messages that wait because the other user of their dialog has no public key. */
-import { effect } from '@preact/signals';
+import { effect, type ReadonlySignal } from '@preact/signals';
 import { keyOf } from '../../protocol/identity';
-import { identityOf } from '../people';
-import type { User } from '../../user';
+import type { Status } from '../../store/status';
+import { identityOf, type People } from '../people';
+import type { Session } from '../session';
 
 const ASK_EVERY_MS = 15_000;
 
 /** Sends each of them as soon as its reader has a key, until `end`. */
-export function sendWhenKeysCome({ session: { store, background }, people, status }: User, end: AbortSignal): void {
+export function sendWhenKeysCome(
+  { store, background }: Session,
+  people: People,
+  status: ReadonlySignal<Status>,
+  end: AbortSignal,
+): void {
   if (end.aborted) return;
   const { outgoing, chat, person } = store.tables;
   const failed = () =>

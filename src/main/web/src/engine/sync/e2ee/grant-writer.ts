@@ -1,12 +1,12 @@
 /** Posts chat keys to their readers. */
 import type { Address, MessageId } from '../../../model';
 import { concat } from '../../base/bytes';
-import { sleep } from '../../base/environment';
+import { type BoxToSeal, sleep } from '../../base/environment';
 import { chunks } from '../../base/lists';
 import { pacer } from '../../base/pace';
 import type { ChatKey } from '../../protocol/e2ee/chat-key';
 import { encodeGrant, GRANT, grantInfo, MAX_SEEN } from '../../protocol/e2ee/grant';
-import { type BoxToSeal, sealBox } from '../../protocol/e2ee/hpke';
+import { sealBox } from '../../protocol/e2ee/hpke';
 import { MAX_NAMED } from '../../protocol/records';
 import type { ChatAddress } from '../../store/documents';
 import { ApiError } from '../node/api';

@@ -1,6 +1,5 @@
 /** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
 import type { Address, ChatId, Time } from '../../../model';
-import { isFormerDialog } from '../../features/succession/successors';
 import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
 import {
   encodeKeyRequest,
@@ -12,9 +11,12 @@ import {
 import { compareHlc, timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import type { Chat, KeyRequests, SentRequest } from '../../store/documents';
-import type { User } from '../../user';
-import { expiryMs } from '../network';
+import type { Messages } from '../../store/messages/messages';
+import { expiryMs } from '../../store/retention';
+import type { Ingest } from '../ingest';
 import { postUnshown } from '../post';
+import { isFormerDialog, type Session } from '../session';
+import type { GrantReader } from './grant-reader';
 import { NO_REQUESTS } from './standing-requests';
 import type { Waiting } from './undecrypted';
 
@@ -35,15 +37,22 @@ export function idsInTurn(newestFirst: readonly Pick<Waiting, 'author' | 'keyId'
   return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ keyId }) => keyId))].slice(0, MAX_REQUESTED_KEYS);
 }
 
+export interface AskerParts {
+  readonly session: Session;
+  readonly ingest: Ingest;
+  readonly grants: GrantReader;
+  readonly messages: Messages;
+}
+
 export class KeyAsker {
   /** Since when keys are missing in each chat. */
   private readonly missingSince = new Map<ChatId, Time>();
 
-  constructor(private readonly user: User) {}
+  constructor(private readonly parts: AskerParts) {}
 
   /** Does what is due in a chat. Returns after how many milliseconds more may be due. */
   async run(id: ChatId, mayPost: boolean): Promise<number | undefined> {
-    const { session, ingest, grants } = this.user;
+    const { session, ingest, grants } = this.parts;
     const chat = session.store.tables.chat.at(id).peek()!;
     await ingest.openWaiting(id);
     if (isFormerDialog(chat, session) || !(chat.peer ? chat.peer !== session.self : chat.role)) return undefined;
@@ -53,7 +62,7 @@ export class KeyAsker {
       missing = await this.missingIn(chat);
     }
     if (missing.length === 0) this.missingSince.delete(id);
-    if (!mayPost || !mayRespond(await this.user.messages.loadFacts(id), session.self, NOW)) return undefined;
+    if (!mayPost || !mayRespond(await this.parts.messages.loadFacts(id), session.self, NOW)) return undefined;
     const requests = (await session.store.tables.keyRequests.read(id)) ?? NO_REQUESTS;
     if (missing.length > 0) return this.ask(chat, missing, requests);
     if (requests.sent?.answers) await this.send(chat, { answers: 0, keyIds: [] }, requests);
@@ -62,7 +71,7 @@ export class KeyAsker {
 
   /** The ids of the keys that the user should have and lacks. */
   private async missingIn(chat: Chat): Promise<string[]> {
-    const { session, ingest, messages } = this.user;
+    const { session, ingest, messages } = this.parts;
     const waiting = await ingest.undecrypted.of(chat.id);
     if (waiting.length === 0) return [];
     const [facts, now] = [await messages.loadFacts(chat.id), session.env.now()];
@@ -73,7 +82,7 @@ export class KeyAsker {
   }
 
   private async ask(chat: Chat, keyIds: string[], requests: KeyRequests): Promise<number | undefined> {
-    const now = this.user.session.env.now();
+    const now = this.parts.session.env.now();
     if (!this.missingSince.has(chat.id)) this.missingSince.set(chat.id, now);
     const answers = this.answersToAskFor(chat.id, keyIds, requests);
     if (!answers) return undefined;
@@ -89,8 +98,8 @@ export class KeyAsker {
 
   /** The `answers` of the request that is due; 0 if the standing one will do. */
   private answersToAskFor(id: ChatId, keyIds: readonly string[], { sent, standing }: KeyRequests): number {
-    const { session, grants } = this.user;
-    if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session)) return 1;
+    const { session, grants } = this.parts;
+    if (!sent?.answers || session.env.now() - sent.asked > expiryMs(session.store)) return 1;
     const isAnswered = compareHlc(grants.lastAnswer(id), sent.hlc) > 0;
     if (isAnswered && sent.answers < MAX_ANSWERS) return Math.min(2 * sent.answers, MAX_ANSWERS);
     // Another device of the user may have withdrawn it. If that one asks too, its answers reach both.
@@ -99,7 +108,7 @@ export class KeyAsker {
   }
 
   private async send(chat: Chat, request: KeyRequest, { sent: before }: KeyRequests): Promise<void> {
-    const { session } = this.user;
+    const { session } = this.parts;
     const fields = { msg_type: KEY_REQUEST, text: '', control: encodeKeyRequest(request) };
     const replacedTs = Math.min(before?.ts ?? 0, session.env.now());
     const { msg_id: id, ts, hlc } = await postUnshown(session, chat, fields, { replacedTs });

@@ -1,16 +1,23 @@
 /** Asks for missing chat keys and answers the requests of others, without the user. Only the leader tab does it. */
-import { computed, effect } from '@preact/signals';
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ChatId } from '../../../model';
 import { computedFor } from '../../base/signals';
-import type { User } from '../../user';
+import type { Status } from '../../store/status';
 import { ChatJobs } from '../chat-jobs';
 import { roundOf } from '../history-state';
-import { KeyAsker } from './key-asker';
+import { type AskerParts, KeyAsker } from './key-asker';
+import type { KeyGiver } from './key-giver';
 import { announcedSecret } from './own-key';
 
+interface ExchangeParts extends AskerParts {
+  readonly status: ReadonlySignal<Status>;
+  readonly keyGiver: KeyGiver;
+  readonly isAccepted: (chat: ChatId) => boolean;
+}
+
 /** Runs until `end`. */
-export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> {
-  const { session, status, conversations, keyGiver } = user;
+export async function exchangeKeys(parts: ExchangeParts, end: AbortSignal): Promise<void> {
+  const { session, status, isAccepted, keyGiver } = parts;
   const { store } = session;
   const { chat, keyRequests, outgoing, group, keys } = store.tables;
   await keyRequests.load();
@@ -21,12 +28,12 @@ export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> 
   const isReady = computed(() => status.value.state === 'live' && !status.value.catchingUp);
   const secret = computed(() => announcedSecret(session));
   const round = computedFor(id => roundOf(session, chat.get(id)!));
-  const mayPost = (id: ChatId): boolean => secret.value !== undefined && conversations.listOf(id).value === 'accepted';
+  const mayPost = (id: ChatId): boolean => secret.value !== undefined && isAccepted(id);
   const isWriting = computedFor(id => outgoing.ids.value.some(one => outgoing.get(one)!.chat === id));
   const membership = computedFor(id => `${chat.get(id)!.joined} ${chat.get(id)!.role} ${chat.get(id)!.history}`);
   const opCount = computedFor(id => group.get(id)?.ops.length);
 
-  const asker = new KeyAsker(user);
+  const asker = new KeyAsker(parts);
   const asking = new ChatJobs(session, end, async id => (isReady.value ? asker.run(id, mayPost(id)) : undefined));
   const answering = new ChatJobs(session, end, async id =>
     isReady.value && mayPost(id) ? keyGiver.answerDue(chat.at(id).peek()!, isWriting(id).value) : undefined,
@@ -53,7 +60,7 @@ export async function exchangeKeys(user: User, end: AbortSignal): Promise<void> 
   const wake = (id: ChatId): void => (watched.has(id) ? asking.run(id) : watch(id));
   stops.push(
     store.onMessages(({ chat: id, added }) => added.some(({ closed }) => closed === 'waiting') && wake(id)),
-    user.grants.onAnswer(id => watched.has(id) && asking.run(id)),
+    parts.grants.onAnswer(id => watched.has(id) && asking.run(id)),
     keyRequests.ids.subscribe(ids => ids.forEach(watch)),
   );
   end.addEventListener('abort', () => stops.forEach(stop => stop()));

@@ -9,14 +9,25 @@ import { type HeldKey, mayGive } from '../../protocol/e2ee/key-rules';
 import { compareHlc, pathOf, timeOf } from '../../protocol/records';
 import { isHlc, type WireMessage } from '../../protocol/wire';
 import type { ChatAddress, StandingRequest } from '../../store/documents';
-import type { User } from '../../user';
-import { expiryMs } from '../network';
-import { isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
+import { expiryMs } from '../../store/retention';
+import type { People } from '../people';
+import type { Session } from '../session';
+import { type Audiences, isMovedOn, MAX_REFUSALS, type Snapshot } from './audiences';
+import type { GrantWriter } from './grant-writer';
+import type { KeyStore } from './key-store';
 
 /** Devices answer at random within this time for each reader, so that most of them see that another has done it. */
 const WAIT_MS_A_READER = 100;
 /** Nobody gets the same key again within this time. */
 const GIVE_EVERY_MS = 3_600_000;
+
+interface GiverParts {
+  readonly session: Session;
+  readonly people: People;
+  readonly audiences: Audiences;
+  readonly chatKeys: KeyStore;
+  readonly grantWriter: GrantWriter;
+}
 
 export class KeyGiver {
   /** When this device will answer each request. */
@@ -26,14 +37,14 @@ export class KeyGiver {
   /** When it gave which keys, by chat and reader. A reader's first new public key starts that again. */
   private readonly given = new Cache<string, Map<string, Time>>(10_000);
 
-  constructor(private readonly user: User) {}
+  constructor(private readonly parts: GiverParts) {}
 
   /**
    * Answers the standing requests of a chat whose turn has come. Returns the milliseconds until the next turn.
    * @param isWriting the user is about to write there, and may then go offline
    */
   async answerDue(chat: ChatAddress, isWriting: boolean): Promise<number | undefined> {
-    const { session, audiences } = this.user;
+    const { session, audiences } = this.parts;
     const requests = await this.answerable(chat);
     if (requests.length === 0) return undefined;
     const { readers } = await audiences.of(chat);
@@ -49,9 +60,9 @@ export class KeyGiver {
   }
 
   private standingIn(chat: ChatId): StandingRequest[] {
-    const { session } = this.user;
+    const { session } = this.parts;
     const { standing = [], sent } = session.store.tables.keyRequests.at(chat).peek() ?? {};
-    const oldest = session.env.now() - expiryMs(session);
+    const oldest = session.env.now() - expiryMs(session.store);
     return standing.filter(
       ({ id, ts, answers, isAnswered }) => answers && !isAnswered && ts > oldest && id !== sent?.id,
     );
@@ -59,7 +70,7 @@ export class KeyGiver {
 
   /** The standing requests that name a key that this device may give to their author. */
   private async answerable(chat: ChatAddress): Promise<StandingRequest[]> {
-    const { chatKeys, audiences } = this.user;
+    const { chatKeys, audiences } = this.parts;
     const standing = this.standingIn(chat.id);
     if (standing.length === 0) return [];
     const keys = await chatKeys.of(chat.id);
@@ -77,7 +88,7 @@ export class KeyGiver {
   }
 
   private async allowed(chat: ChatId, keys: readonly HeldKey[], to: Address, audience: Snapshot): Promise<HeldKey[]> {
-    const { chatKeys } = this.user;
+    const { chatKeys } = this.parts;
     const used = keys.filter(({ writers }) => writers);
     await chatKeys.noteReaders(chat, used, audience);
     const allowed: HeldKey[] = [];
@@ -88,7 +99,7 @@ export class KeyGiver {
   private async answer(chat: ChatAddress, request: StandingRequest): Promise<void> {
     if ((await this.answersTo(chat, request)) < Math.min(request.answers, MAX_ANSWERS))
       await this.give(chat, request.author);
-    await this.user.session.store.tables.keyRequests.change(chat.id, old => {
+    await this.parts.session.store.tables.keyRequests.change(chat.id, old => {
       const done = (one: StandingRequest) => (one.id === request.id ? { ...one, keyIds: [], isAnswered: true } : one);
       return old && { ...old, standing: old.standing.map(done) };
     });
@@ -96,12 +107,12 @@ export class KeyGiver {
 
   /** How many other readers have answered a request, by the node's word. A wrong number only makes the asker ask again. */
   private async answersTo(chat: ChatAddress, { author: asker, hlc: asked, answers }: StandingRequest): Promise<number> {
-    const { api, self } = this.user.session;
+    const { api, self } = this.parts.session;
     const limit = 4 * Math.min(answers, MAX_ANSWERS);
     const { messages } = await api.get<{ messages: WireMessage[] }>(
       `${pathOf(chat)}/messages?to=${asker}&from_ts=${timeOf(asked)}&limit=${limit}`,
     );
-    const { readers } = await this.user.audiences.of(chat);
+    const { readers } = await this.parts.audiences.of(chat);
     const isAnswer = ({ msg_type, to, hlc, author }: WireMessage): boolean =>
       msg_type === GRANT &&
       to?.length === 1 &&
@@ -124,7 +135,7 @@ export class KeyGiver {
   }
 
   private async giveOnce(chat: ChatAddress, to: Address): Promise<void> {
-    const { session, people, audiences, chatKeys, grantWriter } = this.user;
+    const { session, people, audiences, chatKeys, grantWriter } = this.parts;
     const keys = [...(await chatKeys.of(chat.id)).values()];
     if (keys.length === 0) return;
     const person = await people.ask(to, 0);
@@ -146,6 +157,6 @@ export class KeyGiver {
 
   /** Gives people whom the user has just added what they may read. After a failure they ask for it. */
   async welcome(chat: ChatAddress, people: readonly Address[]): Promise<void> {
-    for (const person of people) await this.give(chat, person).catch(tolerate(this.user.session.env));
+    for (const person of people) await this.give(chat, person).catch(tolerate(this.parts.session.env));
   }
 }

@@ -4,10 +4,9 @@ import { hex, unhex } from '../../base/bytes';
 import { DAY } from '../../base/time';
 import type { Audience } from '../../protocol/e2ee/audience';
 import { type ChatKey, keyId, parseKey, selfKey } from '../../protocol/e2ee/chat-key';
-import { fits, type HeldKey } from '../../protocol/e2ee/key-rules';
+import { fits, type HeldKey, type StoredKey } from '../../protocol/e2ee/key-rules';
 import { dialogId } from '../../protocol/records';
-import type { StoredKey } from '../../store/documents';
-import { FOR_EVER_DAYS, keptDays } from '../network';
+import { FOR_EVER_DAYS, keptDays } from '../../store/retention';
 import type { Session } from '../session';
 
 /** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
@@ -73,7 +72,7 @@ export class KeyStore {
   async add(chat: ChatId, keys: readonly StoredKey[]): Promise<void> {
     const { message_days: days } = await this.session.api.node();
     // `used` is up to a day behind, and nodes delete by whole days.
-    const oldest = this.session.env.now() - (Math.max(keptDays(this.session), days || FOR_EVER_DAYS) + 2) * DAY;
+    const oldest = this.session.env.now() - (Math.max(keptDays(this.session.store), days || FOR_EVER_DAYS) + 2) * DAY;
     let expired: StoredKey[] = [];
     await this.tables.keys.change(chat, (old = []) => {
       const all = withKeys(old, keys);

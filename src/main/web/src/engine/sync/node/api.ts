@@ -5,7 +5,8 @@ import { utf8 } from '../../base/bytes';
 import { type Environment, timeoutSignal } from '../../base/environment';
 import { ExpectedError } from '../../base/errors';
 import { type RecordKind, type Signable, signingString } from '../../protocol/records';
-import type { Signature, Signer } from '../../protocol/signing';
+import type { Signature, SignedWrite, Signer } from '../../protocol/signing';
+import type { NodeAddress } from '../../store/documents';
 import { Siblings } from './siblings';
 
 const TIMEOUT_MS = 20_000;
@@ -35,14 +36,6 @@ export interface NodeInfo {
   readonly network: { readonly catching_up: boolean };
 }
 
-/** Another node than the page's own. */
-export interface NodeAddress {
-  /** Its base URL, which ends with a slash. */
-  readonly url: string;
-  /** The peer id for which requests to it are signed, whatever it says. */
-  readonly peer: string;
-}
-
 /** The node refused a request. */
 export class ApiError extends ExpectedError {
   constructor(
@@ -70,15 +63,6 @@ export interface OpResult {
 
 /** No node answered. */
 export class Unreachable extends ExpectedError {}
-
-/** A signed write. It is idempotent: if it is sent again, the node stores it only once. */
-export interface SignedWrite extends Signature {
-  readonly method: 'POST' | 'PUT' | 'DELETE';
-  readonly path: string;
-  readonly body: string;
-  readonly ts: number;
-  readonly node: string;
-}
 
 /** The body of a request that is no JSON, with its BLAKE3 hash. */
 interface Binary {

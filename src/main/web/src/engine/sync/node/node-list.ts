@@ -1,7 +1,7 @@
 /** Reads the list of a network's nodes. In a private network it rests on signed records, so no node can add another. */
 import { secp256k1 } from '@noble/curves/secp256k1.js';
 import type { Address, ChatId } from '../../../model';
-import { originOf } from '../../browser/location';
+import { originOf } from '../../protocol/urls';
 import { hex, uint, unbase64 } from '../../base/bytes';
 import { tolerate } from '../../base/errors';
 import type { Op } from '../../protocol/group';

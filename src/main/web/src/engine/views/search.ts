@@ -1,9 +1,18 @@
 import { computed, type Signal, signal } from '@preact/signals';
-import { fold } from '../../../fold';
-import type { ChatId, Conversation, Found, Person, SearchFilter } from '../../../model';
-import type { User } from '../../user';
+import { fold } from '../../fold';
+import type { ChatId, Conversation, Found, Person, SearchFilter } from '../../model';
+import type { Contacts } from './contacts';
+import type { Conversations } from './conversations';
+import type { Progress } from './progress';
+import type { MessageSearchParts } from './search-messages';
 
 const PAUSE_MS = 150;
+
+export interface SearchParts extends MessageSearchParts {
+  readonly conversations: Conversations;
+  readonly contacts: Contacts;
+  readonly progress: Progress;
+}
 
 /** Searches the data on this device, the latest conversations first. */
 export class Search {
@@ -13,11 +22,11 @@ export class Search {
 
   /** @param only searches the messages of this chat alone */
   constructor(
-    private readonly user: () => User | undefined,
+    private readonly parts: () => SearchParts | undefined,
     private readonly only?: ChatId,
   ) {}
 
-  private among({ conversations }: User, { chat }: SearchFilter): Conversation[] {
+  private among({ conversations }: SearchParts, { chat }: SearchFilter): Conversation[] {
     if (this.only) return [conversations.at(this.only).peek()];
     return [...conversations.accepted.peek(), ...conversations.requests.peek()].filter(
       ({ id }) => !chat || id === chat.id,
@@ -26,38 +35,40 @@ export class Search {
 
   search(text: string, filter: SearchFilter = {}): void {
     this.stop();
-    const user = this.user();
+    const parts = this.parts();
     const wanted = fold(text.trim());
-    if ((wanted || filter.author || filter.chat) && user) {
+    if ((wanted || filter.author || filter.chat) && parts) {
       // Searches again when a chat is deleted or restored, and when its chats are fetched.
-      const isFetched = () => !user.progress.of(this.among(user, filter).map(({ id }) => id));
-      const mark = computed(() => `${user.conversations.deletionMark.value} ${isFetched()}`);
-      this.stop = mark.subscribe(() => this.start(user, text, wanted, filter));
+      const isFetched = () => !parts.progress.of(this.among(parts, filter).map(({ id }) => id));
+      const mark = computed(() => `${parts.conversations.deletionMark.value} ${isFetched()}`);
+      this.stop = mark.subscribe(() => this.start(parts, text, wanted, filter));
     } else {
       this.run++;
       this.found.value = undefined;
     }
   }
 
-  private start(user: User, text: string, wanted: string, filter: SearchFilter): void {
+  private start(parts: SearchParts, text: string, wanted: string, filter: SearchFilter): void {
     const run = ++this.run;
     const onlyMessages = this.only || filter.author || filter.chat;
     // Short words such as "ada" occur in many addresses.
     const matches = ({ name, address }: Person): boolean =>
       fold(name).includes(wanted) || (wanted.startsWith('0x') && address.startsWith(wanted));
-    const conversations = (onlyMessages ? [] : this.among(user, filter)).filter(({ title, peer }) =>
+    const conversations = (onlyMessages ? [] : this.among(parts, filter)).filter(({ title, peer }) =>
       peer ? matches(peer) : fold(title).includes(wanted),
     );
     const listed = new Set(conversations.map(({ peer }) => peer?.address));
-    const people = onlyMessages ? [] : user.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
-    const unfetched = user.progress.of(this.among(user, filter).map(({ id }) => id));
+    const people = onlyMessages
+      ? []
+      : parts.contacts.all.peek().filter(one => !listed.has(one.address) && matches(one));
+    const unfetched = parts.progress.of(this.among(parts, filter).map(({ id }) => id));
     this.found.value = { text, filter, searching: true, conversations, people, messages: [], unfetched };
     const isCurrent = (): boolean => run === this.run;
-    user.session.env.after(PAUSE_MS, () => {
+    parts.session.env.after(PAUSE_MS, () => {
       if (!isCurrent()) return;
-      user.session.background(
+      parts.session.background(
         import('./search-messages').then(part =>
-          part.searchMessages(user, this.among(user, filter), wanted, this.found, isCurrent),
+          part.searchMessages(parts, this.among(parts, filter), wanted, this.found, isCurrent),
         ),
       );
     });

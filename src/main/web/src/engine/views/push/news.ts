@@ -26,8 +26,8 @@ import { Api } from '../../sync/node/api';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
 import { isOwn, type Session } from '../../sync/session';
-import { Contacts } from '../../views/contacts';
-import { contentOf } from '../../views/contents';
+import { Contacts } from '../contacts';
+import { contentOf } from '../contents';
 import { OverlayDatabase } from './overlay-database';
 
 const MAX_CHATS = 16;

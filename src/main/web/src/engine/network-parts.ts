@@ -1,23 +1,23 @@
 /** The engine's interface for links and private networks. Only what the first screen needs is loaded with it. */
 import { computed, signal } from '@preact/signals';
-import { activeUser } from '../../base/errors';
-import type { Access, Parley } from '../../../model';
-import type { AccountActions } from '../actions/account';
-import type { Device } from '../../device';
-import { codeIn, type PendingLink } from './pending-link';
+import type { Access, Parley } from '../model';
+import { activeUser } from './base/errors';
+import type { Device } from './device';
+import { codeIn, type PendingLink } from './features/network/pending-link';
 
 const ASK_AGAIN_MS = 3_000;
 
 type NetworkParts = Pick<Parley, 'access' | 'network' | 'joining' | 'links' | 'colleagues' | 'lostDevice' | 'admin'>;
 
-export function networkParts(device: Device, account: AccountActions, link: PendingLink): NetworkParts {
+export function networkParts(device: Device, link: PendingLink): NetworkParts {
   const stored = device.store.tables.network;
   const user = () => activeUser(device.user.peek());
-  const joiner = async () => new (await import('./joiner')).Joiner(device, account);
-  const links = async () => new (await import('./links')).LinkActions(user());
-  const colleagues = async () => new (await import('./colleagues')).ColleagueActions(user());
+  const joiner = async () => new (await import('./features/network/joiner')).Joiner(device);
+  const links = async () => new (await import('./features/network/links')).LinkActions(user());
+  const colleagues = async () => new (await import('./features/network/colleagues')).ColleagueActions(user());
 
-  const lost = async () => new (await import('../succession/actions')).LostDeviceActions(device);
+  const lost = async () => new (await import('./features/succession/actions')).LostDeviceActions(device);
+  const admin = async () => new (await import('./features/network/admin')).AdminActions(user());
   const answered = signal<Access | undefined>(undefined);
   /** Once there is a user, the connection to the node stores the answer. */
   async function askAccess(): Promise<void> {
@@ -50,7 +50,7 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
       forNetwork: async (...args) => (await links()).forNetwork(...args),
       forNode: async () => (await links()).forNode(),
       list: async (...args) => (await links()).list(...args),
-      revoke: async (...args) => (await links()).revoke(...args),
+      revoke: async (...args) => (await admin()).revokeLink(...args),
     },
     colleagues: {
       find: async (...args) => (await colleagues()).find(...args),
@@ -64,6 +64,6 @@ export function networkParts(device: Device, account: AccountActions, link: Pend
       accept: async (...args) => (await lost()).accept(...args),
       replaceIn: async (...args) => (await lost()).replaceIn(...args),
     },
-    admin: async () => new (await import('./admin')).AdminActions(user()),
+    admin,
   };
 }

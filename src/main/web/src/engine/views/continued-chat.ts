@@ -1,37 +1,43 @@
 /** An open dialog that continues earlier ones, because one of its two people has a new key. */
 import { computed } from '@preact/signals';
-import type { Chat, ChatId, Message, MessageId } from '../../../model';
-import { Search } from '../actions/search';
-import type { User } from '../../user';
-import { ChatView } from '../../views/chat';
+import type { Chat, ChatId, Message, MessageId } from '../../model';
+import type { Successors } from '../features/succession/successors';
+import type { Session } from '../sync/session';
+import { ChatView, type Parts } from './chat';
 
 /** So many messages leave room on a screen for those of the earlier dialog. */
 const FEW = 50;
 /** How far the window moves to reach a message of the earlier dialog. */
 const MAX_STEPS = 2_000;
 
-export function continuedChat(user: User, id: ChatId): ChatView {
-  const earlier = user.successors
+export function continuedChat(
+  { store }: Session,
+  successors: Successors,
+  id: ChatId,
+  partsOf: (id: ChatId) => Parts,
+): ChatView {
+  const earlier = successors
     .earlier(id)
     .peek()
-    .map(one => user.session.store.tables.chat.at(one).peek()!)
+    .map(one => store.tables.chat.at(one).peek()!)
     .filter(({ last }) => last)
     .sort((a, b) => a.time - b.time);
   const [first, ...rest] = [...earlier.map(one => one.id), id];
   return rest.reduce(
-    (before, next) => new ContinuedChat(user, next, before),
-    new ChatView(first!, new Search(() => user, first), user.partsOf(first!)),
+    (before, next) => new ContinuedChat(next, partsOf(next), successors, before),
+    new ChatView(first!, partsOf(first!)),
   );
 }
 
 /** The earlier dialog is above this one's first message. Its messages can be read and forwarded, but not changed. */
 class ContinuedChat extends ChatView {
   constructor(
-    private readonly user: User,
     id: ChatId,
+    parts: Parts,
+    private readonly successors: Successors,
     private readonly before: ChatView,
   ) {
-    super(id, new Search(() => user, id), user.partsOf(id));
+    super(id, parts);
     const { messages, earlier, later } = this;
     this.own = { messages, earlier, later };
     const isJoined = computed(() => earlier.value === 'end');
@@ -50,7 +56,8 @@ class ContinuedChat extends ChatView {
 
   /** Says where the account has changed. */
   private line(above: Message | undefined, below: Message | undefined): Message {
-    const { people, successors, session } = this.user;
+    const { successors } = this;
+    const { people, session } = this.parts;
     const [old, peer] = [this.before, this].map(({ conversation }) => conversation.value.peer!.address);
     const own = old === peer || peer === session.self;
     const { confirmedBy, time } = successors.of(own ? (successors.before(session.self).value ?? '') : old!) ?? {};

@@ -1,4 +1,4 @@
-import { DEFAULT_FILE_BUDGET, type Settings } from '../model';
+import { DEFAULT_FILE_BUDGET, type Settings } from '../../model';
 
 export const DEFAULT_SETTINGS: Settings = {
   language: '',

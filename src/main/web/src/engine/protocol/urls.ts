@@ -1,5 +1,5 @@
 import type { Address, Connection } from '../../model';
-import { isAddress } from '../protocol/wire';
+import { isAddress } from './wire';
 
 const THIS_MACHINE = ['127.0.0.1', 'localhost', '[::1]'];
 

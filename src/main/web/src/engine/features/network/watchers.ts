@@ -1,0 +1,65 @@
+/** What the leader tab does about links and the network without the user. Each function returns how to stop it. */
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
+import type { ChatId } from '../../../model';
+import { MINUTE } from '../../base/time';
+import type { Status } from '../../store/status';
+import type { AdminParts } from './admin';
+import type { Place } from './invitations';
+
+const CHECK_LINKS_MS = 15 * MINUTE;
+
+interface Parts extends AdminParts {
+  readonly status: ReadonlySignal<Status>;
+}
+
+/** Revokes ended links wherever the user is an admin, on each connection and then regularly. */
+export function watchLinks({ session, status, network }: Parts): () => void {
+  const { chat } = session.store.tables;
+  const check = async (): Promise<void> => {
+    const { roster } = network;
+    const places: Place[] = roster?.role === 'admin' ? [{ id: roster.id, kind: 'network' }] : [];
+    for (const { id, kind, role, hasLinks } of chat.ids.peek().map(id => chat.at(id).peek()!)) {
+      if (kind !== 'dm' && role === 'admin' && hasLinks) places.push({ id, kind });
+    }
+    if (places.length > 0) await (await import('./cleanup')).revokeEndedLinks(session, places);
+  };
+  const isLive = computed(() => status.value.state === 'live');
+  return effect(() => {
+    if (!isLive.value) return undefined;
+    queueMicrotask(() => session.background(check()));
+    return session.env.every(CHECK_LINKS_MS, () => session.background(check()));
+  });
+}
+
+/** Sets the name that the first admin has typed, once the node has made the user an admin. */
+export function watchNetworkName(parts: Parts): () => void {
+  const { session, status } = parts;
+  const { network } = session.store.tables;
+  const due = computed(() => {
+    const { roster, newName } = network.get('current') ?? {};
+    const canRename = status.value.state === 'live' && roster?.role === 'admin';
+    return canRename && newName?.network === roster.id ? newName.name : undefined;
+  });
+  const rename = async (name: string): Promise<void> => new (await import('./admin')).AdminActions(parts).rename(name);
+  return effect(() => {
+    if (due.value) session.background(rename(due.value));
+  });
+}
+
+/** Looks who has used the user's links, on each connection and when the number of people changes. */
+export function watchJoins(parts: Parts): () => void {
+  const { session, status } = parts;
+  const { network, group } = session.store.tables;
+  const people = computed(() => status.value.state === 'live' && network.get('current')?.roster?.people);
+  const awaitsFriends = computed(() => Boolean(network.get('current')?.friendLinks?.length));
+  const promote = async (roster: ChatId): Promise<void> => {
+    // A device that has made a link for an admin has the roster's ops. The others need not load them.
+    if (await group.read(roster)) await new (await import('./admin')).AdminActions(parts).promoteNewcomers();
+  };
+  return effect(() => {
+    if (!people.value) return;
+    const { id, role } = parts.network.roster!;
+    if (role === 'admin') session.background(promote(id));
+    if (awaitsFriends.value) session.background(import('./friends').then(({ checkLinks }) => checkLinks(parts, id)));
+  });
+}

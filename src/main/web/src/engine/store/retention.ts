@@ -1,0 +1,16 @@
+/** For how long nodes keep messages, as far as this device knows. */
+import { DAY } from '../base/time';
+import type { Store } from './store';
+
+/** Unless a private network says otherwise. */
+const USUAL_DAYS = 30;
+export const FOR_EVER_DAYS = 36_500;
+
+const messageDays = ({ tables }: Store): number =>
+  (tables.network.at('current').peek()?.roster?.settings.messageDays ?? USUAL_DAYS) || Infinity;
+
+/** For how many days a node may still deliver a message. No node can make this device assume less than is usual. */
+export const keptDays = (store: Store): number => Math.min(FOR_EVER_DAYS, Math.max(USUAL_DAYS, messageDays(store)));
+
+/** After how long nodes delete a message. */
+export const expiryMs = (store: Store): number => messageDays(store) * DAY;

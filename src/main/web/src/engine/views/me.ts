@@ -1,0 +1,49 @@
+/** The user's own account, as the page shows it. */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { Me } from '../../model';
+import { unbase64 } from '../base/bytes';
+import { tolerate } from '../base/errors';
+import { nameOf } from '../protocol/identity';
+import { pictureUrl } from '../protocol/profile-picture';
+import { invitationOf } from '../protocol/urls';
+import { identityOf, type People } from '../sync/people';
+import type { Session } from '../sync/session';
+
+export function meOf(session: Session, people: People, base: URL): ReadonlySignal<Me> {
+  const { account, person, nodes, chat } = session.store.tables;
+  /** Whether the browser has granted persistent storage. */
+  const persists = signal(true);
+
+  async function askPersistence(): Promise<void> {
+    const storage = globalThis.navigator?.storage;
+    if (storage) persists.value = (await storage.persisted?.().catch(tolerate(session.env))) ?? false;
+  }
+
+  /** Saving the words is due once a chat has a reply, or with the first chat if the storage is not persistent. */
+  function copyDue(): Pick<Me, 'copyDue'> {
+    const talks = chat.ids.value.map(id => chat.get(id)!).filter(({ accepted, last }) => accepted && last);
+    if (talks.length === 0) return {};
+    if (!persists.value) return { copyDue: 'may_forget' };
+    return talks.some(({ answered }) => answered) ? { copyDue: 'answered' } : {};
+  }
+
+  session.background(askPersistence());
+  return computed(() => {
+    const me = account.get('me')!;
+    const { address, wallet, name, entropy, secondEntropy, push, lockOut, lockedOut } = me;
+    const saved = !entropy && !secondEntropy;
+    const picture = me.picture === undefined ? people.at(address).value.picture : pictureUrl(unbase64(me.picture));
+    return {
+      address,
+      name: name ?? nameOf(identityOf(person.get(address))),
+      ...(picture && { picture }),
+      key: wallet ? 'wallet' : 'browser',
+      locked: false,
+      push,
+      ...(lockOut && !lockOut.byLink ? { lockOut: 'running' } : lockedOut && { lockOut: 'done' }),
+      saved,
+      ...(!saved && copyDue()),
+      invitation: invitationOf(address, new URL(nodes.get('current')?.away?.url ?? base)),
+    };
+  });
+}
