@@ -120,7 +120,7 @@ test('the admin removes a member and purges her data, from the page', async () =
   await press(ada, 'Remove and delete data');
   await ada.getByText(/Mara. was removed/).waitFor();
 
-  await mara.getByText('no longer in this network').filter({ visible: true }).first().waitFor();
+  await mara.getByText('not in this network').filter({ visible: true }).first().waitFor();
   await sees(mara, 'At seven.');
   await card(ada, 'People').getByText('Mara').waitFor({ state: 'detached' });
 });

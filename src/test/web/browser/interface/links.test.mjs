@@ -128,7 +128,7 @@ test('somebody who was removed reads on and cannot write, and only somebody who 
     await see('ask an admin to add you again')(page);
     assert.equal(await page.getByRole('button', { name: 'Paste an invite link' }).count(), 0);
     await chat('Ada')(page);
-    await see('no longer in this network')(page);
+    await see('not in this network')(page);
     await notInvited(page);
     await press('Paste an invite link')(page);
     await paste(page, linkTo(page, 'network'));

@@ -102,7 +102,7 @@ export default [
       page.getByText('No longer in this network').scrollIntoViewIfNeeded(),
     ),
   ],
-  ['chat after a removal', '', steps(removed, chat('Rowing club'), see('no longer in this network'))],
+  ['chat after a removal', '', steps(removed, chat('Rowing club'), see('not in this network'))],
   [
     'purge a chat',
     '',

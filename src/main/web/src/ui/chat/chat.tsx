@@ -15,6 +15,7 @@ import { useConnectionTrouble } from '../shared/use-connection';
 import { columns } from '../shared/viewport';
 import { Composer } from './composer';
 import { Header } from './header';
+import { RepairStrips } from './repair-strips';
 import { Log, showNewest } from './log';
 import { isRequest, RequestBar } from './request-bar';
 import { searchedChat } from './search-state';
@@ -34,6 +35,7 @@ export function ChatPane({ chat }: { chat: Chat }): JSX.Element {
       <Header chat={chat} isSearching={isSearching} />
       <div class={isSearching ? 'chat-body covered' : 'chat-body'}>
         {columns.value === 1 && <OfflineStrip />}
+        <RepairStrips chat={chat} />
         <Log chat={chat} scroller={scroller} isCovered={isUnderDetails || isSearching} />
         <div class="chat-foot">
           <RefusedChange chat={chat} />

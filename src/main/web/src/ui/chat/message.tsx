@@ -114,6 +114,16 @@ export function MessageRow({ context, message, startsRun, inGroup, searched }: P
           {t('message.waitsFor', { name: nameOf(delivery.reader) })}
         </p>
       )}
+      {message.late && written && (
+        <p class="message-note quiet">
+          <Icon name="clock" inline /> {t('message.late')}
+        </p>
+      )}
+      {delivery?.state === 'lost' && (
+        <p class="message-note warn" role="status">
+          {t('message.lost')}
+        </p>
+      )}
       {delivery?.state === 'failed' && <SendFailure chat={chat} message={message} problem={delivery.problem} />}
     </li>
   );

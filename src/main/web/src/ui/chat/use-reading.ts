@@ -51,6 +51,9 @@ export function useReading(
       chat.markRead(read.id);
     }
 
+    if (chat.unseen.peek().length > 0 && document.visibilityState === 'visible')
+      chat.markSeen(messages.slice(first, last + 1).map(({ id }) => id));
+
     const wantsEarlier = from <= AHEAD_ROWS && chat.earlier.peek() === 'more';
     const wantsLater = to >= entries.length - AHEAD_ROWS && chat.later.peek();
     // Loading at both ends would move the window back and forth for ever.
@@ -63,7 +66,7 @@ export function useReading(
     // A late message may have come in before the one that was read last.
     state.readId = '';
     look();
-  }, [shown.entries, shown.isCovered, chat.earlier.value]);
+  }, [shown.entries, shown.isCovered, chat.earlier.value, chat.unseen.value]);
   useEffect(() => {
     const listeners = new AbortController();
     const resizes = new ResizeObserver(() => look());

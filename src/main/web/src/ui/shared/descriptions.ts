@@ -154,6 +154,7 @@ export function describeProblem(problem: Problem): string {
     case 'link_ended':
       return `${t(`linkEnd.${problem.reason}`)} ${describeRemedy(problem)}`;
     case 'not_invited':
+      if (problem.lost) return t('problem.lost');
       return t(problem.replaced ? 'problem.replaced' : problem.removed ? 'problem.removed' : 'problem.not_invited');
     case 'many_joins':
       return t('problem.many_joins', { count: problem.count });
