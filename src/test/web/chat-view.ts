@@ -3,11 +3,12 @@
  * time, and not on the order of arrival.
  */
 import { append } from 'engine/base/lists';
-import { type Previous, targetsOf, TEXT, TIMER } from 'engine/protocol/content';
+import { targetsOf, TEXT, TIMER } from 'engine/protocol/content';
 import { type ChatFacts, isHidden, mayWrite } from 'engine/protocol/conversation/chat-facts';
 import { gapBefore } from 'engine/protocol/conversation/gaps';
 import { type MessageView, messageView } from 'engine/protocol/conversation/message-view';
 import { compareIds, type Posted } from 'engine/protocol/conversation/posted';
+import type { Previous } from 'engine/protocol/items';
 import { compareHlc } from 'engine/protocol/records';
 import type { MessageId, Time } from 'model';
 

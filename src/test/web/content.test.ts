@@ -1,20 +1,11 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { base64, hex, unhex } from 'engine/base/bytes';
-import {
-  ALL,
-  decodeContent,
-  encodeContent,
-  MAX_MENTIONS,
-  MAX_TEXT,
-  targetsOf,
-  type Text,
-  TEXT,
-  TIMER,
-} from 'engine/protocol/content';
+import { decodeContent, encodeContent, MAX_TEXT, targetsOf, type Text, TEXT, TIMER } from 'engine/protocol/content';
 import { isOneEmoji } from 'engine/protocol/conversation/emoji';
 import { NO_REACTIONS } from 'engine/protocol/conversation/reactions';
 import { MAX_CONTENT } from 'engine/protocol/e2ee/sealed';
+import { ALL, MAX_MENTIONS } from 'engine/protocol/items';
 import { contentOf } from 'engine/views/contents';
 import { closeAll, dialog, person, texts } from './people';
 import { vectors } from './vectors';

@@ -1,19 +1,20 @@
 /** People without a browser, who follow only the rules that a test wants them to. */
 import { base64 } from 'engine/base/bytes';
+import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
+import { GRANT } from 'engine/protocol/content';
 import { dialogAudience } from 'engine/protocol/e2ee/audience';
 import { type ChatKey, keyId, newKey } from 'engine/protocol/e2ee/chat-key';
-import { encodeGrant, GRANT, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
+import { encodeGrant, grantInfo, openGrant, parseGrant } from 'engine/protocol/e2ee/grant';
 import { publicKeyOf, sealBox } from 'engine/protocol/e2ee/hpke';
 import { privateKeyOf } from 'engine/protocol/e2ee/keys';
 import { seal } from 'engine/protocol/e2ee/sealed';
 import { encodeIdentity, keyOf, parseIdentity, withName } from 'engine/protocol/identity';
-import { newEntropy, secretOf, signingKey, wordsOf } from 'engine/features/keys/words';
-import { contentOfRecord, type Fields } from 'engine/sync/post';
-import { Api } from 'engine/sync/node/api';
 import { dialogId, identityContent, pathOf } from 'engine/protocol/records';
 import { keySigner, newPrivateKey } from 'engine/protocol/signing';
-import type { ChatAddress } from 'engine/store/documents';
 import { controlOf, type WireMessage } from 'engine/protocol/wire';
+import type { ChatAddress } from 'engine/store/documents';
+import { Api } from 'engine/sync/node/api';
+import { contentOfRecord, type Fields } from 'engine/sync/post';
 import type { Address } from 'model';
 import { env, random } from './environment';
 

@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { base64, concat, hex, unhex } from 'engine/base/bytes';
-import { decodeFiles, encodeContent, TEXT } from 'engine/protocol/content';
 import { Connections } from 'engine/features/files/connections';
+import { encodeContent, TEXT } from 'engine/protocol/content';
 import { type FileItem, fileName } from 'engine/protocol/files/item';
 import { idOfBytes, indexesOf, openPiece, recordSize, sealPiece } from 'engine/protocol/files/pieces';
+import { decodeFiles } from 'engine/protocol/items';
 import type { Message } from 'engine/store/documents';
 import { firstWith, photosAround } from 'engine/views/attachments';
 import { formatOf } from '../../main/web/src/file-format';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { KEY_REQUEST } from 'engine/protocol/e2ee/key-request';
+import { KEY_REQUEST } from 'engine/protocol/content';
 import type { Parley } from 'model';
 import {
   admin,

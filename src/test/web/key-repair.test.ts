@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { concat, hex, utf8 } from 'engine/base/bytes';
+import { GRANT, KEY_REQUEST } from 'engine/protocol/content';
 import { newKey } from 'engine/protocol/e2ee/chat-key';
-import { encodeGrant, GRANT } from 'engine/protocol/e2ee/grant';
-import { KEY_REQUEST } from 'engine/protocol/e2ee/key-request';
+import { encodeGrant } from 'engine/protocol/e2ee/grant';
 import { encodeIdentity } from 'engine/protocol/identity';
 import { controlOf } from 'engine/protocol/wire';
 import type { ChatId } from 'model';

@@ -1,12 +1,13 @@
 /** The cast of the stories about chat keys, at a private node. */
 import type { TestContext } from 'node:test';
 import { Malformed } from 'engine/base/bytes';
-import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
-import { encodeKeyRequest, KEY_REQUEST } from 'engine/protocol/e2ee/key-request';
-import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
 import { entropyOf, secretOf } from 'engine/features/keys/words';
-import type { ChatAddress } from 'engine/store/documents';
+import { KEY_REQUEST } from 'engine/protocol/content';
+import type { ChatKey } from 'engine/protocol/e2ee/chat-key';
+import { encodeKeyRequest } from 'engine/protocol/e2ee/key-request';
+import { isSealed, open, parse } from 'engine/protocol/e2ee/sealed';
 import { controlOf, type WireMessage } from 'engine/protocol/wire';
+import type { ChatAddress } from 'engine/store/documents';
 import type { Address, ChatId, Parley } from 'model';
 import { keysIn, postRecord, recordsOf, type Writer, writerOf } from './dialogs';
 import { env } from './environment';

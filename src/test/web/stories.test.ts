@@ -7,11 +7,9 @@ import { concat, hex, uint, unhex } from 'engine/base/bytes';
 import {
   type Content,
   decodeContent,
-  decodeFiles,
   DELETE,
   EDIT,
   encodeContent,
-  MAX_MENTIONS,
   MAX_TARGETS,
   REACTION,
   targetsOf,
@@ -26,6 +24,7 @@ import { erasedOf, messageView } from 'engine/protocol/conversation/message-view
 import type { Posted } from 'engine/protocol/conversation/posted';
 import { MAX_EMOJI } from 'engine/protocol/conversation/reactions';
 import type { Op } from 'engine/protocol/group';
+import { decodeFiles, MAX_MENTIONS } from 'engine/protocol/items';
 import { hash, hlcAt } from 'engine/protocol/records';
 import { resolve } from 'engine/protocol/rules/resolve';
 import { writeTerms } from 'engine/protocol/terms';

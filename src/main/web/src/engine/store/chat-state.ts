@@ -1,6 +1,6 @@
 /** Pure rules about a stored chat: which messages are deleted, new or unread, and what a new message changes. */
 import type { Address, Time } from '../../model';
-import { TEXT, TIMER } from '../protocol/content';
+import { messageKind, TEXT } from '../protocol/content';
 import { type ChatFacts, isForOthers, isHidden, mayWrite } from '../protocol/conversation/chat-facts';
 import { compareHlc, hlcAt, laterHlc } from '../protocol/records';
 import type { Chat, Deleted, ListedUnread, Message, Outgoing } from './documents';
@@ -10,14 +10,9 @@ type Stamped = Pick<Message, 'author' | 'hlc'>;
 /** A message with a stamp from this period may still be on its way. */
 export const IN_TRANSIT_MS = 60_000;
 
-/** The type of a message that says that a group continues as another one. */
-export const MOVED = 10;
-
-const SHOWN: readonly number[] = [TEXT, MOVED, TIMER];
-
 /** Whether a message is displayed. Of the undecrypted ones, only texts are. */
 export const isShown = ({ type, closed, erased }: Pick<Message, 'type' | 'closed' | 'erased'>): boolean =>
-  closed ? type === TEXT : SHOWN.includes(type) && !erased?.hasDisappeared;
+  closed ? type === TEXT : messageKind(type).shown !== 'no' && !erased?.hasDisappeared;
 
 const stampOf = ({ hlc, author }: Stamped): string => `${hlc} ${author}`;
 const stampSets = new WeakMap<Deleted, ReadonlySet<string>>();
@@ -66,7 +61,7 @@ export const unreadAfter = ({ position, joined = '0', deleted }: Chat): string =
 
 export const isUnread = (chat: Chat, message: Stamped & Pick<Message, 'type'>, self: Address): boolean =>
   message.author !== self &&
-  message.type === 0 &&
+  messageKind(message.type).isUnread === true &&
   compareHlc(message.hlc, unreadAfter(chat)) > 0 &&
   !isDeleted(chat, message);
 

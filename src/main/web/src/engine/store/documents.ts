@@ -14,12 +14,13 @@ import type {
   TransferOutcome,
 } from '../../model';
 import type { Network } from '../../network';
-import type { Attempt, Content, Markup, Previous } from '../protocol/content';
+import type { Attempt, Content } from '../protocol/content';
 import type { Erased, Posted } from '../protocol/conversation/posted';
 import type { KeyRequest } from '../protocol/e2ee/key-request';
 import type { StoredKey } from '../protocol/e2ee/key-rules';
 import type { FileItem, OldFile } from '../protocol/files/item';
 import type { Op } from '../protocol/group';
+import type { Markup, Previous } from '../protocol/items';
 import type { Offer } from '../protocol/offer';
 import type { Kind } from '../protocol/records';
 import type { Succession } from '../protocol/rules/key-changes';

@@ -11,20 +11,21 @@ import {
   DELETE,
   encodeContent,
   filesOf,
-  type Previous,
-  REACTION,
+  messageKind,
+  NOT_FOR_READING,
   TEXT,
   TIMER,
 } from '../protocol/content';
 import { latestTimer } from '../protocol/conversation/chat-timer';
 import { MAX_CONTENT, seal } from '../protocol/e2ee/sealed';
+import type { Previous } from '../protocol/items';
 import { MAX_NAMED } from '../protocol/records';
 import type { WireMessage } from '../protocol/wire';
 import { isHeld } from '../store/chat-state';
 import type { Edit } from '../store/database';
 import type { Chat, Message, Outgoing, Signed } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
-import { contentToSend, filesToSend, needsUpload, timerOf } from '../store/messages/outgoing';
+import { contentToSend, filesToSend, needsUpload, sendingOf, timerOf } from '../store/messages/outgoing';
 import { viewOf } from '../store/messages/stored';
 import { ChatJobs } from './chat-jobs';
 import type { Chats } from './chats';
@@ -37,9 +38,6 @@ import { hasCode, isRemoval, isRetryable, problemOf } from './node/problems';
 import { contentOfRecord, fieldsOf, postMessage, signMessage } from './post';
 import type { Session } from './session';
 import type { StatusBoard } from './status';
-
-/** The type of records whose encrypted content does not count as unread. */
-export const NOT_FOR_READING = 3;
 
 /** How often to check whether the device's clock was corrected. */
 const CLOCK_CHECK_MS = 30_000;
@@ -181,12 +179,9 @@ export class Outbox {
   private async fail({ id, chat, type, targets }: Outgoing, problem: Problem): Promise<void> {
     const { store, self } = this.session;
     const target = targets && (await store.db.message(store.tables.chat.numberOf(chat)!, targets[0]!));
-    const stays = type !== TIMER && type !== REACTION && (target?.author ?? self) === self;
-    if (!stays) {
-      const change = type === TIMER ? 'timer' : type === REACTION ? 'reaction' : 'delete';
-      await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
-    }
-    await this.table.change(id, old => (old && stays ? { ...old, problem } : undefined));
+    const change = sendingOf(type)?.refusedAs ?? (target && target.author !== self ? 'delete' : undefined);
+    if (change) await store.tables.chat.change(chat, old => old && { ...old, refused: { change, problem } });
+    await this.table.change(id, old => (old && !change ? { ...old, problem } : undefined));
   }
 
   private async sendOne(outgoing: Outgoing): Promise<void> {
@@ -251,8 +246,8 @@ export class Outbox {
     if (type === DELETE && targets.every(({ author }) => author === self))
       return this.signErasure(chat, outgoing, targets);
 
-    // The node takes any message of a channel's reader, but the others would show none except a reaction.
-    if (chat.kind === 'channel' && chat.role === 'member' && type !== REACTION)
+    // The node takes any message of a channel's reader, but the others would show only a response.
+    if (chat.kind === 'channel' && chat.role === 'member' && !messageKind(type).isResponse)
       throw new Refusal({ code: 'not_admin' });
     const choice = await this.sealer.choose(chat, this.sharingOf(chat, outgoing, targets));
     const timer = this.timerFor(chat, outgoing, choice.audience);
@@ -263,7 +258,7 @@ export class Outbox {
     const until = timer ? env.now() + timer * 1000 : this.endOf(chat, targets);
     const { key, conditions } = choice;
     const sealed = seal(key, { chat: chat.id, author: self }, { type, text, control }, env.random);
-    const fields = { msg_type: type === TEXT ? TEXT : NOT_FOR_READING, text: '', control: sealed, until };
+    const fields = { msg_type: messageKind(type).isUnread ? type : NOT_FOR_READING, text: '', control: sealed, until };
     await this.sealer.use(chat, choice);
     const signed = await signMessage(this.session, chat, fields, this.replacedBy(chat, type, targets[0]));
     return { ...signed, keyId: key.id, timer, conditions };

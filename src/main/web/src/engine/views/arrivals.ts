@@ -1,6 +1,6 @@
 /** Notifies the user of new messages once, however many tabs are open. */
 import type { Arrival, ChatId } from '../../model';
-import { TIMER } from '../protocol/content';
+import { messageKind } from '../protocol/content';
 import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -46,7 +46,7 @@ export class Arrivals {
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
     const stored = this.session.store.tables.chat.at(chat).peek()!;
     const isNews = (message: Message): boolean =>
-      isShown(message) && message.type !== TIMER && !isBeforeJoining(stored, message);
+      isShown(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
     const messages = arrived.filter(message => isNews(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {

@@ -4,13 +4,13 @@ import type { Address, ChatId, Content, Message, MessageId, Person, Quote } from
 import { hex, unbase64 } from '../base/bytes';
 import { append } from '../base/lists';
 import { computedList } from '../base/signals';
-import { ALL, type Text, TEXT, TIMER } from '../protocol/content';
+import { MOVED, type ShownType, type Text, TEXT, TIMER } from '../protocol/content';
 import { plain } from '../protocol/conversation/markdown';
 import { type MessageView, messageView } from '../protocol/conversation/message-view';
 import type { Posted } from '../protocol/conversation/posted';
 import { attachmentOf } from '../protocol/files/item';
+import { ALL } from '../protocol/items';
 import { timeOf } from '../protocol/records';
-import { MOVED } from '../store/chat-state';
 import type { Message as Stored, Outgoing, Preview } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { isUnsigned, postedToBe } from '../store/messages/outgoing';
@@ -149,6 +149,21 @@ function deletedBy(admin: Address | undefined, reader: Reader): Content {
   return { type: 'deleted', ...(admin && { admin: reader.person(admin) }) };
 }
 
+interface Readable extends Pick<MessageView, 'content'> {
+  readonly control: string | undefined;
+  readonly reader: Reader;
+  readonly quoteOf: QuoteOf | undefined;
+}
+
+/** What the page shows of each kind of message; undefined if the message is malformed. */
+const SHOW: Record<ShownType, (message: Readable) => Content | undefined> = {
+  [TEXT]: ({ content, reader, quoteOf }) =>
+    content?.type === TEXT && (content.text || content.files) ? textOf(content, reader, quoteOf) : undefined,
+  [MOVED]: ({ control = '' }) =>
+    unbase64(control).length === 32 ? { type: 'moved', to: hex(unbase64(control)) } : undefined,
+  [TIMER]: ({ content }) => (content?.type === TIMER ? { type: 'timer', seconds: content.seconds } : undefined),
+};
+
 export function contentOf(
   { type, text, control, closed }: Fields,
   view: MessageView,
@@ -158,12 +173,9 @@ export function contentOf(
   const { state, content, admin } = view;
   if (state !== 'shown') return deletedBy(admin, reader);
   if (closed) return { type: 'closed', reason: closed };
-  if (type === MOVED && control && unbase64(control).length === 32)
-    return { type: 'moved', to: hex(unbase64(control)) };
-  if (content?.type === TIMER) return { type: 'timer', seconds: content.seconds };
-  if (content?.type === TEXT && (content.text || content.files)) return textOf(content, reader, quoteOf);
-  // The content has a format that this version does not know.
-  return text ? { type: 'text', text } : { type: 'closed', reason: 'newer_version' };
+  const known = SHOW[type as ShownType]?.({ content, control, reader, quoteOf });
+  // Otherwise the content has a format that this version does not know.
+  return known ?? (text ? { type: 'text', text } : { type: 'closed', reason: 'newer_version' });
 }
 
 function textOf(

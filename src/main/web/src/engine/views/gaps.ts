@@ -2,8 +2,9 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ChatId, MessageId } from '../../model';
 import { sleep } from '../base/environment';
-import { type Previous, TEXT } from '../protocol/content';
+import { TEXT } from '../protocol/content';
 import { gapBefore } from '../protocol/conversation/gaps';
+import type { Previous } from '../protocol/items';
 import { IN_TRANSIT_MS } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';

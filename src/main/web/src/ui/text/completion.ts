@@ -1,6 +1,6 @@
 /** Finds the members whose name the user is typing after an `@`. */
-import { MAX_MENTIONS } from '../../engine/protocol/content';
 import { endsInCodeBlock } from '../../engine/protocol/conversation/markdown';
+import { MAX_MENTIONS } from '../../engine/protocol/items';
 import { fold } from '../../fold';
 import type { Address, Chat, Person } from '../../model';
 import { filterPeople } from '../shared/filter-people';

@@ -9,6 +9,7 @@ import {
 } from '../../../model';
 import { base64, hex, uint, unhex } from '../../base/bytes';
 import { activeUser } from '../../base/errors';
+import { MOVED } from '../../protocol/content';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
 import { clean } from '../../protocol/names';
@@ -16,7 +17,6 @@ import { pictureOfOp, pictureUrl, requireFitting } from '../../protocol/profile-
 import { groupId, type GroupKind } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
 import { type TermValues, writeTerms } from '../../protocol/terms';
-import { MOVED } from '../../store/chat-state';
 import { newOutgoing } from '../../store/messages/outgoing';
 import type { KeyGiver } from '../../sync/e2ee/key-giver';
 import { GroupWriter } from '../../sync/group-writer';

@@ -1,8 +1,9 @@
 /** One chat as JSON or as a web page, for people and programs. */
 import type { Address, ChatId, ExportWords } from '../../../model';
-import { ALL, TEXT, type Text } from '../../protocol/content';
+import { TEXT, type Text } from '../../protocol/content';
 import { blocksOf, BOLD, CODE, ITALIC, STRIKE } from '../../protocol/conversation/markdown';
 import type { MessageView } from '../../protocol/conversation/message-view';
+import { ALL } from '../../protocol/items';
 import { isVisible } from '../../store/chat-state';
 import type { Message } from '../../store/documents';
 import type { Messages } from '../../store/messages/messages';

@@ -1,7 +1,7 @@
 /** What a device puts into an archive, read from its database page by page. */
 import type { ChatId, MessageId } from '../../../model';
 import { base64 } from '../../base/bytes';
-import { DELETE, encodeContent, filesOf, SHARED } from '../../protocol/content';
+import { DELETE, encodeContent, filesOf, LINKING, SHARED } from '../../protocol/content';
 import { heldName } from '../../protocol/files/item';
 import { indexesOf } from '../../protocol/files/pieces';
 import { encodeEntries, inMessages } from '../../protocol/shared-entries';
@@ -15,7 +15,6 @@ import { viewOf } from '../../store/messages/stored';
 import type { KeyStore } from '../../sync/e2ee/key-store';
 import type { Session } from '../../sync/session';
 import type { DeviceMap } from '../devices/device-map';
-import { LINKING } from '../keys/link';
 import type { Successors } from '../succession/successors';
 import type { ArchivedKey, ArchiveRecord } from './records';
 

@@ -1,13 +1,12 @@
 import { Refusal, type Time } from '../../../model';
 import { unhex } from '../../base/bytes';
-import { SHARED } from '../../protocol/content';
+import { NOT_FOR_READING, SHARED } from '../../protocol/content';
 import { selfKey } from '../../protocol/e2ee/chat-key';
 import { seal } from '../../protocol/e2ee/sealed';
 import { dialogId } from '../../protocol/records';
 import { encodeEntries, type Entry } from '../../protocol/shared-entries';
 import { identitiesOf } from '../../sync/e2ee/audiences';
 import { announcedSecret } from '../../sync/e2ee/own-key';
-import { NOT_FOR_READING } from '../../sync/outbox';
 import { postUnshown } from '../../sync/post';
 import type { Session } from '../../sync/session';
 

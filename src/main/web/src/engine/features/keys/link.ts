@@ -8,12 +8,13 @@ import { type Address, type DeviceOffer, type OfferState, type Problem, Refusal 
 import { base64, concat, equal, unbase64, unhex, utf8 } from '../../base/bytes';
 import { type Environment, sleep } from '../../base/environment';
 import { tolerate } from '../../base/errors';
-import { originOf } from '../../protocol/urls';
+import { LINKING } from '../../protocol/content';
 import { openBox, publicKeyOf, sealBox } from '../../protocol/e2ee/hpke';
 import { derive, isUsable, PUBLIC_KEY_BYTES } from '../../protocol/e2ee/keys';
 import { digitGroups } from '../../protocol/e2ee/safety';
 import { dialogId, messageContent } from '../../protocol/records';
 import { addressOf, keySigner, newPrivateKey } from '../../protocol/signing';
+import { originOf } from '../../protocol/urls';
 import type { WireConversation, WireMessage } from '../../protocol/wire';
 import { Api, ApiError } from '../../sync/node/api';
 import { isTemporary, problemOf } from '../../sync/node/problems';
@@ -22,8 +23,6 @@ import { CODE_BYTES, codeLink, showCode } from './device-code';
 const SEED_BYTES = 32;
 const LIFETIME_MS = 5 * 60_000;
 const POLL_MS = 2_000;
-/** A message type for encryption, which does not count as unread. */
-export const LINKING = 9;
 /** The limit of conversations, and of messages in each, that a device reads. */
 const PAGE = 10;
 /** Tells a new device that it gets no keys. */

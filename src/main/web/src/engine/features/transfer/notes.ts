@@ -1,13 +1,13 @@
 /** The messages that the two devices of a transfer exchange in the user's own dialog. Only they can read them. */
 import type { Time, TransferOutcome } from '../../../model';
 import { base64, concat, fromUtf8, unbase64, unhex, utf8 } from '../../base/bytes';
+import { LINKING } from '../../protocol/content';
 import { derive } from '../../protocol/e2ee/keys';
 import { cipher } from '../../protocol/e2ee/sealed';
-import { LINKING } from '../keys/link';
 import { messageContent, pathOf } from '../../protocol/records';
-import type { Session } from '../../sync/session';
-import type { Part, Transfer } from '../../store/documents';
 import type { WireMessage } from '../../protocol/wire';
+import type { Part, Transfer } from '../../store/documents';
+import type { Session } from '../../sync/session';
 import { ownDialog } from './parts';
 
 /** With this first byte, a note never looks like an encrypted message. */

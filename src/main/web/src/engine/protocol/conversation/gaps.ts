@@ -1,6 +1,7 @@
 /** Finds messages that the reader should have, and does not. */
 import type { MessageId, Time } from '../../../model';
-import { type Previous, TEXT } from '../content';
+import { TEXT } from '../content';
+import type { Previous } from '../items';
 import { hlcAt } from '../records';
 import { type ChatFacts, isMember } from './chat-facts';
 import { deletesOf, type MessageView } from './message-view';

@@ -1,6 +1,7 @@
 /** What is shown of one message, after its changes. */
 import type { Address, Time } from '../../../model';
-import { ALL, type Content, DELETE, type Edit, EDIT, type Mention, type Text, TEXT } from '../content';
+import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
+import { ALL, type Mention } from '../items';
 import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
 import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';

@@ -6,8 +6,6 @@ import { type ChatKey, KEY_BYTES, parseKey } from './chat-key';
 import { BOX_OVERHEAD, openBox } from './hpke';
 import { type Context, contextBytes } from './sealed';
 
-/** The type of the message. */
-export const GRANT = 17;
 export const MAX_SEEN = 128;
 /** The most keys in one box. */
 export const MAX_GRANTED_KEYS = 256;

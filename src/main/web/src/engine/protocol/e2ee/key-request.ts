@@ -1,8 +1,6 @@
 /** The format of a key request: a message that names the chat keys that its author lacks. It is not encrypted. */
 import { concat, hex, uint, unhex } from '../../base/bytes';
 
-/** The type of the message. */
-export const KEY_REQUEST = 18;
 export const MAX_REQUESTED_KEYS = 64;
 export const MAX_ANSWERS = 64;
 

@@ -1,11 +1,12 @@
 /** Messages in the outbox, as the rules see them. */
-import type { Address, ChatId, Draft, Time } from '../../../model';
+import type { Address, ChatId, Draft, RefusedChange, Time } from '../../../model';
 import { hex } from '../../base/bytes';
-import { ALL, type Content, DELETE, EDIT, type Markup, REACTION, TEXT, TIMER } from '../../protocol/content';
+import type { Environment } from '../../base/environment';
+import { type Content, DELETE, EDIT, REACTION, TEXT, TIMER } from '../../protocol/content';
 import { dialogTimer } from '../../protocol/conversation/chat-timer';
 import type { Posted } from '../../protocol/conversation/posted';
-import type { Environment } from '../../base/environment';
 import { type FileItem, oldItem } from '../../protocol/files/item';
+import { ALL, type Markup } from '../../protocol/items';
 import { hlcAt } from '../../protocol/records';
 import type { Chat, Outgoing } from '../documents';
 
@@ -37,31 +38,41 @@ export const isEncrypted = ({ files }: Outgoing): boolean => files !== undefined
 export const needsUpload = (outgoing: Outgoing): boolean =>
   filesToSend(outgoing) !== undefined && !outgoing.uploaded && !(outgoing.file && outgoing.signed);
 
-/** Undefined for the types that have their bytes in `control`. */
-export function contentToSend({ type, text, markup, targets = [], timer, ...more }: Outgoing): Content | undefined {
-  switch (type) {
-    case TEXT:
-      return {
-        type,
-        text,
-        ...markup,
-        replyTo: more.replyTo,
-        files: filesToSend(more),
-        forwarded: more.forwarded,
-        timer,
-      };
-    case REACTION:
-      return { type, target: targets[0]!, emoji: text };
-    case EDIT:
-      return { type, target: targets[0]!, text, ...markup };
-    case DELETE:
-      return { type, targets };
-    case TIMER:
-      return { type, seconds: timer ?? 0 };
-    default:
-      return undefined;
-  }
+interface Sending<C> {
+  content(outgoing: Outgoing): C;
+  /** What the chat says if the node refuses it; undefined if the failure can show at a message. */
+  readonly refusedAs: RefusedChange['change'] | undefined;
 }
+
+const SENDING: { readonly [C in Content as C['type']]: Sending<C> } = {
+  [TEXT]: {
+    content: ({ text, markup, replyTo, forwarded, timer, ...more }) => ({
+      type: TEXT,
+      text,
+      ...markup,
+      replyTo,
+      files: filesToSend(more),
+      forwarded,
+      timer,
+    }),
+    refusedAs: undefined,
+  },
+  [REACTION]: {
+    content: ({ text, targets = [] }) => ({ type: REACTION, target: targets[0]!, emoji: text }),
+    refusedAs: 'reaction',
+  },
+  [EDIT]: {
+    content: ({ text, markup, targets = [] }) => ({ type: EDIT, target: targets[0]!, text, ...markup }),
+    refusedAs: undefined,
+  },
+  [DELETE]: { content: ({ targets = [] }) => ({ type: DELETE, targets }), refusedAs: undefined },
+  [TIMER]: { content: ({ timer = 0 }) => ({ type: TIMER, seconds: timer }), refusedAs: 'timer' },
+};
+
+/** Undefined for the types that have their bytes in `control`. */
+export const sendingOf = (type: number): Sending<Content> | undefined => SENDING[type as Content['type']];
+
+export const contentToSend = (outgoing: Outgoing): Content | undefined => sendingOf(outgoing.type)?.content(outgoing);
 
 /** After any time that somebody has signed. */
 const UNSIGNED = 2 ** 48;

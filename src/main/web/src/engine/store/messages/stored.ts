@@ -1,7 +1,16 @@
 /** Connects stored messages to the rules of a conversation. Everything here is pure. */
 import { kindOf } from '../../../file-format';
 import type { Address, MessageId, Time } from '../../../model';
-import { type Content, contentIn, DELETE, EDIT, type Text, TEXT, TIMER } from '../../protocol/content';
+import {
+  type Content,
+  contentIn,
+  DELETE,
+  EDIT,
+  messageKind,
+  type Text,
+  TEXT,
+  withTarget,
+} from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { plain } from '../../protocol/conversation/markdown';
 import { ADMIN_DELAY_MS, type MessageView, messageView } from '../../protocol/conversation/message-view';
@@ -57,7 +66,7 @@ export const changeOf = (
   type,
   encrypted,
   ...(isErasure && { isErasure }),
-  content: content.type === DELETE ? { type: DELETE, targets: [target] } : content,
+  content: withTarget(content, target),
   receivedAt,
 });
 
@@ -122,8 +131,8 @@ export const textIn = ({ content }: MessageView): string | undefined =>
 export function previewOf(message: Message, view: MessageView): Preview {
   const { id, local, author, hlc, type, closed, encrypted, shared } = message;
   const { state, content, admin, disappearsAt } = view;
-  const { text, mentioned } = lineOf(content?.type === TEXT ? content : { text: type === TEXT ? '' : message.text });
-  const { files } = content?.type === TEXT ? content : {};
+  const { files, seconds, ...words } = (content && messageKind(type).preview?.(content)) ?? {};
+  const { text, mentioned } = lineOf({ ...words, text: words.text ?? (type === TEXT ? '' : message.text) });
   return {
     id,
     ...(local && { local }),
@@ -135,7 +144,7 @@ export function previewOf(message: Message, view: MessageView): Preview {
     ...(shared && { shared }),
     ...(files && { files: files.map(attachmentOf) }),
     ...(mentioned.length > 0 && { mentioned }),
-    ...(content?.type === TIMER && { seconds: content.seconds }),
+    ...(seconds !== undefined && { seconds }),
     ...(disappearsAt && { disappears: disappearsAt }),
     ...(state !== 'shown' && { deleted: { ...(admin && { admin }) } }),
     ...(closed && { closed }),

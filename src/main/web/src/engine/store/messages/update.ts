@@ -1,30 +1,16 @@
 /** One transaction on the messages of a chat: it applies changes, erases, and keeps the chat's document in step. */
-import type { Waiting } from '../rows';
 import type { MessageId, Time } from '../../../model';
 import { append } from '../../base/lists';
 import { DAY } from '../../base/time';
-import {
-  contentIn,
-  DELETE,
-  EDIT,
-  type Edit,
-  filesOf,
-  isChange,
-  SHARED,
-  targetsOf,
-  TEXT,
-  TIMER,
-} from '../../protocol/content';
+import { contentIn, DELETE, EDIT, filesOf, messageKind, targetsOf, TEXT, withTarget } from '../../protocol/content';
 import type { ChatFacts } from '../../protocol/conversation/chat-facts';
 import { erasedOf, type MessageView } from '../../protocol/conversation/message-view';
 import type { Erased } from '../../protocol/conversation/posted';
 import { firstAttemptOf, haveSameContent } from '../../protocol/conversation/repeats';
-import { GRANT } from '../../protocol/e2ee/grant';
-import { KEY_REQUEST } from '../../protocol/e2ee/key-request';
 import { compareHlc } from '../../protocol/records';
 import { isDeleted, isShown, unreadAfter } from '../chat-state';
 import type { Change, Chat, Message } from '../documents';
-import type { Rows } from '../rows';
+import type { Rows, Waiting } from '../rows';
 import { eraseSigned } from '../signed';
 import type { Written } from '../store';
 import {
@@ -57,8 +43,7 @@ const isDelete = ({ type }: Change): boolean => type === DELETE;
 
 const retargeted = (change: Change, target: MessageId): Change => ({
   ...change,
-  content:
-    change.content.type === DELETE ? { type: DELETE, targets: [target] } : { ...(change.content as Edit), target },
+  content: withTarget(change.content, target),
 });
 
 /** The ids of all records that have the words of a text, or those of its changes. */
@@ -102,8 +87,10 @@ export class Update {
     const hasUndecrypted = await this.rows.hasUndecrypted();
     for (const message of messages.filter(one => !isDeleted(this.chat, one))) {
       const { id, type, closed } = message;
-      const content = !closed && (isChange(type) || type === TIMER) ? contentIn(message) : undefined;
-      if (closed || this.hasRow(message, content !== undefined)) {
+      const { stored } = messageKind(type);
+      const content = !closed && stored !== 'row' ? contentIn(message) : undefined;
+      const isSetting = stored === 'setting' && content && message.encrypted && this.chat.peer;
+      if (closed || stored === 'row' || isSetting) {
         if (!closed || !others.has(id)) others.set(id, message);
         continue;
       }
@@ -126,12 +113,6 @@ export class Update {
     for (const message of repeats) await add(message, true);
     const byRow = await this.byStoredTarget(changes);
     await inBatches([...byRow], ([target, news]) => this.addChanges(target, news));
-  }
-
-  /** Whether a readable message is stored by itself. A change is stored with its target, and some count for nothing. */
-  private hasRow({ type, encrypted }: Message, isWellFormed: boolean): boolean {
-    if (type === TIMER) return isWellFormed && encrypted && this.chat.peer !== undefined;
-    return !isChange(type) && type !== SHARED && type !== GRANT && type !== KEY_REQUEST;
   }
 
   /** Removes an undecrypted message that turns out to need no row of its own. */

@@ -1,13 +1,8 @@
 /** Gets the keys of undecrypted messages: from the grants that the node has, and else by a key request. */
 import type { Address, ChatId, Time } from '../../../model';
+import { KEY_REQUEST } from '../../protocol/content';
 import { isForOthers, mayRespond, NOW } from '../../protocol/conversation/chat-facts';
-import {
-  encodeKeyRequest,
-  KEY_REQUEST,
-  type KeyRequest,
-  MAX_ANSWERS,
-  MAX_REQUESTED_KEYS,
-} from '../../protocol/e2ee/key-request';
+import { encodeKeyRequest, type KeyRequest, MAX_ANSWERS, MAX_REQUESTED_KEYS } from '../../protocol/e2ee/key-request';
 import { compareHlc, timeOf } from '../../protocol/records';
 import { isDeleted } from '../../store/chat-state';
 import type { Chat, KeyRequests, SentRequest } from '../../store/documents';

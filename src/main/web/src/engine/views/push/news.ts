@@ -4,7 +4,7 @@ import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
 import { tolerate } from '../../base/errors';
-import { targetsOf } from '../../protocol/content';
+import { targetsOf, TEXT } from '../../protocol/content';
 import { mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
 import { clean } from '../../protocol/names';
@@ -170,7 +170,7 @@ export class NewsReader {
     const { self, store, api } = session;
     const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
     const page = await api.get<{ messages: WireMessage[] }>(path);
-    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
+    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== TEXT);
     const keys = new KeyStore(session);
     const reader = new Reader(session, new Opener(session, keys), new GrantReader(session, keys));
     const group = chat.peer ? undefined : await groups.state(chat.id);
