@@ -11,6 +11,7 @@ FIELDS = {
     "terms",  # They have a binary format.
     "position",  # It must not be in the future.
     "endpoint",  # Which URLs are allowed depends on the node's settings.
+    "chat_id",  # A chat to compare has either that or `peer`.
     "blob",  # 8192 and 8193 bytes have the same length in Base64.
 }
 

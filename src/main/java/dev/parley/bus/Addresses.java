@@ -27,7 +27,7 @@ import dev.parley.protocol.NodeId;
  * @param signals takes the {@link EventQuery.Relay}s of this node's clients, for its peers
  * @param guests where the HTTP servers of a cluster publish the guests that they let in
  * @param health reports problems to operators; local
- * @param warnings answers {@link ProcessWarnings}; local
+ * @param warnings answers {@link Warning.OfProcess}; local
  */
 public record Addresses(
     String prefix,

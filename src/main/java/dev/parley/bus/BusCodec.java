@@ -73,7 +73,7 @@ public final class BusCodec<T> implements MessageCodec<T, T> {
           NetworkState.class,
           PeerCommand.class,
           PeerDifferences.class,
-          ProcessWarnings.class);
+          Warning.OfProcess.class);
 
   private final Class<T> type;
 

@@ -162,7 +162,7 @@ public final class ReaderClient {
     Future<List<Warning>> others =
         vertx
             .eventBus()
-            .<ProcessWarnings>request(warningsAddress, null, SOON)
+            .<Warning.OfProcess>request(warningsAddress, null, SOON)
             .map(answer -> answer.body().warnings())
             .otherwise(List.of());
     return this.<StoreStats>ask(new Query.Stats())

@@ -1,5 +1,6 @@
 package dev.parley.bus;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -9,6 +10,9 @@ import java.util.Locale;
  * @param detail what is wrong and what to do, for people
  */
 public record Warning(Code code, String detail) {
+
+  /** The problems of what runs in this process alone: its extensions and its certificate. */
+  public record OfProcess(List<Warning> warnings) {}
 
   /** The codes; in health, metrics and {@code GET /node} they are written in lower case. */
   public enum Code {

@@ -2,7 +2,6 @@ package dev.parley.node;
 
 import dev.parley.base.secp256k1.Secp256k1;
 import dev.parley.bus.Addresses;
-import dev.parley.bus.ProcessWarnings;
 import dev.parley.bus.Query;
 import dev.parley.bus.Warning;
 import dev.parley.crypto.JoinLink;
@@ -429,12 +428,12 @@ final class NodeVerticle extends VerticleBase {
         .completion();
   }
 
-  private ProcessWarnings warnings() {
+  private Warning.OfProcess warnings() {
     List<Warning> all = new ArrayList<>(extensions == null ? List.of() : extensions.warnings());
     if (certificates != null) {
       all.addAll(certificates.warnings());
     }
-    return new ProcessWarnings(all);
+    return new Warning.OfProcess(all);
   }
 
   /**

@@ -98,6 +98,29 @@ class BusCodecTest {
             List.of(news, new News(random.hash(), false, random.address(), null, 7))),
         new News.Notices(
             List.of(new News.Notice(news, null), new News.Notice(news, news.author()))),
+        new Submission(records, Source.DEVICE, false, records.get(0).author()),
+        new Compare(
+            List.of(
+                new Compare.Chat(
+                    new Query.Messages(
+                        records.get(0).author(),
+                        records.get(0).key(),
+                        null,
+                        MessageRange.latest(100)),
+                    Bytes.EMPTY))),
+        new Compare.Answer(
+            List.of(
+                new Compare.Result(List.of(new Compare.Part(7, -1, null)), true, null),
+                new Compare.Result(List.of(), false, Refusal.REMOVED)),
+            47),
+        new Query.MissingRecords(
+            records.get(0).author(),
+            List.of(records.get(0).key()),
+            List.of(),
+            List.of(),
+            List.of()),
+        new Query.IsFormerPerson(records.get(0).author()),
+        new Query.NewestMessage(),
         new Query.Arrivals("7-00112233"),
         new Query.Arrivals.Page(records, "9-44556677", true),
         new Query.LargestAuthors(50, null),
@@ -206,7 +229,7 @@ class BusCodecTest {
             3,
             true,
             List.of(new Warning(Warning.Code.CLOCK_UNCONFIRMED, "set the clock"))),
-        new ProcessWarnings(List.of(new Warning(Warning.Code.TABLE_DAMAGED, "repair it"))));
+        new Warning.OfProcess(List.of(new Warning(Warning.Code.TABLE_DAMAGED, "repair it"))));
   }
 
   @ParameterizedTest

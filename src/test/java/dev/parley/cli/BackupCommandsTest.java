@@ -20,7 +20,9 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,13 +104,21 @@ class BackupCommandsTest {
       assertThat(fails(1, "restore", "--from", backups, "--data", restored.toString()))
           .contains(second + " is damaged: data/root.key", "Nothing was restored");
       assertThat(fails(1, "restore", "--from", backups, "--check")).contains("ok", "root.key");
-      succeeds("restore", "--from", backups, "--backup", "1", "--data", restored.toString());
+      assertThat(
+              succeeds(
+                  "restore", "--from", backups, "--backup", "1", "--data", restored.toString()))
+          .contains("The restore has undone");
 
       assertThat(StoreInspection.of(ParleyOptions.storeIn(restored)).roots())
           .isEqualTo(StoreInspection.of(ParleyOptions.storeIn(Path.of(data))).roots());
       assertThat(restored.resolve("root.key")).hasSameBinaryContentAs(Path.of(data, "root.key"));
       assertThat(network.roster(network.start("restored")).members()).hasSize(2);
-      assertThat(succeeds("doctor", "--data", restored.toString())).contains("Last backup: ");
+      assertThat(succeeds("doctor", "--data", restored.toString()))
+          .contains("Last backup: ", "The restore has undone");
+      Files.setLastModifiedTime(
+          restored.resolve("restored-from"),
+          FileTime.from(Instant.now().minus(Duration.ofDays(8))));
+      assertThat(succeeds("doctor", "--data", restored.toString())).doesNotContain("restore");
     }
   }
 

@@ -19,10 +19,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Thousands of users who each hold an event stream, and resume it by its cursor. */
 final class EventListeners implements AutoCloseable {
+
+  private static final Pattern READY = Pattern.compile("event: ready\ndata: .*\n\n");
 
   private final List<Listener> listeners;
 
@@ -114,7 +117,7 @@ final class EventListeners implements AutoCloseable {
     boolean awaitReady() throws IOException {
       StringBuilder read = new StringBuilder();
       ByteBuffer bytes = ByteBuffer.allocate(8_192);
-      while (read.indexOf("event: ready\ndata: {}\n\n") < 0) {
+      while (!READY.matcher(read).find()) {
         if (socket.read(bytes.clear()) < 0 || read.indexOf("HTTP/1.1 200") < 0 && !read.isEmpty()) {
           socket.close();
           return false;

@@ -51,14 +51,16 @@ public final class ApiDescription {
       return !json().containsKey("security");
     }
 
-    /** Whether it creates a record. */
+    /** Whether it creates a new record. */
     boolean isWrite() {
       boolean storesRecord =
           !path.startsWith("/operator")
               && !path.startsWith("/push")
               && !path.startsWith("/files/")
+              && !path.startsWith("/records")
               && !path.endsWith("/signal")
-              && !Set.of("/identities", "/guests", "/network/successors").contains(path);
+              && !Set.of("/compare", "/identities", "/guests", "/network/successors")
+                  .contains(path);
       return isSigned() && !method.equals("get") && storesRecord;
     }
 

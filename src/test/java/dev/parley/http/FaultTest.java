@@ -61,6 +61,16 @@ class FaultTest {
   }
 
   @Test
+  void a_full_disk_has_a_reason_that_programs_can_read() {
+    store.fault.set(Refusal.DISK_FULL);
+    TestUser user = new TestUser(node);
+    Reply reply = user.send(user.address(), "hi");
+
+    assertThat(reply.code()).isEqualTo("unavailable");
+    assertThat(reply.json().getString("reason")).isEqualTo("disk_full");
+  }
+
+  @Test
   void an_unavailable_store_is_quoted_with_its_own_reason() {
     store.fault.set(Refusal.UNAVAILABLE);
     Reply reply = new TestUser(node).get("/conversations");

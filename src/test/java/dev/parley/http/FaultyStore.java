@@ -13,6 +13,7 @@ import dev.parley.bus.Submission;
 import dev.parley.bus.SyncAnswer;
 import dev.parley.bus.SyncQuery;
 import dev.parley.bus.Warning;
+import dev.parley.protocol.Hlc;
 import dev.parley.protocol.SignedRecord;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -24,6 +25,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** A store with faults that a test chooses. It keeps nothing. */
 public final class FaultyStore {
+
+  /** The time of its newest message. */
+  public static final long NEWEST_MS = 1_767_225_600_000L;
 
   public final Queue<SignedRecord> taken = new ConcurrentLinkedQueue<>();
   public final AtomicReference<Refusal> fault = new AtomicReference<>();
@@ -100,6 +104,10 @@ public final class FaultyStore {
                       0,
                       0,
                       TableCheck.NONE)));
+    } else if (message.body() instanceof Query.NewestMessage) {
+      reply(() -> message.reply(Hlc.of(NEWEST_MS, 0)));
+    } else if (message.body() instanceof Query.Members) {
+      reply(() -> fail(message, Refusal.NOT_MEMBER));
     } else if (message.body() instanceof Query.IdentityOf) {
       reply(() -> message.reply(new OptionalAnswer.Profile(null)));
     } else if (message.body() instanceof SyncQuery.ByKey) {

@@ -122,10 +122,10 @@ public final class TestStream implements AutoCloseable {
     }
   }
 
-  /** The next event; comments are passed over. */
+  /** The next event; comments and the state of the node are passed over. */
   public Block next() {
     Block block = nextBlock();
-    while (block.kind() == null) {
+    while (block.kind() == null || block.kind().equals("node")) {
       block = nextBlock();
     }
     return block;

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ class EventHistoriesTest {
     }
     List<String> cursors = new ArrayList<>();
     for (int step = 0; step < records.size(); step++) {
-      cursors.add(ArrivalLog.last(store.database).cursor());
+      cursors.add(feed.cursorAt(ArrivalLog.last(store.database)));
       live(records.get(step), step, live);
     }
     Set<Hash> repeated = repeated();
@@ -137,7 +138,7 @@ class EventHistoriesTest {
             .filter(message -> isInChat(stream.user, message))
             .map(Message::key)
             .toList();
-    assertThat(stream.events.stream().map(Event::record).filter(EventHistoriesTest::isAddressed))
+    assertThat(news(stream).filter(EventHistoriesTest::isAddressed))
         .map(SignedRecord::key)
         .isEqualTo(expected);
   }
@@ -190,7 +191,7 @@ class EventHistoriesTest {
         store.database,
         0,
         Integer.MAX_VALUE,
-        arrival -> arrivals.merge(arrival.key(), 1, Integer::sum));
+        arrival -> arrivals.merge(arrival.key(), arrival.isRestamping() ? 0 : 1, Integer::sum));
     return appearances.entrySet().stream()
         .filter(message -> arrivals.get(message.getKey()) > message.getValue().size())
         .map(Map.Entry::getKey)
@@ -219,9 +220,17 @@ class EventHistoriesTest {
         .doesNotHaveDuplicates();
   }
 
-  private static List<Hash> messages(TestStream stream) {
+  /** The records of a stream, without those that have only got a lower stamp. */
+  private Stream<SignedRecord> news(TestStream stream) {
     return stream.events.stream()
-        .map(Event::record)
+        .filter(
+            event ->
+                !ArrivalLog.at(store.database, Arrival.numberIn(event.cursor())).isRestamping())
+        .map(Event::record);
+  }
+
+  private List<Hash> messages(TestStream stream) {
+    return news(stream)
         .filter(record -> record instanceof Message && !isAddressed(record))
         .map(SignedRecord::key)
         .toList();

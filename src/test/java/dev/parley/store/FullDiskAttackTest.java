@@ -67,8 +67,8 @@ class FullDiskAttackTest {
 
     assertThat(await(running.local(removal, text, purge)).outcomes())
         .extracting(Outcome::refusal)
-        .containsExactly(null, Refusal.UNAVAILABLE, null);
-    assertThat(Refusal.of(failure(running.local(text)))).isEqualTo(Refusal.UNAVAILABLE);
+        .containsExactly(null, Refusal.DISK_FULL, null);
+    assertThat(Refusal.of(failure(running.local(text)))).isEqualTo(Refusal.DISK_FULL);
   }
 
   @Test

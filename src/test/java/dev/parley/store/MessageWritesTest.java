@@ -202,7 +202,7 @@ class MessageWritesTest {
             Source.LOCAL);
     assertThat(outcomes)
         .extracting(Outcome::refusal)
-        .containsExactly(null, Refusal.NOT_MEMBER, null, null, null, Refusal.NOT_MEMBER);
+        .containsExactly(null, Refusal.NOT_MEMBER, null, null, null, Refusal.REMOVED);
     assertThat(store.group(alice, group)).extracting(Message::text).containsExactly("first");
     assertThat(store.verify()).isEmpty();
   }

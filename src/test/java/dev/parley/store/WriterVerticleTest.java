@@ -165,7 +165,7 @@ class WriterVerticleTest {
   void a_disk_without_space_refuses_writes_and_answers_reads() {
     RunningStore running = run(options(100, Long.MAX_VALUE));
     Throwable refused = failure(running.local(message(1)));
-    assertThat(Refusal.of(refused)).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(refused)).isEqualTo(Refusal.DISK_FULL);
     assertThat(refused).hasMessageContaining("the disk is nearly full");
     StoreStats stats = await(running.ask(new Query.Stats()));
     assertThat(stats.writable()).isFalse();

@@ -4,6 +4,7 @@ import dev.parley.client.ApiException;
 import dev.parley.client.ClientOptions;
 import dev.parley.crypto.SigningKey;
 import dev.parley.node.UrlFile;
+import dev.parley.node.backup.LastRestore;
 import dev.parley.shell.Argument;
 import dev.parley.shell.BlockingClient;
 import dev.parley.shell.Command;
@@ -12,6 +13,9 @@ import dev.parley.shell.Failure;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** {@code parley doctor}: reports whether a node is healthy, and what to do if not. */
@@ -44,9 +48,21 @@ public final class DoctorCommand extends Command implements Callable<Integer> {
       out().println(seen.encode());
     } else {
       HealthFormat.of(seen, url).forEach(out()::println);
+      recentRestore().map(HealthFormat::afterRestore).ifPresent(this::printParagraph);
     }
     out().flush();
     return "well".equals(seen.getString("state")) ? 0 : PROBLEMS;
+  }
+
+  /** Only the data directory tells it, and that of another node says nothing. */
+  private Optional<Instant> recentRestore() {
+    boolean isHere = operator.data() != null || node.get() == null && !operator.hasUserKey();
+    return isHere ? LastRestore.ifRecent(operator.directory(), Instant.now()) : Optional.empty();
+  }
+
+  private void printParagraph(List<String> lines) {
+    out().println();
+    lines.forEach(out()::println);
   }
 
   private URI url() {

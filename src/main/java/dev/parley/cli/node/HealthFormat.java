@@ -44,6 +44,18 @@ final class HealthFormat {
     }
   }
 
+  /** What an operator must know after a restore. */
+  static List<String> afterRestore(Instant backupTime) {
+    HealthFormat format = new HealthFormat();
+    format.wrapped(
+        "",
+        ("The restore has undone all joins, removals and messages since %s, until another node or a"
+                + " device that knows them has connected. Until then a removed person is in again,"
+                + " so ask the admins to open the page soon.")
+            .formatted(TIME.format(backupTime)));
+    return format.lines;
+  }
+
   /** A store that does not answer, or a node of an older version, says nothing about backups. */
   private void backup(JsonObject seen) {
     Long time = seen.getLong("last_backup");

@@ -138,6 +138,7 @@ public final class RestoreCommand extends Command implements Callable<Integer> {
               "Restored and verified backup %s (%s) in %s.%n",
               backup.name(), Sizes.text(manifest.bytes()), data.get());
       out().println("You can start the node now, but only if the original is not running.");
+      HealthFormat.afterRestore(manifest.time()).forEach(out()::println);
     }
     out().flush();
   }

@@ -26,7 +26,7 @@ final class DataFiles {
               "|",
               // Purged records must be gone when the node deletes its copies of them.
               "purged",
-              "url|" + LastBackup.NAME,
+              "url|" + LastBackup.NAME + "|" + LastRestore.NAME,
               "\\.?cache|lost\\+found|parley-native-.*",
               "[^/]*\\.(damaged-\\d+|repairing|repaired|before-upgrade-\\d+|upgrading|upgraded)",
               "(.*/)?\\.[^/]*\\.new",

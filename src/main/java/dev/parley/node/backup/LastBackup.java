@@ -18,7 +18,11 @@ public final class LastBackup {
 
   /** In milliseconds since 1970; 0 if there was none. Blocks on the disk. */
   public static long read(Path data) {
-    try (InputStream in = Files.newInputStream(data.resolve(NAME))) {
+    return readTime(data.resolve(NAME));
+  }
+
+  static long readTime(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
       String time = new String(in.readNBytes(64), StandardCharsets.ISO_8859_1);
       return Instant.parse(time.strip()).toEpochMilli();
     } catch (IOException | DateTimeException | ArithmeticException e) {
@@ -27,10 +31,14 @@ public final class LastBackup {
   }
 
   static void write(Path data, Instant time) throws IOException {
-    Path temporary = data.resolve("." + NAME + ".new");
+    writeTime(data, NAME, time);
+  }
+
+  static void writeTime(Path data, String name, Instant time) throws IOException {
+    Path temporary = data.resolve("." + name + ".new");
     Files.deleteIfExists(temporary);
     PrivateFiles.write(temporary, (time + "\n").getBytes(StandardCharsets.US_ASCII));
     Owner.of(data).give(temporary);
-    Files.move(temporary, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(temporary, data.resolve(name), StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -152,6 +152,7 @@ public final class Restore {
               file.require(backup, Attachments.copy(file.in(backup), file.ref(), to, transfer));
             });
     LastBackup.write(files, manifest.time());
+    LastRestore.write(files, manifest.time());
     Directories.syncAll(files);
   }
 

@@ -417,7 +417,7 @@ class MailTest {
     Future<PostResult> refused =
         mail.ask(client -> client.post(letter("ann", "bob", "i", "hi"), true, 200));
 
-    assertThat(Refusal.of(Wait.failure(refused))).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(Wait.failure(refused))).isEqualTo(Refusal.DISK_FULL);
     assertThat(mail.get(client -> client.stats()).writable()).isFalse();
     assertThat(mail.waiting("bob")).containsExactly("hi");
     mail.close();

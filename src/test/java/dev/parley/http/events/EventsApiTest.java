@@ -4,9 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.EventPage.Resync;
+import dev.parley.bus.NetworkState;
 import dev.parley.bus.Refusal;
 import dev.parley.http.ApiDescription;
 import dev.parley.http.FakeFeed;
+import dev.parley.http.FakeNetwork;
 import dev.parley.http.FaultyStore;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.RawConnection;
@@ -20,6 +22,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.SignedRecord;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Arrays;
@@ -87,9 +90,11 @@ class EventsApiTest {
           .containsIgnoringCase("x-accel-buffering: no\n")
           .containsIgnoringCase("x-request-id: ");
       assertThat(stream.nextBlock().text()).isEqualTo("retry: 1000\n");
+      assertThat(stream.nextBlock().kind()).isEqualTo("node");
       Block ready = stream.next();
       assertThat(ready.kind()).isEqualTo("ready");
-      assertThat(ready.data().isEmpty()).isTrue();
+      assertThat(ready.id()).isNotNull();
+      assertThat(ready.data()).isEqualTo(JsonObject.of("node", node.id.toString()));
 
       Message[] two = messages(2);
       feed.add(two);
@@ -114,6 +119,44 @@ class EventsApiTest {
       feed.add(more);
       assertThat(ids(stream, 1)).isEqualTo(ids(more));
     }
+  }
+
+  @Test
+  void the_state_of_the_node_comes_first_and_again_only_when_it_has_changed() {
+    FakeNetwork network = node.network().says(withPeerEqualAt(FaultyStore.NEWEST_MS + 4_000, true));
+    try (TestStream stream = TestStream.open(alice, null)) {
+      Block first = nextState(stream);
+      assertThat(first.id()).isNull();
+      assertThat(first.data())
+          .isEqualTo(
+              JsonObject.of(
+                      "version", "test", "catching_up", true, "message_days", 30, "file_days", 30)
+                  .put("largest_file", 0)
+                  .put("replicated", JsonArray.of(FaultyStore.NEWEST_MS - 6_000)));
+
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 20_000, true));
+      assertThat(nextState(stream).data().getJsonArray("replicated"))
+          .containsExactly(FaultyStore.NEWEST_MS);
+
+      // Further comparisons of the same messages are no news.
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 30_000, true));
+      int asked = network.statesAsked.get();
+      await().until(() -> network.statesAsked.get() > asked);
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 30_000, false));
+      assertThat(nextState(stream).data().getBoolean("catching_up")).isFalse();
+    }
+  }
+
+  private static NetworkState withPeerEqualAt(long ms, boolean catchingUp) {
+    return FakeNetwork.state(
+        catchingUp, FakeNetwork.peer(FakeNetwork.id(1), true, List.of(), FakeNetwork.equalAt(ms)));
+  }
+
+  private static Block nextState(TestStream stream) {
+    return Stream.generate(stream::nextBlock)
+        .filter(block -> "node".equals(block.kind()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -344,8 +387,8 @@ class EventsApiTest {
       assertThat(proxy.readAll())
           .startsWith("HTTP/1.")
           .doesNotContainIgnoringCase("transfer-encoding")
-          .contains("\r\n\r\nretry: 1000\n\nid: c0\nevent: ready\ndata: {}\n\n")
-          .contains("data: {}\n\nid: c1\nevent: message\n")
+          .contains("\r\n\r\nretry: 1000\n\nevent: node\n", "}\n\nid: c0\nevent: ready\n")
+          .contains(stopping.id + "\"}\n\nid: c1\nevent: message\n")
           .contains("}\n\nid: c1\nevent: end\n")
           .endsWith("event: end\ndata: {\"reason\":\"stopping\"}\n\n");
     }

@@ -9,6 +9,8 @@ import dev.parley.http.TestNode;
 import dev.parley.http.WebClientVerticle;
 import dev.parley.http.server.HttpLimits;
 import dev.parley.protocol.Pieces;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.handler.BodyHandler;
 import java.net.URI;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,23 @@ class PiecesApiTest {
         .containsEntry("x-content-type-options", List.of("nosniff"))
         .doesNotContainKey("content-encoding");
     assertThat(node.metrics().body()).containsPattern("parley_files_read_total [1-9]");
+  }
+
+  @Test
+  void a_file_is_missing_until_the_node_has_all_of_it_unless_it_was_withdrawn() {
+    List<SampleFile> files = Stream.of(11, 12, 13, 14, 15).map(ada::file).toList();
+    ada.announce(files.get(1), files.get(1).size(), ben);
+    ada.upload(files.get(2), ben);
+    ada.upload(files.get(3), ben, 0);
+    ada.upload(files.get(4), ben);
+    ada.announce(files.get(4), 0, ben);
+    List<String> ids = files.stream().map(file -> file.id().toHex()).toList();
+    String body = JsonObject.of("files", new JsonArray(ids)).encode();
+
+    assertThat(ada.user.signed("POST", "/records/missing", body).json().getJsonArray("files"))
+        .containsExactlyElementsOf(ids.subList(0, 3));
+    assertThat(ben.user.signed("POST", "/records/missing", body).json().getJsonArray("files"))
+        .hasSize(5);
   }
 
   @Test

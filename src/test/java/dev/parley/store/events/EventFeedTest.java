@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.Event;
 import dev.parley.bus.EventPage.Resync;
+import dev.parley.bus.Query;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
 import dev.parley.protocol.Bytes;
@@ -125,20 +126,25 @@ class EventFeedTest {
   }
 
   @Test
-  void a_known_record_causes_no_second_event() {
+  void a_known_record_causes_a_second_event_only_with_a_lower_stamp_and_then_no_push_or_export() {
     TestStream stream = feed.open(bob);
     Message message = Records.dialog(alice, bob, "hi", NOW);
     store.replica(message.stamped(Hlc.of(NOW, 5)));
-    store.replica(message.stamped(Hlc.of(NOW, 5)));
-    store.replica(message.stamped(Hlc.of(NOW, 3)));
-    store.local(message);
     feed.advance();
-    assertThat(stream.keys()).containsExactly(message.key());
-    assertThat(feed.open(bob, cursorOf(0)).keys()).containsExactly(message.key());
+    String exported = ArrivalLog.last(store.database).cursor();
+    for (int counter : new int[] {5, 6, 3, 3}) {
+      store.replica(message.stamped(Hlc.of(NOW, counter)));
+    }
+    send(message);
+
+    assertThat(stream.events).extracting(Event::isSilent).containsExactly(false, true);
+    assertThat(stream.events.get(1).record().hlc()).isEqualTo(Hlc.of(NOW, 3));
+    assertThat(((Query.Arrivals.Page) store.reads.answer(new Query.Arrivals(exported))).records())
+        .isEmpty();
   }
 
   private String cursorOf(long number) {
-    return ArrivalLog.at(store.database, number).cursor();
+    return feed.cursorAt(ArrivalLog.at(store.database, number));
   }
 
   @Test

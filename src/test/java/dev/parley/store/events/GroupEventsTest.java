@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.parley.bus.Event;
 import dev.parley.bus.Submission.Source;
 import dev.parley.protocol.Address;
+import dev.parley.protocol.Bytes;
 import dev.parley.protocol.ChatKind;
 import dev.parley.protocol.Hash;
 import dev.parley.protocol.Hlc;
+import dev.parley.protocol.Identity;
 import dev.parley.protocol.MemberOp;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.OpType;
@@ -23,6 +25,7 @@ import dev.parley.store.rows.ArrivalLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,7 +85,7 @@ class GroupEventsTest {
   }
 
   private String cursor() {
-    return ArrivalLog.last(store.database).cursor();
+    return feed.cursorAt(ArrivalLog.last(store.database));
   }
 
   @Test
@@ -124,6 +127,45 @@ class GroupEventsTest {
     assertThat(member.events)
         .extracting(event -> event.record().key(), Event::standing)
         .containsExactly(tuple(another.key(), Role.MEMBER));
+  }
+
+  @Test
+  void an_op_that_gets_a_lower_stamp_is_told_again() {
+    MemberOp added = take(add(alice, bob, Role.MEMBER, create));
+    TestStream stream = feed.open(bob);
+    for (long hlc : new long[] {added.hlc() - 1, added.hlc() - 2, added.hlc()}) {
+      store.replica(added.stamped(hlc));
+      feed.advance();
+    }
+    assertThat(stream.events)
+        .allMatch(Event::isSilent)
+        .extracting(event -> event.record().hlc())
+        .containsExactly(added.hlc() - 1, added.hlc() - 2);
+  }
+
+  @Test
+  void an_identity_goes_once_to_those_who_have_accepted_a_group_with_its_user() {
+    Address dave = user(4);
+    take(add(alice, carol, Role.MEMBER, take(add(alice, bob, Role.MEMBER, create))));
+    take(message(bob));
+    for (ChatKind kind : List.of(ChatKind.GROUP, ChatKind.CHANNEL)) {
+      Address member = kind == ChatKind.GROUP ? bob : dave;
+      MemberOp other = take(Records.create(alice, 2, kind, "more", ++ts));
+      take(
+          Records.op(
+              alice, other.chat(), OpType.ADD, member, Role.MEMBER, kind, ++ts, other.key()));
+      take(ReadMark.of(other.chat(), 1, Records.signed(member, ++ts)));
+    }
+    String before = cursor();
+    List<TestStream> live = Stream.of(bob, carol, dave).map(feed::open).toList();
+
+    take(Identity.of(Bytes.of(new byte[] {1}), Records.signed(alice, ++ts)));
+
+    // Carol has not accepted the group, and Dave shares only a channel.
+    assertThat(live).extracting(stream -> stream.events.size()).containsExactly(1, 0, 0);
+    assertThat(live)
+        .extracting(stream -> feed.open(stream.user, before).events.size())
+        .containsExactly(1, 0, 0);
   }
 
   @Test

@@ -111,12 +111,10 @@ class SiblingCursorsTest {
   void a_node_offers_only_a_position_whose_stamps_sync_compares() {
     long[] nowMs = {NOW};
     HybridClock clock = new HybridClock(() -> Instant.ofEpochMilli(nowMs[0]));
-    RecentPositions positions =
-        new RecentPositions(
-            second.database, new EventCursors("16Uiu2HAmSecond", second.database.epoch()), clock);
+    RecentPositions positions = new RecentPositions(second.database, atSecond.cursors, clock);
     clock.observe(store(second).hlc());
     positions.sample();
-    String old = ArrivalLog.last(second.database).cursor();
+    String old = atSecond.cursors.mixed(ArrivalLog.last(second.database).cursor());
     assertThat(positions.olderThan(10_000)).isEqualTo(EventQuery.Position.NONE);
 
     nowMs[0] += 11_000;
@@ -138,6 +136,7 @@ class SiblingCursorsTest {
   }
 
   private void confirm() {
-    atFirst.cursors.confirm(SECOND, ArrivalLog.last(second.database).cursor());
+    atFirst.cursors.confirm(
+        SECOND, atSecond.cursors.mixed(ArrivalLog.last(second.database).cursor()));
   }
 }

@@ -4,6 +4,7 @@ import dev.parley.bus.EventQuery;
 import dev.parley.bus.LiveEvents;
 import dev.parley.protocol.Address;
 import dev.parley.store.TestStore;
+import dev.parley.store.rows.Arrival;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,11 @@ public final class TestFeed {
     sent.add(told);
     streams.forEach(stream -> stream.take(told));
     return Future.succeededFuture();
+  }
+
+  /** The cursor of a stream that has come as far as an arrival. */
+  public String cursorAt(Arrival arrival) {
+    return cursors.live(arrival.cursor());
   }
 
   /** Opens a stream that begins now. */

@@ -58,7 +58,7 @@ class EventAttackTest {
       store.local(Records.dialog(alice, mallory, "m" + i, NOW + i));
     }
     feed.advance();
-    String other = ArrivalLog.at(store.database, 3).cursor().substring(1);
+    String other = feed.cursorAt(ArrivalLog.at(store.database, 3)).substring(1);
     for (String cursor :
         List.of(
             "1-00000000",
@@ -87,7 +87,7 @@ class EventAttackTest {
     store.local(message);
     feed.advance();
     String cursor = feed.open(bob).cursor;
-    String empty = ArrivalLog.at(store.database, 0).cursor();
+    String empty = feed.cursorAt(ArrivalLog.at(store.database, 0));
     try (TestStore other = new TestStore(directory.resolve("other"))) {
       other.local(Records.dialog(alice, bob, "another", NOW));
       TestFeed its = new TestFeed(other);
@@ -109,7 +109,7 @@ class EventAttackTest {
     feed.advance();
     assertThat(live.events).hasSize(1);
     for (long number = 0; number <= ArrivalLog.last(store.database).number(); number++) {
-      TestStream again = feed.open(mallory, ArrivalLog.at(store.database, number).cursor());
+      TestStream again = feed.open(mallory, feed.cursorAt(ArrivalLog.at(store.database, number)));
       assertThat(again.events).noneMatch(event -> event.record() instanceof Message);
     }
     store.local(Records.toGroup(alice, group, ChatKind.GROUP, "still", NOW + 4));

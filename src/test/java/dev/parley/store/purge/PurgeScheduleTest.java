@@ -146,7 +146,7 @@ class PurgeScheduleTest {
     long free = DiskSpace.free(directory).orElseThrow();
     deploy(club.options.withMinFreeDiskBytes(free / 2 * 3));
 
-    assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.UNAVAILABLE);
+    assertThat(Refusal.of(failure(submit(text)))).isEqualTo(Refusal.DISK_FULL);
     await(submit(purge));
 
     await().until(() -> store.reads().answer(new Query.StoredBy(STRANGER)).equals(0L));
