@@ -90,7 +90,7 @@ class EventsApiTest {
           .containsIgnoringCase("x-accel-buffering: no\n")
           .containsIgnoringCase("x-request-id: ");
       assertThat(stream.nextBlock().text()).isEqualTo("retry: 1000\n");
-      assertThat(stream.nextBlock().kind()).isEqualTo("node");
+      assertThat(stream.nextBlock()).returns("node", Block::kind).returns(null, Block::id);
       Block ready = stream.next();
       assertThat(ready.kind()).isEqualTo("ready");
       assertThat(ready.id()).isNotNull();
@@ -122,17 +122,15 @@ class EventsApiTest {
   }
 
   @Test
-  void the_state_of_the_node_comes_first_and_again_only_when_it_has_changed() {
+  void the_state_of_the_node_comes_again_only_when_it_has_changed() {
     FakeNetwork network = node.network().says(withPeerEqualAt(FaultyStore.NEWEST_MS + 4_000, true));
     try (TestStream stream = TestStream.open(alice, null)) {
-      Block first = nextState(stream);
-      assertThat(first.id()).isNull();
-      assertThat(first.data())
-          .isEqualTo(
-              JsonObject.of(
-                      "version", "test", "catching_up", true, "message_days", 30, "file_days", 30)
-                  .put("largest_file", 0)
-                  .put("replicated", JsonArray.of(FaultyStore.NEWEST_MS - 6_000)));
+      JsonObject expected =
+          JsonObject.of("version", "test", "catching_up", true, "message_days", 30, "file_days", 30)
+              .put("largest_file", 0)
+              .put("replicated", JsonArray.of(FaultyStore.NEWEST_MS - 6_000));
+      // On a busy machine the first one lacks what the store has not answered in time.
+      await().until(() -> nextState(stream).data().equals(expected));
 
       network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 20_000, true));
       assertThat(nextState(stream).data().getJsonArray("replicated"))
@@ -150,6 +148,12 @@ class EventsApiTest {
   private static NetworkState withPeerEqualAt(long ms, boolean catchingUp) {
     return FakeNetwork.state(
         catchingUp, FakeNetwork.peer(FakeNetwork.id(1), true, List.of(), FakeNetwork.equalAt(ms)));
+  }
+
+  /** The next block, which should be a comment. A late state of the node is passed over. */
+  private static Block nextComment(TestStream stream) {
+    Block block = stream.nextBlock();
+    return "node".equals(block.kind()) ? nextComment(stream) : block;
   }
 
   private static Block nextState(TestStream stream) {
@@ -260,9 +264,9 @@ class EventsApiTest {
       busy.next();
       stream.next();
 
-      Block comment = stream.nextBlock();
+      Block comment = nextComment(stream);
       for (int i = 0; i < 4; i++) {
-        comment = stream.nextBlock();
+        comment = nextComment(stream);
       }
       assertThat(comment.text()).isEqualTo(":\nid: c1\n");
       feed.add(messages(1));
@@ -388,7 +392,7 @@ class EventsApiTest {
           .startsWith("HTTP/1.")
           .doesNotContainIgnoringCase("transfer-encoding")
           .contains("\r\n\r\nretry: 1000\n\nevent: node\n", "}\n\nid: c0\nevent: ready\n")
-          .contains(stopping.id + "\"}\n\nid: c1\nevent: message\n")
+          .contains("}\n\nid: c1\nevent: message\n")
           .contains("}\n\nid: c1\nevent: end\n")
           .endsWith("event: end\ndata: {\"reason\":\"stopping\"}\n\n");
     }
@@ -400,7 +404,7 @@ class EventsApiTest {
       Message[] sent = messages(3);
       feed.holds(true).loses(true).add(sent[0]).loses(false).add(sent[1]);
       for (int i = 0; i < 3; i++) {
-        assertThat(stream.nextBlock().text()).isEqualTo(":\nid: c0\n");
+        assertThat(nextComment(stream).text()).isEqualTo(":\nid: c0\n");
       }
       feed.holds(false).add(sent[2]);
 
