@@ -4,9 +4,11 @@ import static dev.parley.Wait.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.parley.bus.EventPage.Resync;
+import dev.parley.bus.NetworkState;
 import dev.parley.bus.Refusal;
 import dev.parley.http.ApiDescription;
 import dev.parley.http.FakeFeed;
+import dev.parley.http.FakeNetwork;
 import dev.parley.http.FaultyStore;
 import dev.parley.http.HttpOptions;
 import dev.parley.http.RawConnection;
@@ -20,6 +22,7 @@ import dev.parley.protocol.Domain;
 import dev.parley.protocol.Message;
 import dev.parley.protocol.RandomRecords;
 import dev.parley.protocol.SignedRecord;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.Arrays;
@@ -87,9 +90,11 @@ class EventsApiTest {
           .containsIgnoringCase("x-accel-buffering: no\n")
           .containsIgnoringCase("x-request-id: ");
       assertThat(stream.nextBlock().text()).isEqualTo("retry: 1000\n");
+      assertThat(stream.nextBlock()).returns("node", Block::kind).returns(null, Block::id);
       Block ready = stream.next();
       assertThat(ready.kind()).isEqualTo("ready");
-      assertThat(ready.data().isEmpty()).isTrue();
+      assertThat(ready.id()).isNotNull();
+      assertThat(ready.data()).isEqualTo(JsonObject.of("node", node.id.toString()));
 
       Message[] two = messages(2);
       feed.add(two);
@@ -114,6 +119,48 @@ class EventsApiTest {
       feed.add(more);
       assertThat(ids(stream, 1)).isEqualTo(ids(more));
     }
+  }
+
+  @Test
+  void the_state_of_the_node_comes_again_only_when_it_has_changed() {
+    FakeNetwork network = node.network().says(withPeerEqualAt(FaultyStore.NEWEST_MS + 4_000, true));
+    try (TestStream stream = TestStream.open(alice, null)) {
+      JsonObject expected =
+          JsonObject.of("version", "test", "catching_up", true, "message_days", 30, "file_days", 30)
+              .put("largest_file", 0)
+              .put("replicated", JsonArray.of(FaultyStore.NEWEST_MS - 6_000));
+      // On a busy machine the first one lacks what the store has not answered in time.
+      await().until(() -> nextState(stream).data().equals(expected));
+
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 20_000, true));
+      assertThat(nextState(stream).data().getJsonArray("replicated"))
+          .containsExactly(FaultyStore.NEWEST_MS);
+
+      // Further comparisons of the same messages are no news.
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 30_000, true));
+      int asked = network.statesAsked.get();
+      await().until(() -> network.statesAsked.get() > asked);
+      network.says(withPeerEqualAt(FaultyStore.NEWEST_MS + 30_000, false));
+      assertThat(nextState(stream).data().getBoolean("catching_up")).isFalse();
+    }
+  }
+
+  private static NetworkState withPeerEqualAt(long ms, boolean catchingUp) {
+    return FakeNetwork.state(
+        catchingUp, FakeNetwork.peer(FakeNetwork.id(1), true, List.of(), FakeNetwork.equalAt(ms)));
+  }
+
+  /** The next block, which should be a comment. A late state of the node is passed over. */
+  private static Block nextComment(TestStream stream) {
+    Block block = stream.nextBlock();
+    return "node".equals(block.kind()) ? nextComment(stream) : block;
+  }
+
+  private static Block nextState(TestStream stream) {
+    return Stream.generate(stream::nextBlock)
+        .filter(block -> "node".equals(block.kind()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -217,9 +264,9 @@ class EventsApiTest {
       busy.next();
       stream.next();
 
-      Block comment = stream.nextBlock();
+      Block comment = nextComment(stream);
       for (int i = 0; i < 4; i++) {
-        comment = stream.nextBlock();
+        comment = nextComment(stream);
       }
       assertThat(comment.text()).isEqualTo(":\nid: c1\n");
       feed.add(messages(1));
@@ -344,8 +391,8 @@ class EventsApiTest {
       assertThat(proxy.readAll())
           .startsWith("HTTP/1.")
           .doesNotContainIgnoringCase("transfer-encoding")
-          .contains("\r\n\r\nretry: 1000\n\nid: c0\nevent: ready\ndata: {}\n\n")
-          .contains("data: {}\n\nid: c1\nevent: message\n")
+          .contains("\r\n\r\nretry: 1000\n\nevent: node\n", "}\n\nid: c0\nevent: ready\n")
+          .contains("}\n\nid: c1\nevent: message\n")
           .contains("}\n\nid: c1\nevent: end\n")
           .endsWith("event: end\ndata: {\"reason\":\"stopping\"}\n\n");
     }
@@ -357,7 +404,7 @@ class EventsApiTest {
       Message[] sent = messages(3);
       feed.holds(true).loses(true).add(sent[0]).loses(false).add(sent[1]);
       for (int i = 0; i < 3; i++) {
-        assertThat(stream.nextBlock().text()).isEqualTo(":\nid: c0\n");
+        assertThat(nextComment(stream).text()).isEqualTo(":\nid: c0\n");
       }
       feed.holds(false).add(sent[2]);
 
