@@ -383,8 +383,7 @@ test('a thief who has used up the quota does not stop the lock-out', async conte
   const proxy = await startProxy(node, ({ method, url }, answer) => {
     if (method !== 'POST' || !url!.includes(`${group}/ops`)) return false;
     answer.writeHead(429, { 'content-type': 'application/problem+json', 'retry-after': '1' });
-    const detail = 'you have used up your storage in this network';
-    return Boolean(answer.end(JSON.stringify({ code: 'rate_limited', detail })));
+    return Boolean(answer.end(JSON.stringify({ code: 'rate_limited', reason: 'above_quota' })));
   });
   context.after(() => proxy.close());
   const oda = await colleague('Oda', proxy.url);

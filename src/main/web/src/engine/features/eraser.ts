@@ -3,7 +3,7 @@ import type { ChatId, MessageId, Time } from '../../model';
 import type { Cancel } from '../base/environment';
 import type { Messages } from '../store/messages/messages';
 import type { Groups } from '../sync/groups';
-import { ApiError } from '../sync/node/api';
+import { hasCode } from '../sync/node/problems';
 import type { Session } from '../sync/session';
 
 /** Timers stand still while a device sleeps, so a long wait is made of short ones. */
@@ -60,7 +60,7 @@ export class Eraser {
       await this.groups.current(chat);
     } catch (e) {
       // A former member learns nothing more about the group.
-      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+      if (!hasCode(e, 'not_member')) throw e;
     }
     await this.messages.review(chat, ids, true);
   }

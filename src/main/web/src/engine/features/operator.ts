@@ -4,7 +4,7 @@ import { type Address, Refusal } from '../../model';
 import type { Authors, Comparison, LogLevel, NodeState, Operator, View } from '../../operator';
 import { reportIfUnexpected } from '../base/errors';
 import { Api, ApiError, jsonOf } from '../sync/node/api';
-import { problemOf } from '../sync/node/problems';
+import { hasCode, problemOf } from '../sync/node/problems';
 
 const LARGEST_AUTHORS = 10;
 
@@ -20,7 +20,7 @@ export class NodeOperator implements Operator {
     try {
       this.view.value = { access: 'operator', state: await this.api.get<NodeState>('/operator') };
     } catch (e) {
-      if (e instanceof ApiError && (e.code === 'not_operator' || e.code === 'not_invited')) {
+      if (hasCode(e, 'not_operator', 'not_invited')) {
         this.view.value = { access: e.members['claimable'] === true ? 'claimable' : 'stranger' };
       } else if (e instanceof Refusal && e.problem.code === 'clock') {
         this.view.value = { access: 'unknown', clockAheadMs: e.problem.ms };

@@ -1,6 +1,4 @@
 /** Reads the node's list of conversations after events were missed. It finds new chats, and brings the previews. */
-import type { Roster } from './roster';
-import type { Edit } from '../store/database';
 import { computed } from '@preact/signals';
 import type { ChatId } from '../../model';
 import { withJitter } from '../base/environment';
@@ -11,14 +9,17 @@ import { whileDue } from '../base/while-due';
 import { compareHlc, dialogId, laterHlc, timeOf } from '../protocol/records';
 import { isAddress, isHash, isHlc, type WireConversation } from '../protocol/wire';
 import { accepts, unreadAfter } from '../store/chat-state';
+import type { Edit } from '../store/database';
 import type { Chat } from '../store/documents';
 import { type Chats, newChat, withReadings } from './chats';
 import type { Groups } from './groups';
 import { floorOf, isComplete } from './history-state';
 import type { Ingest } from './ingest';
 import { ApiError } from './node/api';
+import { conversationPages, type ConversationsPage } from './node/conversations';
 import { isTemporary, problemOf } from './node/problems';
 import type { People } from './people';
+import type { Roster } from './roster';
 import type { Session } from './session';
 import type { StatusBoard } from './status';
 
@@ -27,11 +28,6 @@ const LONGEST_PAUSE_MS = 2 * MINUTE;
 
 /** How many chats are taken at a time, so that a slow group holds up no other. */
 const AT_ONCE = 3;
-
-interface ConversationsPage {
-  readonly conversations: readonly WireConversation[];
-  readonly next: string | null;
-}
 
 export class ChatList {
   private pauseMs = FIRST_PAUSE_MS;
@@ -109,16 +105,11 @@ export class ChatList {
    * them.
    */
   private async *pages(): AsyncGenerator<ConversationsPage> {
-    const get = (query: string) => this.session.api.get<ConversationsPage>(`/conversations?limit=100${query}`);
-    const first = await get('');
+    const { api } = this.session;
+    const first: ConversationsPage = (await conversationPages(api).next()).value;
     if (first.next === null) return yield first;
-    for (const only of ['accepted', 'requests']) {
-      for (let next: string | null = ''; next !== null;) {
-        const page: ConversationsPage = await get(`&only=${only}${next && `&after=${next}`}`);
-        yield page;
-        next = page.next;
-      }
-    }
+    yield* conversationPages(api, 'accepted');
+    yield* conversationPages(api, 'requests');
   }
 
   private isWellFormed({ chat_id: id, kind, peer, read_position, last_hlc = '0', unread }: WireConversation): boolean {

@@ -1,11 +1,11 @@
 /** Changes groups whose ops this device has. */
 import { type ChatId, Refusal } from '../../model';
-import { ApiError } from './node/api';
 import { type GroupState, MAX_HEADS, membershipsOf, type Op } from '../protocol/group';
+import { type TermValues, writeTerms } from '../protocol/terms';
 import type { Groups } from './groups';
+import { hasCode } from './node/problems';
 import { type Change, sendOps } from './op-sender';
 import type { Session } from './session';
-import { type TermValues, writeTerms } from '../protocol/terms';
 
 export class GroupWriter {
   constructor(
@@ -31,7 +31,7 @@ export class GroupWriter {
         return await this.send(chat, changesOf(state), namesOf(state, ops));
       } catch (e) {
         // Retries once if somebody else changed the group in the meantime.
-        if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
+        if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
       }
     }
   }
@@ -93,7 +93,7 @@ export class GroupWriter {
     await sendOps(this.session.api, chat, changes, seen, { undo });
     await this.groups.refresh(chat).catch(e => {
       // A user who has just left may not read the ops any more.
-      if (!(e instanceof ApiError && e.code === 'not_member')) throw e;
+      if (!hasCode(e, 'not_member')) throw e;
     });
   }
 }

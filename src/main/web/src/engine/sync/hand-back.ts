@@ -18,6 +18,7 @@ import type { Group, NodeState } from '../store/documents';
 import { eraseSigned, expireSigned, HAND_BACK_MS, signedCopyOf, signedSince } from '../store/signed';
 import { ChatJobs } from './chat-jobs';
 import type { Groups } from './groups';
+import type { ErrorCode } from './node/api';
 import type { Session } from './session';
 import type { StatusBoard } from './status';
 
@@ -40,7 +41,7 @@ const FIRST_PAUSE_MS = 2_000;
 const LONGEST_PAUSE_MS = 10 * MINUTE;
 
 /** After these answers, a record is not offered again. */
-const FINAL = ['purged', 'erased', 'expired', 'malformed'];
+const FINAL: readonly string[] = ['purged', 'erased', 'expired', 'malformed'] satisfies ErrorCode[];
 
 /** How many messages of a chat are marked as not delivered. */
 const MAX_MARKED = 200;

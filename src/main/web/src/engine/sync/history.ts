@@ -15,7 +15,7 @@ import type { Chats } from './chats';
 import type { Groups } from './groups';
 import { floorOf, isComplete, roundOf, syncedFrom } from './history-state';
 import type { Ingest } from './ingest';
-import { ApiError } from './node/api';
+import { ApiError, type ErrorCode } from './node/api';
 import { hasCode, isRemoval } from './node/problems';
 import type { Session } from './session';
 
@@ -42,7 +42,7 @@ interface MessagesPage {
 interface WireComparison {
   readonly parts?: readonly (Digest & { readonly next: string | null })[];
   readonly new_ops?: boolean;
-  readonly code?: string;
+  readonly code?: ErrorCode;
   readonly reason?: string;
 }
 

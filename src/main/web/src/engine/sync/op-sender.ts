@@ -2,10 +2,11 @@
 import type { ChatId } from '../../model';
 import { sleep } from '../base/environment';
 import { MAX_HEADS } from '../protocol/group';
-import { type Api, ApiError, type OpResult, Unreachable } from './node/api';
-import { type OpFields, opContent, opId } from '../protocol/records';
+import { opContent, type OpFields, opId } from '../protocol/records';
 import type { Signature } from '../protocol/signing';
 import { isHash } from '../protocol/wire';
+import { type Api, ApiError, type OpResult, Unreachable } from './node/api';
+import { hasCode } from './node/problems';
 
 const ATTEMPTS = 4;
 const PAUSE_MS = 1_000;
@@ -55,7 +56,7 @@ export async function sendOps(
   while (left.length > 0) {
     const { ids, ops, rests } = await signChain(api, chat, left.slice(0, batch), names);
     const refusal = await postOps(api, `/groups/${chat}/ops`, { ops, ...(undo && { undo }) }).catch(e => {
-      if (e instanceof ApiError && e.code === 'stale_prev') return e;
+      if (hasCode(e, 'stale_prev')) return e;
       throw e;
     });
     const taken = refusal ? Math.max(0, refusal.results.findIndex(isRejected)) : ops.length;

@@ -5,6 +5,7 @@ import { hex, unbase64, utf8 } from '../base/bytes';
 import { Cache } from '../base/cache';
 import { reportIfUnexpected, tolerate } from '../base/errors';
 import { computedList } from '../base/signals';
+import { HOUR } from '../base/time';
 import {
   type Attempt,
   type Content,
@@ -43,7 +44,7 @@ import type { StatusBoard } from './status';
 const CLOCK_CHECK_MS = 30_000;
 
 /** After this time the node is asked again whether it has a message's files. */
-const UPLOAD_VALID_MS = 3_600_000;
+const UPLOAD_VALID_MS = HOUR;
 
 /** The pause without an answer, or after a chat's members have changed faster than a message could follow. */
 const PAUSE_MS = 2_000;
@@ -151,8 +152,7 @@ export class Outbox {
         return await this.sendOne(current()!);
       } catch (e) {
         // It would be gone from the chat by now.
-        if (e instanceof ApiError && (e.code === 'erased' || e.code === 'expired'))
-          return void (await discard(this.session, id, () => true));
+        if (hasCode(e, 'erased', 'expired')) return void (await discard(this.session, id, () => true));
         if (!isMovedOn(e) || refusals >= MAX_REFUSALS) throw e;
         await this.revise(this.session.store.tables.chat.at(chat).peek()!, id, e);
       }

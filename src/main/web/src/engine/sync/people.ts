@@ -12,7 +12,7 @@ import { pictureUrl } from '../protocol/profile-picture';
 import { identityDigest, isNewerIdentity } from '../protocol/records';
 import { checkIdentity, isBase64, type WireIdentity } from '../protocol/wire';
 import type { Person as Known } from '../store/documents';
-import { ApiError } from './node/api';
+import { hasCode } from './node/problems';
 import type { Session } from './session';
 
 /** No event brings the new name of a stranger, so it is fetched again after this time. */
@@ -260,7 +260,7 @@ export class People {
       await this.learn(identity);
       return identity;
     } catch (e) {
-      if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
+      if (!hasCode(e, 'not_found')) throw e;
       await this.change(address, old => ({ ...old, asked: this.session.env.now() }));
       return undefined;
     }

@@ -1,11 +1,11 @@
 /** Asks whether a second node has a message of the user. */
 import type { Copies, MessageId } from '../../model';
 import { tolerate } from '../base/errors';
-import { ApiError } from './node/api';
 import { pathOf, timeOf } from '../protocol/records';
-import type { Session } from './session';
-import type { Chat } from '../store/documents';
 import type { WireMessage } from '../protocol/wire';
+import type { Chat } from '../store/documents';
+import { hasCode } from './node/problems';
+import type { Session } from './session';
 
 /**
  * Repeats the write of a sent message with `wait=replicated`. The node has the signed bytes, so the page need not keep
@@ -20,7 +20,7 @@ export async function copiesOf({ api }: Session, chat: Chat, id: MessageId, hlc:
   if (!found)
     return api.get(`/records/${id}`).then(
       () => 'unknown',
-      e => (e instanceof ApiError && e.code === 'not_found' ? 'missing' : tolerate(api.env, 'unknown')(e)),
+      e => (hasCode(e, 'not_found') ? 'missing' : tolerate(api.env, 'unknown')(e)),
     );
   const { msg_type, text, control, until, ts, origin: node, sig, sig_version } = found;
   const body = JSON.stringify({ msg_type, text, control: control || undefined, until });

@@ -1,5 +1,6 @@
 /** Notifies the user of new messages once, however many tabs are open. */
 import type { Arrival, ChatId } from '../../model';
+import { DAY } from '../base/time';
 import { messageKind } from '../protocol/content';
 import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
 import type { Message } from '../store/documents';
@@ -13,7 +14,7 @@ import type { Conversations } from './conversations';
 const ANSWER_MS = 150;
 
 /** An older message is no news, however it comes. */
-const MAX_AGE_MS = 86_400_000;
+const MAX_AGE_MS = DAY;
 
 const isTabVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
 

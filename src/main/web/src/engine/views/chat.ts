@@ -20,6 +20,7 @@ import { utf8 } from '../base/bytes';
 import { Cache } from '../base/cache';
 import { tolerate } from '../base/errors';
 import { computedList } from '../base/signals';
+import { DAY } from '../base/time';
 import type { MessageActions, Target } from '../features/actions/messages';
 import type { Files } from '../features/files/files';
 import type { Typing } from '../features/typing';
@@ -54,7 +55,7 @@ import type { Search } from './search';
 import { STEP, Window } from './window';
 
 /** After this time a missing key is unlikely to come. */
-const WAIT_FOR_KEY_MS = 7 * 86_400_000;
+const WAIT_FOR_KEY_MS = 7 * DAY;
 /** How many messages with files are remembered outside the window. */
 const LISTED = 5_000;
 

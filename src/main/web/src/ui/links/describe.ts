@@ -1,8 +1,6 @@
 import type { Link } from '../../network';
 import { t, locale } from '../shared/texts';
 
-export const DAY = 86_400_000;
-
 /** "in 6 days", "in 3 hours". */
 export function fromNow(time: number): string {
   const hours = Math.max(1, Math.round((time - Date.now()) / 3_600_000));

@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { DAY } from '../../engine/base/time';
 import type { ChatId } from '../../model';
 import type { Link, LinkOptions } from '../../network';
 import { type Action, useAction } from '../shared/action';
 import { useParley } from '../shared/context';
 import { reportUnexpected } from '../shared/errors';
-import { DAY, isListed, isShareable } from './describe';
+import { isListed, isShareable } from './describe';
 
 /** No event says that somebody has used a link of the network. */
 const POLL_MS = 3_000;

@@ -1,11 +1,9 @@
 /** Numbers with their units, in the user's language. */
+import { DAY, HOUR, MINUTE } from '../../engine/base/time';
 import { locale } from '../shared/texts';
 import { clock, date, isSameDay } from '../shared/time';
 
 const SECOND = 1_000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
 
 /** Largest first: a duration is shown in the first unit that it reaches. */
 const TIMES = [

@@ -1,7 +1,6 @@
 import { computed, signal } from '@preact/signals';
+import { DAY } from '../../engine/base/time';
 import { locale, t } from './texts';
-
-const DAY = 86_400_000;
 
 const STYLES = {
   clock: { timeStyle: 'short' },

@@ -186,11 +186,12 @@ public final class HttpError extends RuntimeException {
                   + " an admin for more, or wait until your old messages expire");
       case TOO_FAST_ABOVE_QUOTA ->
           new HttpError(
-              ErrorCode.RATE_LIMITED,
-              null,
-              "you have used up your storage in this network, so you can write only a little each"
-                  + " day: wait a moment, or ask an admin for more",
-              60);
+                  ErrorCode.RATE_LIMITED,
+                  null,
+                  "you have used up your storage in this network, so you can write only a little each"
+                      + " day: wait a moment, or ask an admin for more",
+                  60)
+              .withReason("above_quota");
       case TOO_MANY_OPS ->
           new HttpError(
               ErrorCode.RATE_LIMITED, null, "you have changed groups too often today: wait", 60);

@@ -24,7 +24,7 @@ const BATCH_CHARS = 128 * 1024;
 /** A device erases messages with a timer when they are due. An archive cannot, so it gets only the lasting ones. */
 type Which = 'lasting' | 'all';
 
-export function* batches<T>(items: readonly T[]): Generator<T[]> {
+function* batches<T>(items: readonly T[]): Generator<T[]> {
   let [batch, chars] = [[] as T[], 0];
   for (const item of items) {
     batch.push(item);

@@ -1,6 +1,7 @@
 /** Merges records into the database within one transaction, so that a failure changes nothing. */
 import type { Address, ChatId } from '../../../model';
 import { equal, unhex } from '../../base/bytes';
+import { DAY } from '../../base/time';
 import { DELETE, filesOf } from '../../protocol/content';
 import { heldName } from '../../protocol/files/item';
 import { idInList, idOfBytes, recordSize } from '../../protocol/files/pieces';
@@ -25,7 +26,7 @@ import { addPiece } from '../files/held-files';
 import type { ArchivedChat, ArchivedKey, ArchiveRecord, Piece } from './records';
 
 /** How long a change waits for a message that the archive does not have. */
-const WAITING_MS = 31 * 86_400_000;
+const WAITING_MS = 31 * DAY;
 
 export class Merge {
   private readonly changed = new Map<DocumentType, Map<string, Found<DocumentType> | undefined>>();

@@ -3,13 +3,14 @@ import { computed } from '@preact/signals';
 import { hasExpired } from '../../../file-format';
 import { type ChatId, DEFAULT_FILE_BUDGET, type Files, type Time } from '../../../model';
 import { isStorageFull } from '../../base/errors';
+import { HOUR } from '../../base/time';
 import type { HeldFile } from '../../store/schema';
 import type { Store } from '../../store/store';
 import type { HeldFiles } from './held-files';
 import { deleteOldFiles, oldFileBytes } from './old-files';
 
 /** For so long the beginning of a file that exceeds the whole budget stays, so that its download can resume. */
-const RESUME_MS = 3_600_000;
+const RESUME_MS = HOUR;
 
 const bytesOf = (files: readonly HeldFile[]): number => files.reduce((sum, { bytes }) => sum + bytes, 0);
 

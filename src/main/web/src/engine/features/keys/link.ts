@@ -16,8 +16,8 @@ import { dialogId, messageContent } from '../../protocol/records';
 import { addressOf, keySigner, newPrivateKey } from '../../protocol/signing';
 import { originOf } from '../../protocol/urls';
 import type { WireConversation, WireMessage } from '../../protocol/wire';
-import { Api, ApiError } from '../../sync/node/api';
-import { isTemporary, problemOf } from '../../sync/node/problems';
+import { Api } from '../../sync/node/api';
+import { hasCode, isTemporary, problemOf } from '../../sync/node/problems';
 import { CODE_BYTES, codeLink, showCode } from './device-code';
 
 const SEED_BYTES = 32;
@@ -102,7 +102,7 @@ async function openMailbox(owner: Api, address: Address): Promise<void> {
 
 /** For the new device: a private node has no mailbox for a code that is wrong or old. */
 function refuseCode(env: Environment, e: unknown): never {
-  if (e instanceof ApiError && e.code === 'not_invited') throw new Refusal({ code: 'code_expired' });
+  if (hasCode(e, 'not_invited')) throw new Refusal({ code: 'code_expired' });
   refuse(env, e);
 }
 

@@ -3,8 +3,8 @@ import { Refusal } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { keySigner } from '../../protocol/signing';
 import { checkIdentity, type WireIdentity } from '../../protocol/wire';
-import { Api, ApiError } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { Api } from '../../sync/node/api';
+import { hasCode, problemOf } from '../../sync/node/problems';
 
 /** Rejects if the node does not know the user: one in sixteen wrong words passes the checksum. */
 export async function requireAccount(env: Environment, base: URL, key: Uint8Array): Promise<void> {
@@ -24,7 +24,7 @@ async function ownIdentity(api: Api): Promise<WireIdentity | undefined> {
     return identity;
   } catch (e) {
     if (api.isClockWrong) throw new Refusal({ code: 'clock', ms: api.clockErrorMs });
-    if (!(e instanceof ApiError && e.code === 'not_found')) throw e;
+    if (!hasCode(e, 'not_found')) throw e;
     if ((await api.node()).access !== 'private') throw new Refusal({ code: 'words_no_account' });
     return undefined;
   }

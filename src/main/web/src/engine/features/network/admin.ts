@@ -26,7 +26,7 @@ import { MAX_TERMS_BYTES, writeTerms } from '../../protocol/terms';
 import { checkMessage, controlOf, isAddress, isHash, require, type WireMessage } from '../../protocol/wire';
 import type { Chat } from '../../store/documents';
 import type { WireNode } from '../../sync/network';
-import { ApiError } from '../../sync/node/api';
+import { hasCode } from '../../sync/node/problems';
 import type { Change, SendOptions } from '../../sync/op-sender';
 import { GroupActions, type GroupParts } from '../actions/groups';
 import { describeLost, type LostAccountParts, undoLost } from '../succession/lost-account';
@@ -293,7 +293,7 @@ export class AdminActions implements Admin {
       const isFlood = withLetIn && before.letIn.length > MAX_NAMED_UNASKED;
       await changeAsAdmin(session, roster, [change], isFlood ? { undo: true } : askingFirst(session, confirmed)).catch(
         e => {
-          if (!(e instanceof ApiError && (e.code === 'not_found' || (isFlood && e.code === 'stale_prev')))) throw e;
+          if (!hasCode(e, 'not_found') && !(isFlood && hasCode(e, 'stale_prev'))) throw e;
         },
       );
       // Until now, the key could let in more.

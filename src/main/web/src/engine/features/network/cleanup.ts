@@ -1,11 +1,12 @@
 /** Revokes the links that are no longer live: until an admin has done so, a dishonest node could still honour them. */
 import { reportIfUnexpected } from '../../base/errors';
+import { HOUR } from '../../base/time';
 import { isTemporary } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 import { endLink, invitationsOf, type Place } from './invitations';
 
 /** By then all nodes have the joins, so the revocation makes none of them void. */
-const SETTLED_MS = 3_600_000;
+const SETTLED_MS = HOUR;
 
 /** @param places the chats in which the user is an admin */
 export async function revokeEndedLinks(

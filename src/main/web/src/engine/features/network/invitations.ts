@@ -5,8 +5,7 @@ import type { Environment } from '../../base/environment';
 import { DAY } from '../../base/time';
 import type { GroupKind } from '../../protocol/records';
 import { isAddress, isHash } from '../../protocol/wire';
-import { ApiError } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { hasCode, problemOf } from '../../sync/node/problems';
 import { type Change, sendOps, type SendOptions } from '../../sync/op-sender';
 import type { Session } from '../../sync/session';
 
@@ -79,7 +78,7 @@ export async function changeAsAdmin(
     try {
       return await sendOps(session.api, id, ops, heads, options);
     } catch (e) {
-      if (!(e instanceof ApiError && e.code === 'stale_prev') || attempt > 0) throw e;
+      if (!hasCode(e, 'stale_prev') || attempt > 0) throw e;
     }
   }
 }

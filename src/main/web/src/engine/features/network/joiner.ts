@@ -12,7 +12,7 @@ import { keySigner } from '../../protocol/signing';
 import type { Groups } from '../../sync/groups';
 import type { NetworkState } from '../../sync/network';
 import { Api, ApiError } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { hasCode, problemOf } from '../../sync/node/problems';
 import type { Siblings } from '../../sync/node/siblings';
 import { identityOf, type People } from '../../sync/people';
 import { acceptChat, acceptDialog, type AcceptParts } from '../actions/accept';
@@ -32,8 +32,8 @@ const ENDS: readonly LinkEnd[] = [
   'members_only',
 ];
 
-const hasEnded = (e: unknown): e is ApiError => e instanceof ApiError && e.code === 'invitation_ended';
-const isUnknown = (e: unknown): boolean => e instanceof ApiError && e.code === 'not_invited';
+const hasEnded = (e: unknown): e is ApiError => hasCode(e, 'invitation_ended');
+const isUnknown = (e: unknown): boolean => hasCode(e, 'not_invited');
 
 interface JoinParts extends AcceptParts {
   readonly network: NetworkState;

@@ -1,12 +1,13 @@
 /** Tells nodes which chats and people must cause no push. Every device does it, for the user's devices that are closed. */
 import type { Address, Time } from '../../../model';
-import { type Entry, Kind } from '../../protocol/shared-entries';
-import { addressIn, chatIn } from '../devices/fields';
 import type { Cancel } from '../../base/environment';
 import { reportIfUnexpected } from '../../base/errors';
-import { Api, ApiError } from '../../sync/node/api';
+import { type Entry, Kind } from '../../protocol/shared-entries';
+import { Api } from '../../sync/node/api';
 import { othersIn } from '../../sync/node/failover';
+import { hasCode } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
+import { addressIn, chatIn } from '../devices/fields';
 
 /** The most muted chats, and the most blocked people, that a node takes. */
 const MAX = 500;
@@ -35,7 +36,7 @@ async function tellMutes(api: Api, body: string): Promise<void> {
     if (subscriptions.length > 0) await api.request('PUT', '/push', body);
   } catch (e) {
     // A node that sends no pushes at all says so.
-    if (!(e instanceof ApiError && e.code === 'unavailable')) throw e;
+    if (!hasCode(e, 'unavailable')) throw e;
   }
 }
 

@@ -6,7 +6,7 @@ import { tolerate } from '../../base/errors';
 import { ownRegistration } from '../../browser/offline';
 import type { Account } from '../../store/documents';
 import { type Api, ApiError } from '../../sync/node/api';
-import { problemOf } from '../../sync/node/problems';
+import { hasCode, problemOf } from '../../sync/node/problems';
 import type { Session } from '../../sync/session';
 
 const MAX_FORMER = 16;
@@ -58,7 +58,7 @@ function renewed(account: Account | undefined, id: string): Account | undefined 
 function problemWith(env: Environment, e: unknown): Problem {
   if (e instanceof DOMException) return { code: e.name === 'NotAllowedError' ? 'push_forbidden' : 'push_failed' };
   if (!(e instanceof ApiError)) return problemOf(env, e);
-  return { code: e.code === 'rate_limited' || e.code === 'overloaded' ? 'push_full' : 'push_unknown' };
+  return { code: hasCode(e, 'rate_limited', 'overloaded') ? 'push_full' : 'push_unknown' };
 }
 
 export async function start(session: Session): Promise<void> {
@@ -84,8 +84,7 @@ export async function renew(session: Session): Promise<boolean> {
     if (!account?.push) await end(api, id);
     return true;
   } catch (e) {
-    if (problemWith(session.env, e).code === 'push_forbidden' || (e instanceof ApiError && e.code === 'validation'))
-      await stop(session);
+    if (problemWith(session.env, e).code === 'push_forbidden' || hasCode(e, 'validation')) await stop(session);
     return false;
   }
 }

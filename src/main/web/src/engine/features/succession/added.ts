@@ -2,6 +2,7 @@
 import type { Address, Conversation, Time } from '../../../model';
 import type { Added } from '../../../succession';
 import { tolerate } from '../../base/errors';
+import { DAY } from '../../base/time';
 import type { Grant, GroupState } from '../../protocol/group';
 import { timeOf } from '../../protocol/records';
 import { resolved } from '../../protocol/rules/resolve';
@@ -11,7 +12,7 @@ import type { People } from '../../sync/people';
 import type { Session } from '../../sync/session';
 import type { Successors } from './successors';
 
-const RECENT_MS = 30 * 86_400_000;
+const RECENT_MS = 30 * DAY;
 const MAX_LISTED = 256;
 
 /** What some keys have recently granted to others. */

@@ -1,11 +1,12 @@
 /** Where a new key can take the place of an old one in a group. Only an admin's tap puts it there. */
 import type { Address, Role } from '../../../model';
+import { DAY } from '../../base/time';
 import { type GroupState, membershipsOf, type Op, roleOf } from '../../protocol/group';
 import { isLimited, timeOf } from '../../protocol/records';
 import type { Successors } from './successors';
 
 /** A key that has left a group this long before it left the network is taken to have left it for its successor. */
-export const HANDOVER_MS = 7 * 86_400_000;
+export const HANDOVER_MS = 7 * DAY;
 
 export interface Vacancy {
   readonly old: Address;

@@ -2,7 +2,6 @@
  * "I lost a device": the old key hands its groups to a new one, and leaves the network. The plan is stored first, and
  * each step looks at what is left to do, so the work goes on after the page was closed.
  */
-import type { History } from '../../sync/history';
 import { type Address, type ChatId, Refusal } from '../../../model';
 import { hex, unhex } from '../../base/bytes';
 import { type Environment, sleep } from '../../base/environment';
@@ -14,14 +13,16 @@ import { consentText } from '../../protocol/rules/key-changes';
 import { resolved } from '../../protocol/rules/resolve';
 import { keySigner, type Signer } from '../../protocol/signing';
 import { writeTerms } from '../../protocol/terms';
-import { isHash, type WireConversation } from '../../protocol/wire';
+import { isHash } from '../../protocol/wire';
 import type { LockOutPlan } from '../../store/documents';
 import { GroupWriter } from '../../sync/group-writer';
 import type { Groups } from '../../sync/groups';
+import type { History } from '../../sync/history';
 import { isComplete } from '../../sync/history-state';
 import { listedPerson, type NetworkState } from '../../sync/network';
 import { ApiError } from '../../sync/node/api';
-import { isTemporary } from '../../sync/node/problems';
+import { conversationPages } from '../../sync/node/conversations';
+import { hasCode, isTemporary } from '../../sync/node/problems';
 import { sendOps } from '../../sync/op-sender';
 import { namedBy } from '../../sync/roster';
 import type { Session } from '../../sync/session';
@@ -40,11 +41,11 @@ const MIN_GROUPS = 50;
 const MAX_PAGES = 100;
 const ATTEMPTS = 4;
 
-const isRefused = (e: unknown): boolean => e instanceof ApiError && e.code === 'not_invited';
+const isRefused = (e: unknown): boolean => hasCode(e, 'not_invited');
 
 /** A thief can keep the key above its quota for ever. The node still takes the leave of the roster. */
 const mayPass = (e: unknown): boolean =>
-  isTemporary(e) && !(e instanceof ApiError && e.detail.includes('used up your storage'));
+  isTemporary(e) && !(hasCode(e, 'rate_limited') && e.members['reason'] === 'above_quota');
 
 const planOf = async (session: Session) => (await session.store.db.get('account', 'me'))?.value.lockOut;
 
@@ -113,7 +114,7 @@ function carryOut(parts: LockOutParts): Promise<void> {
       await persistently(parts.session.env, () => leaveRoster(parts, next));
     } catch (e) {
       // The leave may have been stored although its answer was lost.
-      if (!isRefused(e) && !(e instanceof ApiError && e.code === 'not_member')) throw e;
+      if (!isRefused(e) && !hasCode(e, 'not_member')) throw e;
     }
     try {
       await persistently(parts.session.env, () =>
@@ -166,12 +167,10 @@ async function fetchDialogs({ session, history }: LockOutParts): Promise<void> {
 /** The groups and channels that the node lists, also those that this device has not heard of yet. */
 async function groupsOf(session: Session): Promise<ChatId[]> {
   const ids: ChatId[] = [];
-  for (let pages = 0, next: string | null = ''; pages < MAX_PAGES && next !== null; pages++) {
-    const page: { conversations: WireConversation[]; next: string | null } = await session.api.get(
-      `/conversations?limit=100${next && `&after=${next}`}`,
-    );
-    ids.push(...page.conversations.filter(one => one.kind !== 'dm' && isHash(one.chat_id)).map(one => one.chat_id));
-    next = page.next;
+  let pages = 0;
+  for await (const { conversations } of conversationPages(session.api)) {
+    ids.push(...conversations.filter(one => one.kind !== 'dm' && isHash(one.chat_id)).map(one => one.chat_id));
+    if (++pages === MAX_PAGES) break;
   }
   return ids;
 }

@@ -11,7 +11,7 @@ import type { Succession } from '../../protocol/rules/key-changes';
 import { type Session, wasOwn } from '../../sync/session';
 
 /** The longest chain of replaced keys that is followed. */
-export const MAX_CHAIN = 400;
+const MAX_CHAIN = 400;
 const NONE: readonly string[] = [];
 
 export class Successors {

@@ -1,16 +1,17 @@
-import type { Files } from '../files/files';
 import type { ReadonlySignal } from '@preact/signals';
 import type { TransferOutcome } from '../../../model';
+import { DAY } from '../../base/time';
 import type { Transfer } from '../../store/documents';
 import type { Room } from '../../store/room';
 import type { Status } from '../../store/status';
 import type { Chats } from '../../sync/chats';
 import type { ArchiveParts } from '../archive/contents';
+import type { Files } from '../files/files';
 import { Notes } from './notes';
 import { withdraw } from './parts';
 
 /** A transfer ends after so long without progress, so that its files do not stay. */
-const PATIENCE_MS = 7 * 86_400_000;
+const PATIENCE_MS = 7 * DAY;
 
 const OUTCOMES: readonly TransferOutcome[] = ['done', 'stopped', 'no_space', 'damaged', 'expired'];
 

@@ -1,5 +1,6 @@
 /** What is shown of one message, after its changes. */
 import type { Address, Time } from '../../../model';
+import { DAY } from '../../base/time';
 import { type Content, DELETE, type Edit, EDIT, type Text, TEXT } from '../content';
 import { ALL, type Mention } from '../items';
 import { type ChatFacts, isAdminSince, isMember, mayWrite } from './chat-facts';
@@ -7,7 +8,7 @@ import { bySignedTime, type Erased, mayChange, type Posted } from './posted';
 import { NO_REACTIONS, type Reactions, reactionsTo } from './reactions';
 
 /** How long a device keeps a text that an admin has deleted. */
-export const ADMIN_DELAY_MS = 7 * 86_400_000;
+export const ADMIN_DELAY_MS = 7 * DAY;
 
 export interface MessageView {
   /**

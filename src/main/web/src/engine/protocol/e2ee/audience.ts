@@ -40,7 +40,7 @@ export function dialogAudience(publicKeys: ReadonlyMap<Address, Uint8Array | und
  * The heads cover all that admins have done. No head need follow a leave, a step down or an op of the roster, so
  * those are named one by one, the newest first.
  */
-export function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[] {
+function removalsOf(group: GroupState, roster: KeyChanges | undefined): string[] {
   const leaves = group.memberships.flatMap(({ endedBy }) =>
     endedBy && endedBy.author === endedBy.target ? endedBy : [],
   );

@@ -1,5 +1,4 @@
 /** The audiences of the user's chats by what this device has verified, and the conditions that keep them current. */
-import type { Roster } from '../roster';
 import { type Address, Refusal } from '../../../model';
 import { type Audience, dialogAudience, groupAudience } from '../../protocol/e2ee/audience';
 import { type GroupState, membersOf } from '../../protocol/group';
@@ -9,7 +8,9 @@ import type { KeyChanges } from '../../protocol/rules/key-changes';
 import type { ChatAddress, Conditions } from '../../store/documents';
 import type { Groups } from '../groups';
 import { ApiError } from '../node/api';
+import { hasCode } from '../node/problems';
 import { identityOf, type People } from '../people';
+import type { Roster } from '../roster';
 import type { Session } from '../session';
 
 /** How often a node may refuse one message with `moved_on` before the sender pauses. */
@@ -23,7 +24,7 @@ export interface Snapshot extends Audience {
 }
 
 /** Whether the node has refused a message because one of its conditions has failed. */
-export const isMovedOn = (e: unknown): e is ApiError => e instanceof ApiError && e.code === 'moved_on';
+export const isMovedOn = (e: unknown): e is ApiError => hasCode(e, 'moved_on');
 
 export function hasChanged({ members: { changed } }: ApiError, condition: keyof Conditions): boolean {
   return Array.isArray(changed) && changed.includes(condition);

@@ -3,6 +3,7 @@ import type { Address, ChatId, Time } from '../../../model';
 import { Cache } from '../../base/cache';
 import { tolerate } from '../../base/errors';
 import { chunks } from '../../base/lists';
+import { HOUR } from '../../base/time';
 import { GRANT } from '../../protocol/content';
 import { MAX_GRANTED_KEYS } from '../../protocol/e2ee/grant';
 import { MAX_ANSWERS } from '../../protocol/e2ee/key-request';
@@ -20,7 +21,7 @@ import type { KeyStore } from './key-store';
 /** Devices answer at random within this time for each reader, so that most of them see that another has done it. */
 const WAIT_MS_A_READER = 100;
 /** Nobody gets the same key again within this time. */
-const GIVE_EVERY_MS = 3_600_000;
+const GIVE_EVERY_MS = HOUR;
 
 interface GiverParts {
   readonly session: Session;

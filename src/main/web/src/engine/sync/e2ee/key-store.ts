@@ -10,7 +10,7 @@ import { FOR_EVER_DAYS, keptDays } from '../../store/retention';
 import type { Session } from '../session';
 
 /** How many keys of a chat are kept that have opened no message yet. Anybody can grant such keys. */
-export const MAX_UNUSED_KEYS = 2_048;
+const MAX_UNUSED_KEYS = 2_048;
 /** Somebody who replaces their public key no longer gets the keys that are older than this for having been a reader. */
 const REPAIRED_DAYS = 30;
 

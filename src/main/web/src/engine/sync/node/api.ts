@@ -4,6 +4,7 @@ import { Activity } from '../../base/activity';
 import { utf8 } from '../../base/bytes';
 import { type Environment, timeoutSignal } from '../../base/environment';
 import { ExpectedError } from '../../base/errors';
+import { HOUR } from '../../base/time';
 import { type RecordKind, type Signable, signingString } from '../../protocol/records';
 import type { Signature, SignedWrite, Signer } from '../../protocol/signing';
 import type { NodeAddress } from '../../store/documents';
@@ -16,7 +17,7 @@ const MAX_CLOCK_ERROR_MS = 20_000;
  * The largest clock correction, enough for a missed change to daylight saving time. It is limited because a dishonest
  * node could keep requests dated in the future and replay them later.
  */
-const MAX_CORRECTION_MS = 2 * 3_600_000;
+const MAX_CORRECTION_MS = 2 * HOUR;
 /** How often a request is sent while a load balancer may have a better node for it. */
 const BALANCER_ATTEMPTS = 3;
 /** The same for an operator's request, which only one of the nodes accepts. */
@@ -36,11 +37,49 @@ export interface NodeInfo {
   readonly network: { readonly catching_up: boolean };
 }
 
+/** The node's error codes by which the page decides something. An error may have any other code too. */
+export type ErrorCode =
+  | 'disk_low'
+  | 'erased'
+  | 'expired'
+  | 'file_too_large'
+  | 'group_busy'
+  | 'group_frozen'
+  | 'group_full'
+  | 'internal'
+  | 'invitation_ended'
+  | 'list_missing'
+  | 'malformed'
+  | 'moved_on'
+  | 'no_file'
+  | 'node_removed'
+  | 'not_admin'
+  | 'not_found'
+  | 'not_invited'
+  | 'not_member'
+  | 'not_operator'
+  | 'not_ready'
+  | 'not_this_node'
+  | 'overloaded'
+  | 'piece_missing'
+  | 'purged'
+  | 'quota_exceeded'
+  | 'rate_limited'
+  | 'refused'
+  | 'stale_prev'
+  | 'stale_timestamp'
+  | 'store_timeout'
+  | 'too_many_invitations'
+  | 'unavailable'
+  | 'validation'
+  | 'wrong_node';
+
 /** The node refused a request. */
 export class ApiError extends ExpectedError {
   constructor(
     readonly status: number,
-    readonly code: string,
+    readonly code: ErrorCode,
+    /** For people to read. Nothing is decided by it. */
     readonly detail: string,
     readonly retryAfterMs: number,
     readonly requestId: string | undefined,
@@ -56,7 +95,7 @@ export interface OpResult {
   readonly op_id: string;
   readonly status: 'accepted' | 'committed' | 'replicated' | 'known' | 'rejected';
   readonly hlc?: string;
-  readonly code?: string;
+  readonly code?: ErrorCode;
   /** With `stale_prev`: the ops of links and nodes that the op must name too. */
   readonly unseen?: readonly string[];
 }
@@ -288,7 +327,7 @@ function attemptsAfter(e: unknown, hasSiblings: boolean | undefined): number {
   if (e instanceof BadGateway) return hasSiblings === false ? 1 : BALANCER_ATTEMPTS;
   if (!(e instanceof ApiError)) return hasSiblings ? BALANCER_ATTEMPTS : 1;
   if (e.code === 'not_this_node') return OPERATOR_ATTEMPTS;
-  const isOfOneNode = ['unavailable', 'not_ready', 'node_removed'].includes(e.code);
+  const isOfOneNode = e.code === 'unavailable' || e.code === 'not_ready' || e.code === 'node_removed';
   return isOfOneNode && hasSiblings !== false ? BALANCER_ATTEMPTS : 1;
 }
 

@@ -3,21 +3,27 @@ import { type Problem, Refusal } from '../../../model';
 import type { Environment } from '../../base/environment';
 import { isExpected, isStorageFull, NotLoaded } from '../../base/errors';
 import { MAX_MEMBERS } from '../../protocol/e2ee/audience';
-import { ApiError, Unreachable } from './api';
+import { ApiError, type ErrorCode, Unreachable } from './api';
 
-export const hasCode = (e: unknown, ...codes: string[]): e is ApiError =>
+export const hasCode = (e: unknown, ...codes: ErrorCode[]): e is ApiError =>
   e instanceof ApiError && codes.includes(e.code);
 
 /** Whether the node knows that the user is out. After a restore it refuses those too of whom it has never heard. */
 export const isRemoval = ({ members }: Pick<ApiError, 'members'>): boolean => members['reason'] !== undefined;
 
-/** Whether a request must be signed again. */
-const isOutdated = ({ code }: ApiError): boolean => code === 'stale_timestamp' || code === 'wrong_node';
-
-/** Whether the same request can succeed later. */
+/** Whether the same request can succeed later, perhaps with a new signature. */
 export const isRetryable = (e: ApiError): boolean =>
-  isOutdated(e) ||
-  ['rate_limited', 'overloaded', 'unavailable', 'not_ready', 'store_timeout', 'internal'].includes(e.code);
+  hasCode(
+    e,
+    'stale_timestamp',
+    'wrong_node',
+    'rate_limited',
+    'overloaded',
+    'unavailable',
+    'not_ready',
+    'store_timeout',
+    'internal',
+  );
 
 export const isTemporary = (e: unknown): boolean =>
   e instanceof Unreachable || (e instanceof ApiError && isRetryable(e));

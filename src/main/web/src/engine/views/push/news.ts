@@ -4,6 +4,7 @@ import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
 import { tolerate } from '../../base/errors';
+import { DAY } from '../../base/time';
 import { targetsOf, TEXT } from '../../protocol/content';
 import { mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
@@ -34,7 +35,7 @@ const MAX_CHATS = 16;
 /** A message is fetched with those that follow it, which may edit or delete it. */
 const MAX_MESSAGES = 100;
 /** A message may take a day to reach the node, and its push another. */
-const MAX_AGE_MS = 2 * 86_400_000;
+const MAX_AGE_MS = 2 * DAY;
 
 /** Without `msg_id`, the user was added to a group. */
 export interface WireNews {
