@@ -395,6 +395,7 @@ test('a lying node cannot bring back an identity that was replaced', async conte
   tell('message', JSON.stringify(await signed(ben, address, 'the end')));
 
   await until(() => texts(chat).includes('the end'), 'the message');
+  await idle(ada);
   assert.equal(chat.conversation.value.peer!.name, 'Ben');
 });
 
@@ -430,10 +431,10 @@ test('a key reset replaces an identity from a device whose clock is ahead', asyn
 
 test('a change of a group that the node cannot apply fails with its reason', async context => {
   let code = '';
-  let detail = '';
+  let reason: string | undefined;
   const link = await startProxy(localNode, ({ method, url = '' }, response) => {
     if (method !== 'POST' || !url.endsWith('/ops') || !code) return false;
-    response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code, detail }));
+    response.writeHead(code === 'group_frozen' ? 409 : 503).end(JSON.stringify({ code, reason }));
     return true;
   });
   context.after(() => link.close());
@@ -442,9 +443,9 @@ test('a change of a group that the node cannot apply fails with its reason', asy
 
   for (code of ['group_frozen', 'group_busy'])
     await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code } });
-  [code, detail] = ['unavailable', 'the disk is nearly full'];
+  [code, reason] = ['unavailable', 'disk_full'];
   await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code: 'node_full' } });
-  detail = 'the node is stopping';
+  reason = undefined;
   await assert.rejects(ada.groups.rename(id, 'Crew'), { problem: { code: 'node_unavailable' } });
 });
 
@@ -577,7 +578,6 @@ async function groupAndDialog(context: TestContext) {
 for (const [path, code] of [
   ['ops', 'not_found'],
   ['ops', 'overloaded'],
-  ['messages', 'overloaded'],
 ] as const) {
   test(`a group whose ${path} fail with ${code} does not keep other chats out of the list`, async context => {
     const { ada, id, answers, hasLast, resync } = await groupAndDialog(context);

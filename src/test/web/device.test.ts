@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import type { ServerResponse } from 'node:http';
 import { after, describe, test } from 'node:test';
 import { openDB } from 'idb';
+import { browser, closeAll, closeTabs, dialog, localNode, person, texts } from './people';
 import { startProxy } from './proxy';
-import { browser, closeAll, closeTabs, dialog, environmentOf, localNode, person, texts } from './people';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -74,23 +75,20 @@ describe('a device', () => {
   });
 
   test('follows the state of the network while it stays connected', async context => {
-    const node = await (await fetch(`${localNode}/node`)).json();
-    let network = node.network;
-    const link = await startProxy(
-      localNode,
-      ({ url }, response) => url === '/node' && Boolean(response.end(JSON.stringify({ ...node, network }))),
-    );
+    let stream: ServerResponse;
+    const link = await startProxy(localNode, ({ url }, response) => {
+      if (!url!.startsWith('/events')) return false;
+      (stream = response).write('id: 1\nevent: ready\ndata: {}\n\n');
+      return true;
+    });
     context.after(() => link.close());
     const ada = await person('Ada', link.url);
-    const peer = (equal_ms_ago: number | null) => ({ sync: [{ domain: 'message', equal_ms_ago }] });
-    const becomes = (catching_up: boolean, ...peers: object[]): void => {
-      network = { catching_up, peers };
-      environmentOf(ada).runIntervals(15_000);
-    };
+    const becomes = (catching_up: boolean, ...replicated: number[]) =>
+      stream.write(`event: node\ndata: ${JSON.stringify({ catching_up, replicated })}\n\n`);
 
-    becomes(true, peer(null));
+    becomes(true);
     await until(() => ada.connection.value.catchingUp, 'that the node is catching up');
-    becomes(false, peer(0));
+    becomes(false, Date.now());
     await until(() => !ada.connection.value.catchingUp && ada.connection.value.nodes === 2, 'that it has caught up');
     becomes(false);
     await until(() => ada.connection.value.nodes === 1, 'that the other node is gone');

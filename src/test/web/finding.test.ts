@@ -121,9 +121,12 @@ describe('finding messages', () => {
   });
 
   test('a node with endless pages cannot keep a jump busy', async t => {
+    let cursor = BigInt(hlcAt(Date.now() + 60_000));
     const proxy = await startProxy(localNode, ({ url }, response) => {
-      if (!url!.includes('/messages?')) return false;
-      response.setHeader('Content-Type', 'application/json').end('{"messages":[],"next":"1-00000000"}');
+      if (!url!.includes('/messages?') && url !== '/compare') return false;
+      const next = `${--cursor}-00000000`;
+      const answer = { messages: [], next, chats: [{ parts: [{ count: 1, hash: '', next }] }] };
+      response.setHeader('Content-Type', 'application/json').end(JSON.stringify(answer));
       return true;
     });
     t.after(proxy.close);

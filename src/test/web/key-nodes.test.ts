@@ -51,7 +51,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
       for (const id of [losesKey, losesOpToo]) await ada.say(id, 'after');
 
       const again = await reopened(ben);
-      for (const id of [losesKey, losesOpToo]) await sees(again, id, 'after');
+      for (const id of [losesKey, losesOpToo]) await sees(again, id, client === 'page' ? 'lost,after' : 'after');
       await goOffline(again);
     });
   });

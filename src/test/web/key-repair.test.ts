@@ -170,7 +170,7 @@ for (const [client, newAuthor] of Object.entries(AUTHORS))
 
       await ada.say(id, 'after');
 
-      await sees(ben, id, 'before,after');
+      await sees(ben, id, 'before,reset,after');
       [ben, admin].forEach(one => one.close());
       await idle(ben, admin);
       const answers = (await allRecords(id, eve.address)).filter(({ to }) => to!.length === 1);

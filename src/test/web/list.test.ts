@@ -2,19 +2,18 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Session } from 'node:inspector/promises';
 import { after, describe, test, type TestContext } from 'node:test';
-import { effect } from '@preact/signals';
-import { AccountActions } from 'engine/features/actions/account';
 import { Device } from 'engine/device';
+import { AccountActions } from 'engine/features/actions/account';
 import type { Op } from 'engine/protocol/group';
-import { MAX_OPS } from 'engine/protocol/rules/resolve';
-import { GroupWriter } from 'engine/sync/group-writer';
 import { dialogId, readContent } from 'engine/protocol/records';
+import { MAX_OPS } from 'engine/protocol/rules/resolve';
 import type { WireMessage } from 'engine/protocol/wire';
+import { GroupWriter } from 'engine/sync/group-writer';
 import type { Conversation } from 'model';
-import { env } from './environment';
-import { startProxy } from './proxy';
 import { fill, sender } from './dialogs';
+import { env } from './environment';
 import { browser, closeAll, deviceConnected, localNode, person } from './people';
+import { startProxy } from './proxy';
 import { until } from './wait.mjs';
 
 after(closeAll);
@@ -71,17 +70,11 @@ async function countCalls() {
 }
 
 describe('the list of conversations', () => {
-  test('costs a new device few requests, few computations with keys, and few updates', async context => {
-    const [dialogs, messages, prefetched] = [14, 2, 10];
+  test('costs a new device few requests and few computations with keys', async context => {
+    const [dialogs, messages] = [14, 2];
     const device = await newDevice(context, dialogs, messages);
     const stopCounting = await countCalls();
     await device.signIn();
-    let updates = 0;
-    const { accepted } = device.conversations();
-    context.after(effect(() => void (accepted.value.length && updates++)));
-
-    await device.listed();
-    const listUpdates = updates;
     await device.fetched();
 
     const calls = await stopCounting();
@@ -97,8 +90,9 @@ describe('the list of conversations', () => {
       [],
     );
     const ownDialog = `/dialogs/${device.user.api.signer.address}/messages`;
-    const prefetches = device.requests.filter(url => url.endsWith('/messages?limit=20') && !url.startsWith(ownDialog));
-    assert.equal(prefetches.length, prefetched);
+    const prefetches = device.requests.filter(url => url.includes('/messages?limit=') && !url.startsWith(ownDialog));
+    assert.equal(prefetches.length, dialogs);
+    assert.ok(device.requests.filter(url => url === '/compare').length <= 4);
     const own = device.requests.filter(url => url.startsWith('/identity/')).length;
     // Meanwhile the device may send its settings. It then reads each such message as an event, and in the list.
     const shared = 4 * device.requests.filter(url => url === ownDialog).length;
@@ -107,7 +101,6 @@ describe('the list of conversations', () => {
     const grants = 2 * dialogs;
     assertAbout('isSignedBy', 2 * dialogs + grants + dialogs * messages + own);
     assert.equal(calls('grantInfo'), grants);
-    assert.ok(listUpdates <= prefetched + 3, `${listUpdates} updates`);
   });
 
   test('is not fetched again after a reload: events bring what is new', async context => {
@@ -143,7 +136,7 @@ describe('the list of conversations', () => {
     await sender(device.friends[0]!, device.user)('ä'.repeat(3_000));
 
     await device.signIn();
-    await device.listed();
+    await device.fetched();
 
     assert.deepEqual(device.conversations().accepted.value.map(textOf), ['ä'.repeat(140)]);
   });

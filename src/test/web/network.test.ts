@@ -57,11 +57,12 @@ const endedBy =
   ({ problem }: any) =>
     problem.reason === reason;
 
-test('the roster is no conversation, and its ops are never loaded', async context => {
+test('the roster is no conversation, and its events bring its new ops', async context => {
   const paths: string[] = [];
   const proxy = await startProxy(privateNode, ({ url = '' }) => paths.push(url) < 0);
   context.after(() => proxy.close());
   const ben = await colleague('Ben', proxy.url);
+  paths.length = 0;
 
   await admin.setRole(addressOf(ben), 'admin');
   await until(() => ben.network.value?.role === 'admin', 'his new role');
@@ -192,7 +193,7 @@ test('a removed member keeps the history, and is let in again by an admin, but b
   const stranger = await browser(privateNode);
   await stranger.account.start('Hal');
   await until(() => isOutside(stranger).value, 'that the stranger is out');
-  assert.deepEqual(stranger.problems.value, [{ code: 'not_invited', removed: false }]);
+  assert.deepEqual(stranger.problems.value, [{ code: 'not_invited' }]);
   await admin.add([addressOf(stranger), addressOf(ada)]);
   await connected(stranger);
   assert.deepEqual([isOutside(stranger).value, ada.network.value!.role], [false, 'admin']);

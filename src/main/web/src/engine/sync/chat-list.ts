@@ -75,7 +75,7 @@ export class ChatList {
   /** A failure in one chat stops no other. The read fails at the end if something may succeed on a retry. */
   private async read(): Promise<void> {
     const unlisted = new Set(this.tables.chat.ids.peek());
-    const known = this.tables.person.ids.peek();
+    const known = this.tables.person.ids.peek().filter(one => one !== this.session.self);
     let failure: unknown;
     const skip = (e: unknown): void => {
       if (e instanceof DOMException) throw e; // The device's storage has failed.

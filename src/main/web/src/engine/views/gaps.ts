@@ -4,7 +4,7 @@ import type { ChatId, MessageId } from '../../model';
 import { sleep } from '../base/environment';
 import { type Previous, TEXT } from '../protocol/content';
 import { gapBefore } from '../protocol/conversation/gaps';
-import { IN_TRANSIT_MS } from '../store/chat-state';
+import { IN_TRANSIT_MS, withRecheck } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
 import { viewOf } from '../store/messages/stored';
@@ -27,6 +27,7 @@ export class Gaps {
   private readonly closing = new AbortController();
   private isChecking = false;
   private isDue = false;
+  private hasCompared = false;
 
   /** The messages before which one is missing. */
   readonly before: ReadonlySignal<ReadonlySet<MessageId>> = computed(() => new Set(this.missing.value.values()));
@@ -94,6 +95,11 @@ export class Gaps {
       if (!gapWith(await db.waitingChanges(tables.chat.numberOf(this.chat)!, gap.id))) continue;
       known.add(gap.id);
       found.set(gap.id, message.id);
+    }
+    if (found.size > 0 && !this.hasCompared) {
+      // The node may have what is missing after all. The end of the comparison starts another check.
+      this.hasCompared = true;
+      return void (await tables.chat.change(this.chat, old => old && withRecheck(old)));
     }
     if (`${[...found]}` !== `${[...this.missing.peek()]}`) this.missing.value = found;
   }

@@ -81,18 +81,26 @@ public final class HandBackPermissions {
   // Limited ops.
 
   /**
-   * Whether an op would count as a limited op, whether or not its link has expired or is used up.
+   * Whether the link or node that an op names permits it, even if that has expired, is used up or
+   * has ended.
    */
   public boolean isLimited(MemberOp op) {
+    return addOf(op) != null;
+  }
+
+  /** Whether a limited op would be void, since an admin who had not seen it has ended its link. */
+  public boolean isVoid(MemberOp op) {
+    return addOf(op).ended();
+  }
+
+  private LimitedAdd addOf(MemberOp op) {
     if (op.prev().size() != 1) {
-      return false;
+      return null;
     }
     Hash named = op.prev().get(0);
     LimitedAdd add =
-        isHeld(op.chat(), named)
-            ? heldAdds.get(named)
-            : rows.limited(op.chat(), op.author(), named);
-    return add != null && !add.ended() && add.permits(GroupOp.of(op));
+        isHeld(op.chat(), named) ? heldAdds.get(named) : rows.limited(op.chat(), op.author(), named);
+    return add != null && add.permits(GroupOp.of(op)) ? add : null;
   }
 
   /** Keeps a limited op in mind for the later ops of the request. */
@@ -125,14 +133,17 @@ public final class HandBackPermissions {
     return new ArrayList<>(found);
   }
 
-  /** Why these limited ops of a group are refused together; null if they are not. */
+  /**
+   * Why these limited ops of a group are refused together; null if they are not. A void one lets
+   * nobody in, and is taken because the op that names it needs its past.
+   */
   public Refusal ofLimited(Hash chat, List<MemberOp> ops) {
-    // An earlier op of the request may have ended a link since its join was held.
     if (!ops.stream().allMatch(this::isLimited)) {
       return Refusal.STALE_PREV;
     }
     long newcomers =
         ops.stream()
+            .filter(op -> !isVoid(op))
             .filter(op -> op.role() == Role.MEMBER && rows.role(chat, op.target()) == null)
             .count();
     return newcomers == 0 || LimitedPermissions.hasRoom(rows.row(chat), newcomers)

@@ -1,9 +1,9 @@
 /** Gets the user back into a network or a group whose node has lost her join, as after a restore from a backup. */
-import type { Address, ChatId } from '../../../model';
+import type { ChatId } from '../../../model';
 import { reportIfUnexpected } from '../../base/errors';
 import { forgetLink } from '../../sync/network';
 import { hasCode } from '../../sync/node/problems';
-import { type Session, wasOwn } from '../../sync/session';
+import type { Session } from '../../sync/session';
 import { JoinLink } from './link';
 import { askOffer, postJoin } from './offer';
 
@@ -14,14 +14,12 @@ import { askOffer, postJoin } from './offer';
  */
 export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
   const { api, store } = session;
-  const { joinedBy, roster } = store.tables.network.at('current').peek() ?? {};
-  const code = joinedBy?.[id];
+  const code = store.tables.network.at('current').peek()?.joinedBy?.[id];
+  if (!code) return false;
   try {
-    if (code) {
-      const link = JoinLink.parse(code);
-      const asLink = api.signedBy(link.signer);
-      await postJoin(api, asLink, await askOffer(asLink, link));
-    } else if (id !== roster?.id || !(await succeed(session))) return false;
+    const link = JoinLink.parse(code);
+    const asLink = api.signedBy(link.signer);
+    await postJoin(api, asLink, await askOffer(asLink, link));
     return true;
   } catch (e) {
     // The link may be lost too, and come back with the ops that the members hand back.
@@ -29,14 +27,4 @@ export async function rejoin(session: Session, id: ChatId): Promise<boolean> {
     reportIfUnexpected(session.env, e);
     return false;
   }
-}
-
-/** A user who came in as the successor of her former key asks for that again. */
-async function succeed({ api, self, store }: Session): Promise<boolean> {
-  const { person } = store.tables;
-  const isPredecessor = (one: Address): boolean =>
-    wasOwn(person.at(one).peek()) && person.at(one).peek()!.succession?.next === self;
-  const predecessor = person.ids.peek().find(isPredecessor);
-  if (predecessor) await api.post('/network/successors', { predecessor });
-  return predecessor !== undefined;
 }

@@ -1,5 +1,6 @@
 /** Which ops a device hands back to a node, and in which order. */
 import type { Op } from '../group';
+import { isLimited } from '../records';
 import type { WireOp } from '../wire';
 import { resolved } from './resolve';
 
@@ -17,30 +18,24 @@ export function opsToHandBack(
 ): WireOp[][] {
   const state = resolved(ops);
   if (!state) return [];
-  const limited = new Set(state.grants.filter(({ byLink }) => byLink).map(({ add }) => add));
+  const byId = new Map(ops.map(op => [op.op_id, op]));
+  const isJoin = ({ author, prev = [] }: Op): boolean => {
+    const add = prev.length === 1 ? byId.get(prev[0]!) : undefined;
+    return add?.op === 'add' && add.target === author && isLimited(add.role);
+  };
   const ends = new Set(state.grants.flatMap(({ endedBy }) => endedBy?.op_id ?? []));
-  const left = new Map(
-    ops
-      .filter(isSigned)
-      .filter(({ op_id }) => missing.has(op_id))
-      .map(op => [op.op_id, op]),
-  );
-  const wanted = [...left.values()].filter(({ op_id: id }) =>
-    limited.has(id) ? isAdmin : state.counting.has(id) || ends.has(id),
-  );
-  const ordered = withPast(
-    wanted.sort((a, b) => a.ts - b.ts),
-    left,
-  );
-  if (isAdmin) return ordered.map(op => [op]);
+  const lacking = ops.filter(isSigned).filter(({ op_id }) => missing.has(op_id));
+  const wanted = lacking.filter(op => ends.has(op.op_id) || (state.counting.has(op.op_id) && (isAdmin || !isJoin(op))));
+  const ordered = withPast(wanted.sort((a, b) => a.ts - b.ts), new Map(lacking.map(op => [op.op_id, op])));
   // A join follows only its link's add, so it can wait for the first op that names it.
-  const joins = new Map(ordered.filter(({ op_id }) => limited.has(op_id)).map(op => [op.op_id, op]));
+  const joins = new Map(ordered.filter(isJoin).map(op => [op.op_id, op]));
   const taken = (id: string): WireOp[] => {
     const join = joins.get(id);
     joins.delete(id);
-    return join ? [...(join.prev ?? []).flatMap(taken), join] : [];
+    return join ? [...join.prev!.flatMap(taken), join] : [];
   };
-  return ordered.filter(({ op_id }) => !limited.has(op_id)).map(op => [...(op.prev ?? []).flatMap(taken), op]);
+  const units = ordered.filter(op => !isJoin(op)).map(op => [...(op.prev ?? []).flatMap(taken), op]);
+  return [...units, ...[...joins.values()].map(join => [join])];
 }
 
 /** Lists ops, each after those of its ancestors that are among `left`. A chain can be too long for a recursion. */

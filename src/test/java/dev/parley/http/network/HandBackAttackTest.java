@@ -285,6 +285,17 @@ class HandBackAttackTest {
   }
 
   @Test
+  void a_join_that_a_later_revocation_has_made_void_is_taken_as_the_past_of_an_admins_op() {
+    Link link = link(Terms.NONE);
+    MemberOp join = join(link, network.stranger());
+    MemberOp removal = remove(ada, mallory, link.add(), join.key());
+    change(ada, group, OpType.REMOVE, link.key().address(), Role.INVITATION, Terms.NONE);
+
+    assertThat(handBack(ada, join, removal)).containsExactly("accepted", "accepted");
+    assertThat(members(ada, group)).containsExactly(ada.address().toString());
+  }
+
+  @Test
   void no_op_of_an_admin_who_was_removed_or_has_left_and_none_from_before_a_promotion() {
     TestUser friend = network.stranger();
     TestUser removed = network.member();
