@@ -42,7 +42,7 @@ import {
   signingKeyOf,
   texts,
 } from './people';
-import { until } from './wait.mjs';
+import { idle, until } from './wait.mjs';
 
 after(closeAll);
 

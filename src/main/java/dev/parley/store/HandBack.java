@@ -153,7 +153,9 @@ final class HandBack {
       return Refusal.STALE_PREV;
     }
     if (permissions.isLimited(op)) {
-      if (permissions.isCallerAdmin(op.chat()) && !permissions.isVoid(op) && permissions.heldBefore(op).isEmpty()) {
+      if (permissions.isCallerAdmin(op.chat())
+          && !permissions.isVoid(op)
+          && permissions.heldBefore(op).isEmpty()) {
         return orByLimits(op, permissions.ofLimited(op.chat(), List.of(op)));
       }
       permissions.hold(op);

@@ -99,7 +99,9 @@ public final class HandBackPermissions {
     }
     Hash named = op.prev().get(0);
     LimitedAdd add =
-        isHeld(op.chat(), named) ? heldAdds.get(named) : rows.limited(op.chat(), op.author(), named);
+        isHeld(op.chat(), named)
+            ? heldAdds.get(named)
+            : rows.limited(op.chat(), op.author(), named);
     return add != null && add.permits(GroupOp.of(op)) ? add : null;
   }
 
