@@ -1,6 +1,7 @@
 /** Notifies the user of new messages once, however many tabs are open. */
 import type { Arrival, ChatId } from '../../model';
-import { TIMER } from '../protocol/content';
+import { DAY } from '../base/time';
+import { messageKind } from '../protocol/content';
 import { isBeforeJoining, isShown, isVisible } from '../store/chat-state';
 import type { Message } from '../store/documents';
 import type { Messages } from '../store/messages/messages';
@@ -13,7 +14,7 @@ import type { Conversations } from './conversations';
 const ANSWER_MS = 150;
 
 /** An older message is no news, however it comes. */
-const MAX_AGE_MS = 86_400_000;
+const MAX_AGE_MS = DAY;
 
 const isTabVisible = (): boolean => globalThis.document?.visibilityState !== 'hidden';
 
@@ -46,7 +47,7 @@ export class Arrivals {
   async announce(chat: ChatId, arrived: readonly Message[]): Promise<void> {
     const stored = this.session.store.tables.chat.at(chat).peek()!;
     const isNews = (message: Message): boolean =>
-      isShown(message) && message.type !== TIMER && !isBeforeJoining(stored, message);
+      isShown(message) && messageKind(message.type).shown === 'yes' && !isBeforeJoining(stored, message);
     const messages = arrived.filter(message => isNews(message) && this.session.env.now() - message.ts < MAX_AGE_MS);
     if (messages.length === 0) return;
     const seenElsewhere = new Promise<boolean>(resolve => {

@@ -4,7 +4,8 @@ import { Activity } from '../../base/activity';
 import { unhex } from '../../base/bytes';
 import type { Environment } from '../../base/environment';
 import { tolerate } from '../../base/errors';
-import { targetsOf } from '../../protocol/content';
+import { DAY } from '../../base/time';
+import { targetsOf, TEXT } from '../../protocol/content';
 import { mayWrite } from '../../protocol/conversation/chat-facts';
 import type { Posted } from '../../protocol/conversation/posted';
 import { clean } from '../../protocol/names';
@@ -26,15 +27,15 @@ import { Api } from '../../sync/node/api';
 import { People } from '../../sync/people';
 import { Reader } from '../../sync/reader';
 import { isOwn, type Session } from '../../sync/session';
-import { Contacts } from '../../views/contacts';
-import { contentOf } from '../../views/contents';
+import { Contacts } from '../contacts';
+import { contentOf } from '../contents';
 import { OverlayDatabase } from './overlay-database';
 
 const MAX_CHATS = 16;
 /** A message is fetched with those that follow it, which may edit or delete it. */
 const MAX_MESSAGES = 100;
 /** A message may take a day to reach the node, and its push another. */
-const MAX_AGE_MS = 2 * 86_400_000;
+const MAX_AGE_MS = 2 * DAY;
 
 /** Without `msg_id`, the user was added to a group. */
 export interface WireNews {
@@ -170,7 +171,7 @@ export class NewsReader {
     const { self, store, api } = session;
     const path = `${pathOf(chat)}/messages?order=asc&limit=${MAX_MESSAGES}&from_ts=${timeOf(hlc)}`;
     const page = await api.get<{ messages: WireMessage[] }>(path);
-    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== 0);
+    const wanted = page.messages.slice(0, MAX_MESSAGES).filter(one => one.msg_id === id || one.msg_type !== TEXT);
     const keys = new KeyStore(session);
     const reader = new Reader(session, new Opener(session, keys), new GrantReader(session, keys));
     const group = chat.peer ? undefined : await groups.state(chat.id);
